@@ -34,6 +34,7 @@
     <module>verticles/marketdata</module>
     <module>verticles/gateway</module>
     <module>verticles/fix</module>
+    <module>verticles/dialect</module>
     <module>verticles/binance</module>
     <module>verticles/reporting</module>
     <module>verticles/history</module>
@@ -184,6 +185,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-reporting</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-history</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-standalone</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-dialect</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-binance</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-sandbox</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-crashtest</artifactId><version>${project.version}</version></dependency>

@@ -20,11 +20,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-gateway</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>dev.bourse</groupId>
-      <artifactId>bourse-marketdata</artifactId>
+      <artifactId>bourse-dialect</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

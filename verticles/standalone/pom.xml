@@ -64,7 +64,13 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-dialect</artifactId>
+    </dependency>
+    <!-- The dialects, which are found as services. -->
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-binance</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

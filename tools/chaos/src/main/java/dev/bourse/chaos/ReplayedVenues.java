@@ -1,8 +1,8 @@
 package dev.bourse.chaos;
 
-import dev.bourse.chaos.venue.Dialect;
 import dev.bourse.chaos.venue.ReplayVenue;
 import dev.bourse.chaos.venue.Tape;
+import dev.bourse.chaos.venue.VenueApi;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -22,7 +22,7 @@ final class ReplayedVenues implements TestEnvironment {
     private static final long STEP_MILLIS = 10;
 
     private final Vertx vertx = Vertx.vertx();
-    private final List<ReplayVenue> venues = Stream.of(Dialect.values())
+    private final List<ReplayVenue> venues = Stream.of(VenueApi.values())
             .map(dialect ->
                     ReplayVenue.start(vertx, Tape.generated(dialect, 0, 0)).await())
             .toList();

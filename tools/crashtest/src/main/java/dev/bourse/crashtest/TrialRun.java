@@ -2,7 +2,6 @@ package dev.bourse.crashtest;
 
 import static dev.bourse.crashtest.SandboxPool.await;
 
-import dev.bourse.binance.trading.BinanceIds;
 import dev.bourse.crashtest.truth.AccountRecorder;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.Evidence;
@@ -12,6 +11,7 @@ import dev.bourse.crashtest.verdict.Referee.Stage;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.dialect.Dialects;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.fault.FaultScript;
@@ -48,7 +48,7 @@ final class TrialRun {
                             + ", because they come from the seeds or from --faults");
         }
         referee = new Referee(rules, baseline);
-        recorder = new AccountRecorder(trader.account(), clock::micros, BinanceIds::orderId);
+        recorder = new AccountRecorder(trader.account(), clock::micros, Dialects::orderIds);
     }
 
     TrialResult run(List<String> command, Trial trial) throws IOException, InterruptedException {

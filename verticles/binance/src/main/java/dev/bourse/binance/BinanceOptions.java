@@ -1,7 +1,6 @@
 package dev.bourse.binance;
 
 import dev.bourse.binance.market.PublishedDepth;
-import dev.bourse.gateway.GatewayOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.socket.SocketServer;
@@ -17,7 +16,7 @@ import java.util.Map;
  * @param orderLimit {@code binance.order-limit}: new orders of a user in ten seconds
  * @param sockets those of the gateway, with more room for unread messages
  */
-public record BinanceOptions(
+record BinanceOptions(
         boolean enabled,
         HostPort address,
         PublishedDepth depth,
@@ -28,7 +27,7 @@ public record BinanceOptions(
     private static final int MAX_UNREAD = 2_000_000;
 
     /** For tests, which are faster than any trader: a free port, whole books, and far higher limits. */
-    public static final BinanceOptions LOOPBACK = new BinanceOptions(
+    static final BinanceOptions LOOPBACK = new BinanceOptions(
             true,
             new HostPort("127.0.0.1", 0),
             PublishedDepth.WHOLE_BOOK,
@@ -37,12 +36,9 @@ public record BinanceOptions(
             sockets(Settings.of(Map.of()), 10 * MAX_UNREAD));
 
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
-    public static BinanceOptions from(Settings settings) {
+    static BinanceOptions from(Settings settings) {
         boolean enabled = settings.flag("binance.enabled", false);
         HostPort address = settings.listener("binance.host", "binance.port", 8096);
-        if (enabled) {
-            GatewayOptions.requireTls(settings, "binance.host", address.host());
-        }
         return new BinanceOptions(
                 enabled,
                 address,

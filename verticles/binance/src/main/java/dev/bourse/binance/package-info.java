@@ -1,4 +1,4 @@
-/** An API that is compatible with Binance's spot API. */
+/** The dialect that is compatible with Binance's spot API. */
 @NullMarked
 package dev.bourse.binance;
 

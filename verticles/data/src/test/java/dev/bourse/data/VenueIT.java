@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
-import dev.bourse.chaos.venue.Dialect;
 import dev.bourse.chaos.venue.ReplayVenue;
 import dev.bourse.chaos.venue.Tape;
+import dev.bourse.chaos.venue.VenueApi;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
@@ -41,7 +41,7 @@ final class VenueIT {
         try (TestNode victim = cluster.start("data");
                 TestNode survivor = cluster.start("data")) {
             Node node = survivor.node();
-            List<Tape> tapes = Stream.of(Dialect.values())
+            List<Tape> tapes = Stream.of(VenueApi.values())
                     .map(dialect -> Tape.generated(dialect, 2_000, 1_723_161_255_000L))
                     .toList();
             List<ReplayVenue> venues = tapes.stream()
@@ -61,7 +61,7 @@ final class VenueIT {
             tapes.forEach(tape -> assertExact(node, tape, 3_400));
             // The test cannot see when the survivor has its snapshot of Binance.
             tapes.stream()
-                    .filter(tape -> tape.dialect() != Dialect.BINANCE)
+                    .filter(tape -> tape.dialect() != VenueApi.BINANCE)
                     .forEach(tape -> assertQuotes(node, tape, 3_004, 3_400));
 
             venues.forEach(venue -> venue.disconnect(400));

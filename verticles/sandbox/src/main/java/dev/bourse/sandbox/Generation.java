@@ -1,7 +1,8 @@
 package dev.bourse.sandbox;
 
-import dev.bourse.binance.BinanceDoor;
-import dev.bourse.binance.BinanceOptions;
+import dev.bourse.dialect.Dialect;
+import dev.bourse.dialect.DialectServer;
+import dev.bourse.dialect.Dialects;
 import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.EmbeddedGateway;
 import dev.bourse.gateway.GatewayOptions;
@@ -16,8 +17,8 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.front.Backend;
 import dev.bourse.sandbox.front.Backends;
-import dev.bourse.sandbox.front.Door;
 import dev.bourse.sandbox.front.FaultMarket;
 import dev.bourse.sandbox.market.HouseFaults;
 import dev.bourse.sandbox.market.MarketBlueprint;
@@ -29,9 +30,10 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -50,11 +52,11 @@ final class Generation implements Backends {
     private final SandboxMarket market;
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
     private final Deque<Supplier<Future<Void>>> stops = new ArrayDeque<>();
-    private final Map<Door, Future<Integer>> demanded = new EnumMap<>(Door.class);
+    private final Map<Backend, Future<Integer>> demanded = new HashMap<>();
+    private final Map<Backend, Integer> ports = new ConcurrentHashMap<>();
     private boolean stopping;
     private @Nullable EmbeddedGateway gateway;
     private @Nullable EmbeddedMarketData marketData;
-    private int binancePort;
 
     /** The resources that all generations of a sandbox share, because they are slow to create. */
     record Shared(
@@ -103,12 +105,14 @@ final class Generation implements Backends {
                 market.outputs(),
                 market,
                 () -> market.now() * 1_000,
-                () -> port(Door.PAGE).map(port -> Origin.parse("http://127.0.0.1:" + port)));
+                () -> port(Backend.PAGE).map(port -> Origin.parse("http://127.0.0.1:" + port)));
         return EmbeddedGateway.deploy(
                         vertx, shared.gateway(), shared.gatewayContract(), from.stores(), core, Clock.SYSTEM, telemetry)
                 .compose(deployed -> {
                     gateway = deployed;
                     stops.push(deployed::undeploy);
+                    ports.put(Backend.GATEWAY, deployed.port());
+                    ports.put(Backend.BINARY, deployed.binaryPort());
                     marketData = new EmbeddedMarketData(
                             shared.marketData(),
                             shared.marketDataContract(),
@@ -119,20 +123,28 @@ final class Generation implements Backends {
                             telemetry);
                     return vertx.deployVerticle(marketData).onSuccess(id -> stops.push(() -> vertx.undeploy(id)));
                 })
-                .compose(deployed -> openBinance())
+                .compose(deployed -> {
+                    ports.put(Backend.MARKETDATA, marketData().port());
+                    return Future.all(Dialects.ALL.stream().map(this::open).toList());
+                })
                 .compose(deployed -> market.begin(from.pace(), marketData()::publish));
     }
 
-    /** It does not wait for a first client, because its candles need all outputs. */
-    private Future<Integer> openBinance() {
-        BinanceDoor door = new BinanceDoor(
+    /** A dialect does not wait for a first client, because its candles need all outputs. */
+    private Future<Integer> open(Dialect dialect) {
+        DialectServer server = DialectServer.start(
+                dialect.name(),
+                dialect.sandboxApi(),
                 gateway().parts(),
-                BinanceOptions.LOOPBACK,
                 Clock.SYSTEM,
                 market.limits().past(),
                 telemetry);
-        stops.push(door::stop);
-        return door.start().onSuccess(port -> binancePort = port);
+        stops.push(server::stop);
+        return server.port().andThen((port, failure) -> {
+            if (failure == null) {
+                ports.put(new Backend(dialect.name()), port);
+            }
+        });
     }
 
     SandboxMarket drivenMarket() {
@@ -154,18 +166,16 @@ final class Generation implements Backends {
     }
 
     @Override
-    public Future<Integer> port(Door door) {
-        return switch (door) {
-            case GATEWAY -> Future.succeededFuture(gateway().port());
-            case BINARY -> Future.succeededFuture(gateway().binaryPort());
-            case MARKETDATA -> Future.succeededFuture(marketData().port());
-            case BINANCE -> Future.succeededFuture(binancePort);
-            case FIX -> onDemand(door, this::startFix);
-            case PAGE ->
-                shared.page()
-                        ? onDemand(door, this::startPage)
-                        : Future.failedFuture(Problem.of(ErrorCode.UNKNOWN_PATH));
-        };
+    public Future<Integer> port(Backend backend) {
+        if (backend.equals(Backend.FIX)) {
+            return onDemand(backend, this::startFix);
+        }
+        if (backend.equals(Backend.PAGE)) {
+            return shared.page()
+                    ? onDemand(backend, this::startPage)
+                    : Future.failedFuture(Problem.of(ErrorCode.UNKNOWN_PATH));
+        }
+        return Future.succeededFuture(Objects.requireNonNull(ports.get(backend)));
     }
 
     @Override
@@ -174,10 +184,10 @@ final class Generation implements Backends {
     }
 
     /** Starts an API when its first client arrives, so that other users pay for it with neither time nor memory. */
-    private synchronized Future<Integer> onDemand(Door door, Supplier<Future<Integer>> start) {
+    private synchronized Future<Integer> onDemand(Backend backend, Supplier<Future<Integer>> start) {
         return stopping
                 ? Future.failedFuture(Problem.of(ErrorCode.UNAVAILABLE, "The sandbox was reset, restored or stopped"))
-                : demanded.computeIfAbsent(door, _ -> start.get());
+                : demanded.computeIfAbsent(backend, _ -> start.get());
     }
 
     private Future<Integer> startFix() {

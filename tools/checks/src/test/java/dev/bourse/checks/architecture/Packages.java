@@ -100,6 +100,8 @@ final class Packages {
             "web.site",
             "web.storage",
             "web.stream",
+            "dialect",
+            "dialect.market",
             "binance..",
             "fix",
             "fix.session",

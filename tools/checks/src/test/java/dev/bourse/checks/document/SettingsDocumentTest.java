@@ -2,9 +2,9 @@ package dev.bourse.checks.document;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.binance.BinanceGroup;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
+import dev.bourse.dialect.DialectGroup;
 import dev.bourse.exchange.ExchangeGroup;
 import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.GatewayGroup;
@@ -122,7 +122,7 @@ class SettingsDocumentTest {
                 new ClassificationGroup(),
                 new WebGroup(),
                 new ExchangeGroup(),
-                BinanceGroup.including(new GatewayGroup()),
+                DialectGroup.including(new GatewayGroup()),
                 new MarketDataGroup(settings -> {
                     throw new IllegalStateException("this test starts no groups");
                 }),

@@ -1,8 +1,8 @@
 package dev.bourse.cli.cluster;
 
-import dev.bourse.binance.BinanceGroup;
 import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
+import dev.bourse.dialect.DialectGroup;
 import dev.bourse.exchange.ExchangeApplication;
 import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.GatewayApplication;
@@ -48,7 +48,7 @@ public enum GroupName {
             case CLASSIFICATION -> new ClassificationGroup();
             case WEB -> new WebGroup();
             case EXCHANGE -> ExchangeApplication.group();
-            case GATEWAY -> BinanceGroup.including(GatewayApplication.group());
+            case GATEWAY -> DialectGroup.including(GatewayApplication.group());
             case MARKETDATA -> MarketDataApplication.group();
             case HISTORY -> new HistoryGroup();
             case REPORTING -> new ReportingGroup();

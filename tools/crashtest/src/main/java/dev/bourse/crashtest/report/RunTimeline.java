@@ -3,10 +3,11 @@ package dev.bourse.crashtest.report;
 import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.verdict.TrialResult;
-import dev.bourse.sandbox.fault.ClientProtocol;
-import dev.bourse.sandbox.fault.ClientRequest;
-import dev.bourse.sandbox.fault.ClientRequest.Action;
-import dev.bourse.sandbox.fault.StreamReport;
+import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.dialect.wire.ClientRequest.Action;
+import dev.bourse.dialect.wire.StreamReport;
+import dev.bourse.dialect.wire.VenueAnswer.Outcome;
+import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
 import dev.bourse.sandbox.fault.TranscriptEntry.Connected;
@@ -16,20 +17,16 @@ import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
 import dev.bourse.sandbox.fault.TranscriptEntry.Received;
 import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
-import dev.bourse.sandbox.fault.VenueAnswer.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** A run as rows in the order of time: what the program sent and received, beside what happened at the exchange. */
 final class RunTimeline {
-    private static final Set<ClientProtocol> BINANCE =
-            Set.of(ClientProtocol.BINANCE_REST, ClientProtocol.BINANCE_SOCKET);
 
     /** The subject of a row. */
     enum Lane {
@@ -55,8 +52,7 @@ final class RunTimeline {
     static List<Line> of(TrialResult run) {
         RunTimeline timeline = new RunTimeline();
         List<Line> lines = timeline.lines;
-        boolean binance = run.evidence().transcript().entries().stream()
-                .anyMatch(entry -> entry instanceof Requested sent && BINANCE.contains(sent.protocol()));
+        String api = tradingApi(run.evidence().transcript());
         run.evidence().transcript().entries().forEach(timeline::add);
         run.evidence().output().lines().stream()
                 .filter(line -> !line.text().isBlank())
@@ -64,7 +60,7 @@ final class RunTimeline {
         run.evidence().history().moments().stream()
                 .filter(moment -> !moment.events().isEmpty())
                 .forEach(moment ->
-                        lines.add(new Line(moment.micros(), Lane.EXCHANGE, events(moment, binance), account(moment))));
+                        lines.add(new Line(moment.micros(), Lane.EXCHANGE, events(moment, api), account(moment))));
         run.findings()
                 .forEach(finding -> lines.add(
                         new Line(finding.micros(), Lane.FINDING, finding.phrase(), "expected: " + finding.rule())));
@@ -161,13 +157,20 @@ final class RunTimeline {
                 "");
     }
 
+    /** The API through which the program has placed its first order. */
+    private static String tradingApi(Transcript transcript) {
+        for (TranscriptEntry entry : transcript.entries()) {
+            if (entry instanceof Requested sent && sent.request().action() == ClientRequest.Action.ORDER) {
+                return sent.protocol().api();
+            }
+        }
+        return "";
+    }
+
     /** Refers to orders by the ids that the program knows. */
-    private static String events(Moment moment, boolean binance) {
+    private static String events(Moment moment, String api) {
         return moment.events().stream()
-                .map(event -> words(
-                        "Order",
-                        binance ? event.order().binanceId() : event.order().id(),
-                        event.text()))
+                .map(event -> words("Order", event.order().idIn(api), event.text()))
                 .collect(Collectors.joining("\n"));
     }
 

@@ -2,7 +2,9 @@ package dev.bourse.crashtest.truth;
 
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The truth about one account. Times are microseconds on the wall clock, as in a transcript.
@@ -27,14 +29,14 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
      * An order as the core knows it.
      *
      * @param micros when it was accepted
-     * @param binanceId its id in the API that is compatible with Binance's
+     * @param dialectIds its ids in the compatible APIs, by the name of the dialect
      * @param side {@code buy} or {@code sell}
      * @param terms such as {@code buy 10 ACME at 99.5}
      */
     public record TrueOrder(
             long micros,
             String id,
-            String binanceId,
+            Map<String, String> dialectIds,
             String clientOrderId,
             String symbol,
             String side,
@@ -42,7 +44,12 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
             boolean open,
             boolean traded) {
         public List<String> ids() {
-            return List.of(id, binanceId);
+            return Stream.concat(Stream.of(id), dialectIds.values().stream()).toList();
+        }
+
+        /** The id by which the clients of an API know it. */
+        public String idIn(String api) {
+            return dialectIds.getOrDefault(api, id);
         }
     }
 

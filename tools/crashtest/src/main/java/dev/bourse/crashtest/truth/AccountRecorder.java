@@ -24,8 +24,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongFunction;
 import java.util.function.LongSupplier;
-import java.util.function.LongUnaryOperator;
 import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 
@@ -40,7 +40,7 @@ public final class AccountRecorder {
 
     private final int account;
     private final LongSupplier wallMicros;
-    private final LongUnaryOperator binanceIds;
+    private final LongFunction<Map<String, String>> dialectIds;
     private final ReadModel model = new ReadModel(SHORT_MEMORY, this::onEvent);
     private final Map<String, Stake> stakes = new TreeMap<>();
     private final Map<Long, TrueOrder> orders = new LinkedHashMap<>();
@@ -78,10 +78,11 @@ public final class AccountRecorder {
         }
     }
 
-    public AccountRecorder(int account, LongSupplier wallMicros, LongUnaryOperator binanceIds) {
+    /** @param dialectIds gives the ids of an order by the name of the dialect */
+    public AccountRecorder(int account, LongSupplier wallMicros, LongFunction<Map<String, String>> dialectIds) {
         this.account = account;
         this.wallMicros = wallMicros;
-        this.binanceIds = binanceIds;
+        this.dialectIds = dialectIds;
     }
 
     /** Takes each output, from the first one on. */
@@ -135,7 +136,7 @@ public final class AccountRecorder {
         TrueOrder after = new TrueOrder(
                 accepted,
                 Long.toString(order.id()),
-                Long.toString(binanceIds.applyAsLong(order.id())),
+                dialectIds.apply(order.id()),
                 order.clientOrderId(),
                 order.instrument().symbol(),
                 word(order.side()),

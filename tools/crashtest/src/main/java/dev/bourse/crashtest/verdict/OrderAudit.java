@@ -1,18 +1,18 @@
 package dev.bourse.crashtest.verdict;
 
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
-import dev.bourse.sandbox.fault.ClientRequest;
-import dev.bourse.sandbox.fault.ClientRequest.Action;
+import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.dialect.wire.ClientRequest.Action;
+import dev.bourse.dialect.wire.StreamReport;
+import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.sandbox.fault.FaultKind;
-import dev.bourse.sandbox.fault.StreamReport;
 import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
 import dev.bourse.sandbox.fault.TranscriptEntry.Received;
 import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
-import dev.bourse.sandbox.fault.VenueAnswer;
-import dev.bourse.sandbox.fault.VenueAnswer.Outcome;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;

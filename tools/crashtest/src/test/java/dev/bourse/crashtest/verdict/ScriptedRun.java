@@ -4,12 +4,14 @@ import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.truth.Exposure;
-import dev.bourse.sandbox.fault.ClientProtocol;
-import dev.bourse.sandbox.fault.ClientRequest;
-import dev.bourse.sandbox.fault.ClientRequest.Action;
+import dev.bourse.dialect.wire.ClientProtocol;
+import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.dialect.wire.ClientRequest.Action;
+import dev.bourse.dialect.wire.StreamReport;
+import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultScript;
-import dev.bourse.sandbox.fault.StreamReport;
 import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
@@ -17,8 +19,6 @@ import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
 import dev.bourse.sandbox.fault.TranscriptEntry.Received;
 import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
-import dev.bourse.sandbox.fault.VenueAnswer;
-import dev.bourse.sandbox.fault.VenueAnswer.Outcome;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,6 +32,8 @@ import java.util.stream.Stream;
 
 /** The evidence of a run, written by hand. Each step takes a second, and each order buys 10 ACME. */
 public final class ScriptedRun {
+    private static final ClientProtocol SOCKET = ClientProtocol.socket("binance", ClientProtocol.Reports.UNNUMBERED);
+
     private final Transcript.Recorder transcript = new Transcript.Recorder();
     private final List<Moment> moments = new ArrayList<>(List.of(new Moment(0, List.of(), List.of())));
     private final List<TrueOrder> orders = new ArrayList<>();
@@ -49,7 +51,15 @@ public final class ScriptedRun {
         String id = Integer.toString(orders.size() + 1);
         call(new ClientRequest(Action.ORDER, "order.place", "ACME", "buy", "10", price, "c" + id, "", ""), id, faults);
         orders.add(new TrueOrder(
-                now, "core" + id, id, "c" + id, "ACME", "buy", "buy 10 ACME", !price.isEmpty(), price.isEmpty()));
+                now,
+                "core" + id,
+                Map.of(SOCKET.api(), id),
+                "c" + id,
+                "ACME",
+                "buy",
+                "buy 10 ACME",
+                !price.isEmpty(),
+                price.isEmpty()));
         return this;
     }
 
@@ -58,7 +68,7 @@ public final class ScriptedRun {
     }
 
     ScriptedRun cancelsDuringAnOutage(String id) {
-        transcript.add(new Requested(tick(), ++calls, ClientProtocol.BINANCE_SOCKET, cancel(id)));
+        transcript.add(new Requested(tick(), ++calls, SOCKET, cancel(id)));
         transcript.add(new Received(now, calls, Outcome.REFUSED, ""));
         return this;
     }
@@ -74,7 +84,7 @@ public final class ScriptedRun {
     private ScriptedRun call(ClientRequest request, String orderId, String... faults) {
         long call = ++calls;
         tick();
-        transcript.add(new Requested(now, call, ClientProtocol.BINANCE_SOCKET, request));
+        transcript.add(new Requested(now, call, SOCKET, request));
         List<String> kinds = List.of(faults);
         kinds.forEach(kind -> transcript.add(
                 new Fired(now, call, fault(kind, request.action().name().toLowerCase(Locale.ROOT)))));
@@ -89,7 +99,7 @@ public final class ScriptedRun {
     ScriptedRun hearsOfAFill(String id) {
         transcript.add(new Reported(
                 tick(),
-                ClientProtocol.BINANCE_SOCKET,
+                SOCKET,
                 new StreamReport("TRADE", id, "", "10", "99"),
                 Handling.DELIVERED));
         return this;

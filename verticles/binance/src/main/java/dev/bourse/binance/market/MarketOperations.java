@@ -8,14 +8,13 @@ import dev.bourse.binance.protocol.BinanceRequest.Action;
 import dev.bourse.binance.protocol.HistoryRange;
 import dev.bourse.binance.protocol.SymbolFilters;
 import dev.bourse.binance.trading.PreventionMode;
-import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.dialect.TradingVenue;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.marketdata.trade.TradeRing;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Set;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.LongStream;
 
@@ -28,21 +27,16 @@ public final class MarketOperations {
     /** REST has the fields of a kline as a row, in this order. */
     private static final List<String> KLINE_ROW = List.of("t", "o", "h", "l", "c", "v", "T", "q", "n", "V", "Q", "B");
 
-    private final ExchangeService exchange;
-    private final PublicMarketHost host;
+    private final TradingVenue venue;
     private final PublishedDepth depth;
-    private final LongSupplier marketMicros;
 
     private interface SymbolQuery {
         Object answer(SymbolMarket symbol, long now);
     }
 
-    public MarketOperations(
-            ExchangeService exchange, PublicMarketHost host, PublishedDepth depth, LongSupplier marketMicros) {
-        this.exchange = exchange;
-        this.host = host;
+    public MarketOperations(TradingVenue venue, PublishedDepth depth) {
+        this.venue = venue;
         this.depth = depth;
-        this.marketMicros = marketMicros;
     }
 
     /** The symbols of {@code exchangeInfo}. */
@@ -145,14 +139,12 @@ public final class MarketOperations {
         List<Integer> ids =
                 chosen(parameters).stream().map(ListedInstrument::id).toList();
         boolean single = parameters.has("symbol");
-        return () -> exchange.caughtUp()
-                .compose(caughtUp -> host.ask(market -> {
-                    long now = Math.max(market.time(), marketMicros.getAsLong());
-                    List<Object> answers = ids.stream()
-                            .map(id -> query.answer(market.symbol(id), now))
-                            .toList();
-                    return single ? answers.getFirst() : answers;
-                }));
+        return () -> venue.readMarket((market, now) -> {
+            List<Object> answers = ids.stream()
+                    .map(id -> query.answer(SymbolMarket.of(market, id), now))
+                    .toList();
+            return single ? answers.getFirst() : answers;
+        });
     }
 
     private List<ListedInstrument> chosen(BinanceParameters parameters) {
@@ -172,7 +164,7 @@ public final class MarketOperations {
     }
 
     private List<ListedInstrument> named(BinanceParameters parameters) {
-        ReadModel model = exchange.model();
+        ReadModel model = venue.model();
         if (!parameters.has("symbols")) {
             return parameters.has("symbol")
                     ? List.of(model.tradable(parameters.text("symbol")))

@@ -3,16 +3,15 @@ package dev.bourse.binance.market;
 import static dev.bourse.binance.protocol.BinanceNumbers.decimal;
 import static dev.bourse.binance.protocol.BinanceNumbers.millis;
 
-import dev.bourse.binance.market.CandleSums.Sum;
 import dev.bourse.binance.protocol.BinanceNumbers;
 import dev.bourse.binance.protocol.HistoryRange;
-import dev.bourse.exchange.book.MarketBook;
+import dev.bourse.dialect.market.BookChanges;
+import dev.bourse.dialect.market.CandleSums;
+import dev.bourse.dialect.market.CandleSums.Sum;
+import dev.bourse.dialect.market.PublicMarket;
+import dev.bourse.dialect.market.SymbolData;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.market.bar.Period;
-import dev.bourse.marketdata.candle.CandleRing;
-import dev.bourse.marketdata.candle.Candles;
-import dev.bourse.marketdata.market.BookSnapshot;
-import dev.bourse.marketdata.market.InstrumentMarket;
 import dev.bourse.marketdata.trade.Prices;
 import dev.bourse.marketdata.trade.Trade;
 import dev.bourse.marketdata.trade.TradeRing;
@@ -23,15 +22,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.IntStream;
 
 /** The book, trades, klines and tickers of a symbol as Binance's JSON. Valid until the market changes. */
 final class SymbolMarket {
-    private final InstrumentMarket market;
-    private final Optional<Candles> takerBuys;
+    private final SymbolData data;
     private final Step tick;
     private final Step lot;
-    private final long firstTradeId;
 
     /** The level of detail of a ticker. */
     enum TickerForm {
@@ -40,31 +36,30 @@ final class SymbolMarket {
         FULL
     }
 
-    /** @param unread outputs that the model has never seen. There were fewer trades than that, so no id comes twice */
-    SymbolMarket(InstrumentMarket market, Optional<Candles> takerBuys, long unread) {
-        this.market = market;
-        this.takerBuys = takerBuys;
-        tick = new Step(market.definition().tickSize());
-        lot = new Step(market.definition().lotSize());
-        firstTradeId = unread + 1;
+    SymbolMarket(SymbolData data) {
+        this.data = data;
+        tick = data.tick();
+        lot = data.lot();
+    }
+
+    static SymbolMarket of(PublicMarket market, int instrument) {
+        return new SymbolMarket(market.symbol(instrument));
     }
 
     String name() {
-        return market.definition().symbol();
+        return data.symbol();
     }
 
-    /** The number of an output, so it is the same on all gateways. */
     long updateId() {
-        return market.number();
+        return data.number();
     }
 
     TradeRing trades() {
-        return market.trades();
+        return data.trades();
     }
 
-    /** Clients find gaps by these ids, so they count the trades of one symbol, unlike the ids of matches. */
     long tradeId(long index) {
-        return firstTradeId + index;
+        return data.tradeId(index);
     }
 
     /** The beginning of an event in a stream. */
@@ -72,12 +67,12 @@ final class SymbolMarket {
         return JsonObject.of("e", type, "E", millis(micros), "s", name());
     }
 
-    BookSnapshot book() {
-        return BookSnapshot.of(market.book(), Integer.MAX_VALUE, market.number(), market.time());
-    }
-
-    List<String> level(long price, long lots) {
-        return List.of(decimal(tick, price), decimal(lot, lots));
+    JsonObject depthUpdate(BookChanges.Change change) {
+        return event("depthUpdate", change.time())
+                .put("U", change.from())
+                .put("u", change.to())
+                .put("b", rows(change.bids()))
+                .put("a", rows(change.asks()));
     }
 
     JsonObject depth(int levels) {
@@ -121,18 +116,17 @@ final class SymbolMarket {
 
     /** The klines that begin in a range, oldest first and without holes, in the form of the stream. */
     List<JsonObject> klines(KlineInterval interval, HistoryRange range, long now) {
-        CandleRing ring = market.candles().ring(interval.parts());
-        CandleSums all = sums(ring.period());
+        CandleSums all = data.candles(interval.parts());
         if (all.oldest().isEmpty()) {
             return List.of();
         }
         long oldest = all.oldest().getAsLong();
-        long known = ring.hasOverwritten() ? interval.start(oldest - 1, 1) : interval.start(oldest, 0);
+        long known = all.hasOverwritten() ? interval.start(oldest - 1, 1) : interval.start(oldest, 0);
         long first = Math.max(known, interval.start(range.from() - 1, 1));
         long last = interval.start(Math.min(now, range.until() - 1), 0);
         long start = range.oldestFirst() ? Math.min(last, interval.start(first, range.limit() - 1)) : last;
 
-        Optional<CandleSums> bought = takerBuys.map(candles -> new CandleSums(candles.ring(ring.period()), 0));
+        Optional<CandleSums> bought = data.takerBuys(interval.parts());
         List<JsonObject> klines = new ArrayList<>();
         for (; start >= first && klines.size() < range.limit(); start = interval.start(start, -1)) {
             Sum sum = all.of(start, interval.start(start, 1));
@@ -145,16 +139,17 @@ final class SymbolMarket {
     Sum window(String size, long now) {
         long length = KlineInterval.lengthOf(size);
         Period parts = length > TimeUnit.DAYS.toMicros(1) ? Period.HOUR : Period.MINUTE;
-        return sums(parts).of(now - length - Math.floorMod(now, parts.seconds() * KlineInterval.SECOND), now + 1);
+        long from = now - length - Math.floorMod(now, parts.seconds() * KlineInterval.SECOND);
+        return data.candles(parts).of(from, now + 1);
     }
 
     Sum current(KlineInterval interval, long now) {
-        return sums(interval.parts()).of(interval.start(now, 0), interval.start(now, 1));
+        return data.candles(interval.parts()).of(interval.start(now, 0), interval.start(now, 1));
     }
 
     JsonObject averagePrice(long now) {
         return JsonObject.of("mins", 5, "price", average(window("5m", now)))
-                .put("closeTime", millis(lastTrade().map(Trade::time).orElse(now)));
+                .put("closeTime", millis(data.lastTrade().map(Trade::time).orElse(now)));
     }
 
     JsonObject ticker(Sum sum, TickerForm form) {
@@ -172,7 +167,7 @@ final class SymbolMarket {
             json.put("prevClosePrice", decimal(tick, sum.previousClose()))
                     .put(
                             "lastQty",
-                            decimal(lot, lastTrade().map(Trade::quantity).orElse(0L)))
+                            decimal(lot, data.lastTrade().map(Trade::quantity).orElse(0L)))
                     .mergeIn(bookTicker());
         }
         return json.put("openPrice", decimal(tick, prices.open()))
@@ -180,9 +175,9 @@ final class SymbolMarket {
                 .put("lowPrice", decimal(tick, prices.low()))
                 .put("lastPrice", decimal(tick, prices.close()))
                 .put("volume", decimal(lot, sum.volume()))
-                .put("quoteVolume", decimal(value(sum)))
-                .put("openTime", sum.openMillis())
-                .put("closeTime", sum.closeMillis())
+                .put("quoteVolume", decimal(data.value(sum)))
+                .put("openTime", millis(sum.from()))
+                .put("closeTime", millis(sum.until() - 1))
                 .put("firstId", sum.firstId())
                 .put("lastId", sum.lastId())
                 .put("count", sum.trades());
@@ -190,7 +185,7 @@ final class SymbolMarket {
 
     private JsonObject kline(KlineInterval interval, Sum sum, Optional<Sum> bought, long now) {
         Prices prices = sum.prices();
-        return JsonObject.of("t", sum.openMillis(), "T", sum.closeMillis(), "s", name(), "i", interval.word())
+        return JsonObject.of("t", millis(sum.from()), "T", millis(sum.until() - 1), "s", name(), "i", interval.word())
                 .put("f", sum.firstId())
                 .put("L", sum.lastId())
                 .put("o", decimal(tick, prices.open()))
@@ -200,35 +195,28 @@ final class SymbolMarket {
                 .put("v", decimal(lot, sum.volume()))
                 .put("n", sum.trades())
                 .put("x", sum.until() <= now)
-                .put("q", decimal(value(sum)))
+                .put("q", decimal(data.value(sum)))
                 .put("V", decimal(lot, bought.map(Sum::volume).orElse(0L)))
-                .put("Q", decimal(bought.map(this::value).orElse(BigDecimal.ZERO)))
+                .put("Q", decimal(bought.map(data::value).orElse(BigDecimal.ZERO)))
                 .put("B", "0");
     }
 
     private List<List<String>> side(boolean buy, int levels) {
-        MarketBook book = market.book();
-        return IntStream.range(0, Math.min(levels, book.levelCount(buy)))
-                .mapToObj(position -> level(book.price(buy, position), book.displayed(buy, position)))
-                .toList();
+        return rows(data.levels(buy, levels));
     }
 
-    private CandleSums sums(Period period) {
-        return new CandleSums(market.candles().ring(period), tradeId(trades().count() - 1));
+    private List<List<String>> rows(List<SymbolData.Level> levels) {
+        return levels.stream().map(each -> level(each.price(), each.quantity())).toList();
     }
 
-    private Optional<Trade> lastTrade() {
-        return trades().between(Long.MIN_VALUE, Long.MAX_VALUE, 1).stream().findFirst();
-    }
-
-    private BigDecimal value(Sum sum) {
-        return new BigDecimal(sum.turnover()).multiply(tick.size()).multiply(lot.size());
+    private List<String> level(long price, long lots) {
+        return List.of(decimal(tick, price), decimal(lot, lots));
     }
 
     private String average(Sum sum) {
         return sum.volume() == 0
                 ? decimal(tick, sum.prices().close())
-                : decimal(value(sum)
+                : decimal(data.value(sum)
                         .divide(
                                 lot.times(sum.volume()),
                                 Math.max(BinanceNumbers.PLACES, tick.size().scale()),

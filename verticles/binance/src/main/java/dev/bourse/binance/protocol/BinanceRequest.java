@@ -1,11 +1,13 @@
 package dev.bourse.binance.protocol;
 
-import dev.bourse.gateway.access.Principal;
-import dev.bourse.platform.http.limit.Address;
+import dev.bourse.dialect.AccountTrader;
+import dev.bourse.dialect.Caller;
+import dev.bourse.dialect.TradingVenue;
+import dev.bourse.gateway.model.ListedInstrument;
 import io.vertx.core.Future;
 
 /** A request whose caller is known, whether it came over REST or the WebSocket API. */
-public record BinanceRequest(Principal principal, Address address, BinanceParameters parameters) {
+public record BinanceRequest(Caller caller, BinanceParameters parameters) {
     /** Reads the parameters of an operation. It changes nothing, so that the request can still be refused. */
     @FunctionalInterface
     public interface Reader {
@@ -22,5 +24,14 @@ public record BinanceRequest(Principal principal, Address address, BinanceParame
         static Action answering(Object result) {
             return () -> Future.succeededFuture(result);
         }
+    }
+
+    public AccountTrader trader() {
+        return caller.trader();
+    }
+
+    /** The instrument that the parameter {@code symbol} names. */
+    public ListedInstrument instrument(TradingVenue venue) {
+        return venue.model().tradable(parameters.text("symbol"));
     }
 }

@@ -1,10 +1,9 @@
 package dev.bourse.binance.protocol;
 
 import static dev.bourse.binance.protocol.BinanceNumbers.decimal;
-import static dev.bourse.exchange.order.OrderOptions.MAX_TRAILING_BPS;
+import static dev.bourse.dialect.OrderLimits.MAX_TRAILING_BPS;
 
-import dev.bourse.exchange.account.Money;
-import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.dialect.OrderLimits;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Rules;
 import io.vertx.core.json.JsonObject;
@@ -37,9 +36,9 @@ public record SymbolFilters(ListedInstrument instrument) {
                         .put("minTrailingBelowDelta", 1)
                         .put("maxTrailingBelowDelta", MAX_TRAILING_BPS),
                 filter("NOTIONAL")
-                        .put("minNotional", decimal(minValue()))
+                        .put("minNotional", decimal(limits().minValue()))
                         .put("applyMinToMarket", true)
-                        .put("maxNotional", decimal(maxValue()))
+                        .put("maxNotional", decimal(limits().maxValue()))
                         .put("applyMaxToMarket", true)
                         .put("avgPriceMins", 0)));
         Rules rules = instrument.rules();
@@ -69,7 +68,7 @@ public record SymbolFilters(ListedInstrument instrument) {
     /** Reads a quantity that passes its filter. */
     public BigDecimal quantity(BinanceParameters parameters, String name) {
         return check(
-                "LOT_SIZE", name, parameters.decimal(name), instrument.lot().size(), maxQuantity());
+                "LOT_SIZE", name, parameters.decimal(name), instrument.lot().size(), limits().maxQuantity());
     }
 
     /** Reads the most that an order may trade for. What is below the currency's smallest unit can buy nothing. */
@@ -88,10 +87,12 @@ public record SymbolFilters(ListedInstrument instrument) {
 
     /** Fails if an order is worth too little or too much. */
     public void checkValue(BigDecimal value) {
-        if (value.signum() == 0 || value.compareTo(minValue()) < 0 || value.compareTo(maxValue()) > 0) {
+        BigDecimal min = limits().minValue();
+        BigDecimal max = limits().maxValue();
+        if (value.signum() == 0 || value.compareTo(min) < 0 || value.compareTo(max) > 0) {
             throw BinanceError.filter("NOTIONAL")
                     .because("The value must be from %s to %s and not 0, but is %s"
-                            .formatted(decimal(minValue()), decimal(maxValue()), decimal(value)));
+                            .formatted(decimal(min), decimal(max), decimal(value)));
         }
     }
 
@@ -113,25 +114,12 @@ public record SymbolFilters(ListedInstrument instrument) {
         String lot = decimal(instrument.lot(), 1);
         return filter(type)
                 .put("minQty", lot)
-                .put("maxQty", decimal(maxQuantity()))
+                .put("maxQty", decimal(limits().maxQuantity()))
                 .put("stepSize", lot);
     }
 
-    private BigDecimal maxQuantity() {
-        return instrument.lot().times(limit(instrument.rules().maxOrderQuantity(), OrderRequest.MAX_QUANTITY));
-    }
-
-    private BigDecimal minValue() {
-        return instrument.quote().step().times(instrument.bounds().minOrderValue());
-    }
-
-    private BigDecimal maxValue() {
-        return instrument.quote().step().times(limit(instrument.rules().maxOrderValue(), Money.MAX));
-    }
-
-    /** A rule of 0 is no limit, and one of -1 allows nothing. */
-    private static long limit(long rule, long highest) {
-        return rule == 0 ? highest : Math.max(0, rule);
+    private OrderLimits limits() {
+        return new OrderLimits(instrument);
     }
 
     private static JsonObject filter(String type) {

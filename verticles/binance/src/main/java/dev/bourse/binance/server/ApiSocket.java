@@ -5,9 +5,8 @@ import dev.bourse.binance.protocol.BinanceOperation;
 import dev.bourse.binance.protocol.BinanceParameters;
 import dev.bourse.binance.protocol.BinanceRequest;
 import dev.bourse.binance.protocol.BinanceRequest.Action;
-import dev.bourse.binance.trading.TraderAccess;
+import dev.bourse.binance.trading.OrderDirectory;
 import dev.bourse.binance.trading.UserDataStream;
-import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.platform.http.ExactJson;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -31,8 +30,7 @@ final class ApiSocket extends BinanceSocket {
 
     private final Address address;
     private final OperationReaders readers;
-    private final TraderAccess traders;
-    private final EventStreams events;
+    private final OrderDirectory directory;
     private final Clock clock;
     private final boolean showsLimits;
     private final long connectedMillis;
@@ -52,14 +50,12 @@ final class ApiSocket extends BinanceSocket {
             WebSocketConnection connection,
             Address address,
             OperationReaders readers,
-            TraderAccess traders,
-            EventStreams events,
+            OrderDirectory directory,
             boolean showsLimits) {
         super(connection);
         this.address = address;
         this.readers = readers;
-        this.traders = traders;
-        this.events = events;
+        this.directory = directory;
         this.showsLimits = showsLimits;
         clock = readers.clock();
         connectedMillis = clock.millis();
@@ -91,7 +87,7 @@ final class ApiSocket extends BinanceSocket {
     void check() {
         super.check();
         Map.copyOf(subscriptions).forEach((id, stream) -> {
-            if (!readers.admission().isLive(stream.principal())) {
+            if (!stream.caller().isLive()) {
                 end(id);
             }
         });
@@ -150,18 +146,16 @@ final class ApiSocket extends BinanceSocket {
     }
 
     private JsonObject subscribe(BinanceRequest request) {
-        String user = request.principal().user();
+        String user = request.caller().user();
         if (subscriptions.values().stream()
-                .anyMatch(stream -> stream.principal().user().equals(user))) {
+                .anyMatch(stream -> stream.caller().user().equals(user))) {
             throw BinanceError.of(-2035, "User Data Stream subscription already active.");
         }
         if (subscriptions.size() == MAX_SUBSCRIPTIONS) {
             throw BinanceError.of(-2042, "Maximum subscription ID reached for this connection.");
         }
         subscriptions.put(
-                nextSubscription,
-                new UserDataStream(
-                        traders, events, request, readers.admission()::isLive, connection, nextSubscription));
+                nextSubscription, new UserDataStream(directory, request.caller(), connection, nextSubscription));
         return JsonObject.of("subscriptionId", nextSubscription++);
     }
 

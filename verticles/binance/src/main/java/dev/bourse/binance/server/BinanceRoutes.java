@@ -1,11 +1,10 @@
 package dev.bourse.binance.server;
 
-import dev.bourse.binance.market.MarketBroadcast;
 import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.binance.protocol.BinanceOperation;
 import dev.bourse.binance.protocol.BinanceParameters;
-import dev.bourse.binance.trading.TraderAccess;
-import dev.bourse.gateway.trading.EventStreams;
+import dev.bourse.binance.trading.OrderDirectory;
+import dev.bourse.dialect.market.MarketBroadcast;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.limit.Address;
@@ -41,22 +40,19 @@ public final class BinanceRoutes {
     private final OperationReaders readers;
     private final RequestAdmission admission;
     private final MarketBroadcast broadcast;
-    private final TraderAccess traders;
-    private final EventStreams events;
+    private final OrderDirectory directory;
     private final SocketClients<BinanceSocket> sockets;
     private final StreamShares shares = new StreamShares();
 
     public BinanceRoutes(
             OperationReaders readers,
             MarketBroadcast broadcast,
-            TraderAccess traders,
-            EventStreams events,
+            OrderDirectory directory,
             SocketServer.Limits limits,
             Telemetry telemetry) {
         this.readers = readers;
         this.broadcast = broadcast;
-        this.traders = traders;
-        this.events = events;
+        this.directory = directory;
         admission = readers.admission();
         sockets = new SocketClients<>(
                 "binance",
@@ -119,7 +115,7 @@ public final class BinanceRoutes {
             sockets.accept(
                     context,
                     Party.of(address),
-                    connection -> new ApiSocket(connection, address, readers, traders, events, showsLimits));
+                    connection -> new ApiSocket(connection, address, readers, directory, showsLimits));
         } else {
             readBody(context, body -> answer(context, address, body));
         }

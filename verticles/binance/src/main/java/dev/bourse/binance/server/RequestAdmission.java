@@ -4,11 +4,8 @@ import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.binance.protocol.BinanceOperation;
 import dev.bourse.binance.protocol.BinanceParameters;
 import dev.bourse.binance.protocol.BinanceRequest;
-import dev.bourse.gateway.GatewayParts;
-import dev.bourse.gateway.access.Principal;
-import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.gateway.identity.Signatures;
+import dev.bourse.dialect.Caller;
+import dev.bourse.dialect.TradingVenue;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.Problem;
@@ -30,9 +27,7 @@ import java.util.stream.Stream;
 public final class RequestAdmission {
     private static final Pattern KEY = Pattern.compile("[!-~]{1,128}");
 
-    private final ExchangeService exchange;
-    private final Signatures signatures;
-    private final RateLimiter rates;
+    private final TradingVenue venue;
     private final WindowLimit weights;
     private final WindowLimit orders;
     private final Clock clock;
@@ -47,29 +42,22 @@ public final class RequestAdmission {
      */
     record Received(BinanceOperation operation, BinanceParameters parameters, String key, String payload) {}
 
-    public RequestAdmission(
-            GatewayParts gateway, WindowLimit weights, WindowLimit orders, Clock clock, Telemetry telemetry) {
-        exchange = gateway.exchange();
-        signatures = gateway.admission().signatures();
-        rates = gateway.admission().rates();
+    public RequestAdmission(TradingVenue venue, WindowLimit weights, WindowLimit orders) {
+        this.venue = venue;
         this.weights = weights;
         this.orders = orders;
-        this.clock = clock;
-        answered = count(telemetry, "answered");
-        refused = count(telemetry, "refused");
+        clock = venue.clock();
+        answered = count(venue.telemetry(), "answered");
+        refused = count(venue.telemetry(), "refused");
     }
 
     Attempt begin(Address address) {
-        return new Attempt(address);
+        return new Attempt(venue.anonymous(address));
     }
 
     /** Counts a message that is no operation. */
     void admitPublic(Address address) {
-        rates.admit(Principal.PUBLIC, address, false);
-    }
-
-    boolean isLive(Principal principal) {
-        return signatures.isLive(principal, clock.millis());
+        venue.anonymous(address).admit(false);
     }
 
     List<JsonObject> limits() {
@@ -77,7 +65,7 @@ public final class RequestAdmission {
     }
 
     JsonObject orderCount(BinanceRequest request) {
-        return orders.document(orders.used(rates.party(request.principal(), request.address()), clock.millis()));
+        return orders.document(orders.used(request.caller().party(), clock.millis()));
     }
 
     private static Counter count(Telemetry telemetry, String outcome) {
@@ -86,12 +74,11 @@ public final class RequestAdmission {
 
     /** One request, from its arrival to its answer. */
     final class Attempt {
-        private final Address address;
-        private Principal principal = Principal.PUBLIC;
+        private Caller caller;
         private boolean placesOrders;
 
-        private Attempt(Address address) {
-            this.address = address;
+        private Attempt(Caller anonymous) {
+            caller = anonymous;
         }
 
         /** Returns the result, or fails with something that {@link BinanceError#from} translates. */
@@ -103,11 +90,11 @@ public final class RequestAdmission {
 
         /** The party that the request is charged to: its user if it is signed, otherwise its address. */
         Party party() {
-            return rates.party(principal, address);
+            return caller.party();
         }
 
         boolean isSigned() {
-            return !principal.equals(Principal.PUBLIC);
+            return caller.isAuthenticated();
         }
 
         int usedWeight() {
@@ -125,7 +112,7 @@ public final class RequestAdmission {
         }
 
         void answered(int bytes) {
-            rates.answered(principal, address, bytes);
+            caller.answered(bytes);
         }
 
         private BinanceRequest.Action admit(Supplier<Received> parser, BinanceRequest.Reader reader) {
@@ -135,14 +122,13 @@ public final class RequestAdmission {
                 request = parser.get();
                 signature = request.operation().isSigned() ? Optional.of(authenticate(request)) : Optional.empty();
             } catch (BinanceError | Problem invalid) {
-                admitPublic(address);
+                caller.admit(false);
                 throw invalid;
             }
             BinanceOperation operation = request.operation();
             weigh(operation, request.parameters());
-            exchange.requireCurrent();
-            BinanceRequest.Action action =
-                    reader.read(operation, new BinanceRequest(principal, address, request.parameters()));
+            venue.requireCurrent();
+            BinanceRequest.Action action = reader.read(operation, new BinanceRequest(caller, request.parameters()));
             request.parameters().requireAllRead();
             placesOrders = operation.orders() > 0;
             orders.require(party(), operation.orders(), clock.millis());
@@ -157,16 +143,14 @@ public final class RequestAdmission {
             if (!KEY.matcher(request.key()).matches()) {
                 throw BinanceError.of(-2014, "API-key format invalid.").status(401);
             }
-            long now = clock.millis();
-            RequestSignature signature = RequestSignature.read(request.parameters(), now);
-            principal =
-                    signatures.prove(request.key(), secret -> signature.signs(request.payload(), secret), address, now);
+            RequestSignature signature = RequestSignature.read(request.parameters(), clock.millis());
+            caller = caller.authenticate(request.key(), secret -> signature.signs(request.payload(), secret));
             return signature;
         }
 
         /** A program that has used up its weight can still cancel. */
         private void weigh(BinanceOperation operation, BinanceParameters parameters) {
-            rates.admit(principal, address, operation.cancels());
+            caller.admit(operation.cancels());
             int weight = operation.weight(parameters);
             if (!operation.cancels()) {
                 weights.require(party(), weight, clock.millis());
@@ -175,7 +159,7 @@ public final class RequestAdmission {
         }
 
         private void useOnce(RequestSignature signature) {
-            if (!signatures.useOnce(principal, signature.bytes(), signature.untilMillis(), clock.millis())) {
+            if (!caller.useOnce(signature.bytes(), signature.untilMillis())) {
                 throw BinanceError.badSignature()
                         .because("The request came before. Give each its own timestamp or newClientOrderId");
             }

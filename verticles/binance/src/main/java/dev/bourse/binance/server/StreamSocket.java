@@ -1,7 +1,7 @@
 package dev.bourse.binance.server;
 
-import dev.bourse.binance.market.MarketBroadcast;
 import dev.bourse.binance.protocol.BinanceError;
+import dev.bourse.dialect.market.MarketBroadcast;
 import dev.bourse.platform.http.ExactJson;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.Problem;

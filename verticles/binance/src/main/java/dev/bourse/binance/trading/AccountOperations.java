@@ -7,10 +7,9 @@ import dev.bourse.binance.protocol.BinanceNumbers;
 import dev.bourse.binance.protocol.BinanceRequest;
 import dev.bourse.binance.protocol.BinanceRequest.Action;
 import dev.bourse.binance.protocol.HistoryRange;
+import dev.bourse.dialect.TradingVenue;
 import dev.bourse.exchange.account.FeeSchedule;
-import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.state.ExchangeTrade;
-import dev.bourse.exchange.state.TradeAmendment;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.EventRing;
@@ -21,31 +20,30 @@ import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.LongSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Answers the queries about an account from the gateway's read model. Runs on the gateway's context. */
+/** Answers the queries about an account from what the venue stores. */
 public final class AccountOperations {
-    private final TraderAccess gateway;
-    private final LongSupplier marketMicros;
+    private final TradingVenue venue;
+    private final OrderDirectory directory;
 
-    public AccountOperations(TraderAccess gateway, LongSupplier marketMicros) {
-        this.gateway = gateway;
-        this.marketMicros = marketMicros;
+    public AccountOperations(TradingVenue venue, OrderDirectory directory) {
+        this.venue = venue;
+        this.directory = directory;
     }
 
     /** The balances. Fees can differ by symbol, so the account shows the highest. */
     public Action account(BinanceRequest request) {
         boolean omitsZeros = request.parameters().flag("omitZeroBalances", false);
-        return gateway.read(request, account -> {
-            FeeSchedule fees = gateway.model().instruments().stream()
-                    .map(instrument -> gateway.fees(account, instrument))
+        return read(request, account -> {
+            FeeSchedule fees = venue.model().instruments().stream()
+                    .map(instrument -> venue.fees(account, instrument))
                     .max(Comparator.comparingInt(FeeSchedule::highestPpm))
                     .orElse(FeeSchedule.FREE);
-            boolean active = account.kyc() == Kyc.VERIFIED && !account.isKilled() && !account.isClosed();
-            List<JsonObject> balances = gateway.model().assets().stream()
+            List<JsonObject> balances = venue.model().assets().stream()
                     .filter(asset -> !omitsZeros || account.balance(asset).total() != 0)
                     .map(asset -> JsonObject.of("asset", asset.symbol())
                             .put("free", decimal(asset, account.balance(asset).available()))
@@ -57,13 +55,13 @@ public final class AccountOperations {
                     .put("buyerCommission", 0)
                     .put("sellerCommission", 0)
                     .put("commissionRates", CommissionDocuments.ofAccount(fees))
-                    .put("canTrade", active && gateway.mayTrade(request.principal(), account))
+                    .put("canTrade", request.trader().mayPlace(account))
                     .put("canWithdraw", false)
                     .put("canDeposit", false)
                     .put("brokered", false)
                     .put("requireSelfTradePrevention", true)
                     .put("preventSor", false)
-                    .put("updateTime", BinanceNumbers.millis(marketMicros.getAsLong()))
+                    .put("updateTime", BinanceNumbers.millis(venue.marketMicros()))
                     .put("accountType", "SPOT")
                     .put("balances", balances)
                     .put("permissions", List.of("SPOT"))
@@ -73,20 +71,20 @@ public final class AccountOperations {
 
     /** The fees in one symbol. */
     public Action commission(BinanceRequest request) {
-        ListedInstrument instrument = gateway.instrument(request);
-        return gateway.read(
-                request, account -> CommissionDocuments.ofSymbol(instrument, gateway.fees(account, instrument)));
+        ListedInstrument instrument = request.instrument(venue);
+        return read(
+                request, account -> CommissionDocuments.ofSymbol(instrument, venue.fees(account, instrument)));
     }
 
     /** The fees in one symbol or in all, in the form of Binance's wallet. */
     public Action tradeFees(BinanceRequest request) {
         Predicate<ListedInstrument> wanted = optionalSymbol(request);
-        return gateway.read(
+        return read(
                 request,
-                account -> gateway.model().instruments().stream()
+                account -> venue.model().instruments().stream()
                         .filter(wanted)
                         .map(instrument -> {
-                            FeeSchedule fees = gateway.fees(account, instrument);
+                            FeeSchedule fees = venue.fees(account, instrument);
                             return JsonObject.of("symbol", instrument.symbol())
                                     .put("makerCommission", CommissionDocuments.rate(fees.makerPpm()))
                                     .put("takerCommission", CommissionDocuments.rate(fees.takerPpm()));
@@ -96,24 +94,24 @@ public final class AccountOperations {
 
     /** One order. */
     public Action order(BinanceRequest request) {
-        ListedInstrument instrument = gateway.instrument(request);
+        ListedInstrument instrument = request.instrument(venue);
         OrderLookup lookup = OrderLookup.ofOrder(request.parameters(), "orderId", "origClientOrderId")
                 .in(instrument);
-        return () -> existing(gateway.readable(request), lookup).map(LegDocuments::queried);
+        return () -> existing(request, request.trader().account(), lookup).map(LegDocuments::queried);
     }
 
     /** One list. */
     public Action list(BinanceRequest request) {
-        Account account = gateway.readable(request);
+        Account account = request.trader().account();
         OrderLookup lookup = OrderLookup.ofList(request.parameters(), "origClientOrderId");
-        return () -> existing(account, lookup)
-                .map(leg -> LegDocuments.list(gateway.legs(account).of(leg.order())));
+        return () -> existing(request, account, lookup)
+                .map(leg -> LegDocuments.list(directory.legs(account).of(leg.order())));
     }
 
     /** The open orders in one symbol or in all. */
     public Action openOrders(BinanceRequest request) {
         Predicate<ListedInstrument> wanted = optionalSymbol(request);
-        return gateway.read(
+        return read(
                 request,
                 account -> legs(account, account.openOrders(0).stream(), wanted)
                         .filter(OrderLeg::isOpen)
@@ -125,7 +123,7 @@ public final class AccountOperations {
     public Action allOrders(BinanceRequest request) {
         Predicate<ListedInstrument> wanted = symbol(request);
         HistoryRange range = HistoryRange.read(request.parameters(), "orderId");
-        return gateway.read(
+        return read(
                 request,
                 account -> range
                         .page(legs(account, account.newestOrders(OrderLegs.MAX_READ), wanted)
@@ -137,13 +135,13 @@ public final class AccountOperations {
     }
 
     public Action openLists(BinanceRequest request) {
-        return gateway.read(request, account -> lists(account, account.openOrders(0)));
+        return read(request, account -> lists(account, account.openOrders(0)));
     }
 
     /** The stored lists. */
     public Action allLists(BinanceRequest request) {
         HistoryRange range = HistoryRange.read(request.parameters(), "fromId");
-        return gateway.read(
+        return read(
                 request,
                 account -> lists(
                         account,
@@ -156,9 +154,9 @@ public final class AccountOperations {
         Predicate<ListedInstrument> wanted = symbol(request);
         long orderId = request.parameters().whole("orderId", -1);
         HistoryRange range = HistoryRange.read(request.parameters(), "fromId");
-        return gateway.read(request, account -> {
+        return read(request, account -> {
             EventRing<AccountEvent> events = account.events();
-            OrderLegs legs = gateway.legs(account);
+            OrderLegs legs = directory.legs(account);
             Stream<AccountEvent.Executed> fills = IntStream.range(
                             Math.max(0, events.size() - OrderLegs.MAX_READ), events.size())
                     .mapToObj(events::get)
@@ -175,20 +173,20 @@ public final class AccountOperations {
     }
 
     private ExchangeTrade.Terms terms(AccountEvent.Executed fill) {
-        return gateway.model()
-                .amended()
-                .find(fill.match(), fill.order().placed().isBuy())
-                .map(TradeAmendment::terms)
-                .orElseGet(() -> LegDocuments.terms(fill));
+        return venue.correctedTerms(fill).orElseGet(() -> LegDocuments.terms(fill));
     }
 
-    private Future<OrderLeg> existing(Account account, OrderLookup lookup) {
-        return gateway.find(account, lookup)
+    private static Action read(BinanceRequest request, Function<Account, Object> query) {
+        return () -> request.trader().read(query);
+    }
+
+    private Future<OrderLeg> existing(BinanceRequest request, Account account, OrderLookup lookup) {
+        return directory.find(request.trader(), account, lookup)
                 .map(found -> found.orElseThrow(() -> BinanceError.of(-2013, "Order does not exist.")));
     }
 
     private Predicate<ListedInstrument> symbol(BinanceRequest request) {
-        int id = gateway.instrument(request).id();
+        int id = request.instrument(venue).id();
         return instrument -> instrument.id() == id;
     }
 
@@ -198,14 +196,14 @@ public final class AccountOperations {
 
     private Stream<OrderLeg> legs(Account account, Stream<Order> orders, Predicate<ListedInstrument> wanted) {
         return orders.filter(order -> wanted.test(order.instrument()))
-                .map(gateway.legs(account)::of)
+                .map(directory.legs(account)::of)
                 .flatMap(List::stream);
     }
 
     private List<JsonObject> lists(Account account, Collection<Order> orders) {
         return orders.stream()
                 .filter(order -> order.placed().isOco())
-                .map(gateway.legs(account)::of)
+                .map(directory.legs(account)::of)
                 .map(LegDocuments::list)
                 .toList();
     }

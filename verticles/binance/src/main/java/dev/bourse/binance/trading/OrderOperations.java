@@ -6,15 +6,14 @@ import dev.bourse.binance.protocol.BinanceParameters;
 import dev.bourse.binance.protocol.BinanceRequest;
 import dev.bourse.binance.protocol.BinanceRequest.Action;
 import dev.bourse.binance.protocol.SymbolFilters;
+import dev.bourse.dialect.AccountTrader;
+import dev.bourse.dialect.AccountTrader.Operation;
+import dev.bourse.dialect.TradingVenue;
 import dev.bourse.exchange.account.FeeSchedule;
-import dev.bourse.exchange.protocol.CancelReason;
-import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
-import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
@@ -25,16 +24,16 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Places, amends and cancels orders through the gateway's calls. Runs on the gateway's context. */
+/** Places, amends and cancels orders. */
 public final class OrderOperations {
-    private final TraderAccess gateway;
+    private final TradingVenue venue;
+    private final OrderDirectory directory;
 
-    public OrderOperations(TraderAccess gateway) {
-        this.gateway = gateway;
+    public OrderOperations(TradingVenue venue, OrderDirectory directory) {
+        this.venue = venue;
+        this.directory = directory;
     }
 
     /** Places an order. */
@@ -55,8 +54,8 @@ public final class OrderOperations {
     /** Checks an order without asking the core. Like Binance, it does not look at the balance. */
     public Action test(BinanceRequest request) {
         place(request);
-        ListedInstrument instrument = gateway.instrument(request);
-        FeeSchedule fees = gateway.fees(gateway.tradable(request, Call.PLACE_ORDER), instrument);
+        ListedInstrument instrument = request.instrument(venue);
+        FeeSchedule fees = venue.fees(request.trader().accountFor(Operation.PLACE), instrument);
         return Action.answering(
                 request.parameters().flag("computeCommissionRates", false)
                         ? CommissionDocuments.ofOrder(instrument, fees)
@@ -81,23 +80,17 @@ public final class OrderOperations {
 
     /** Cancels the open orders of a symbol. At Binance it is an error if there are none. */
     public Action cancelAll(BinanceRequest request) {
-        Account account = gateway.tradable(request, Call.CANCEL_ORDERS);
-        ListedInstrument instrument = gateway.instrument(request);
-        long before = gateway.model().applied();
-        return () -> gateway.call(request, Call.CANCEL_ORDERS, Map.of("symbol", instrument.symbol()), Fields.ABSENT)
-                .map(answer -> {
-                    if (answer.getLong("cancelledOrders") == 0) {
-                        throw Problem.of(
-                                ErrorCode.UNKNOWN_ORDER, "The account has no open order in " + instrument.symbol());
-                    }
-                    OrderLegs legs = gateway.legs(account);
-                    return eventsAfter(account, before, AccountEvent.Cancelled.class)
-                            .filter(event -> event.reason() == CancelReason.ACCOUNT
-                                    && event.sequence() <= answer.getLong("sequence")
-                                    && event.order().instrument().id() == instrument.id())
-                            .map(event -> cancelled(legs.of(event.order()), Optional.empty()))
-                            .toList();
-                });
+        Account account = request.trader().accountFor(Operation.CANCEL_ALL);
+        ListedInstrument instrument = request.instrument(venue);
+        return () -> request.trader().cancelAll(account, instrument).map(ended -> {
+            if (ended.count() == 0) {
+                throw Problem.of(ErrorCode.UNKNOWN_ORDER, "The account has no open order in " + instrument.symbol());
+            }
+            OrderLegs legs = directory.legs(account);
+            return ended.orders().stream()
+                    .map(order -> cancelled(legs.of(order), Optional.empty()))
+                    .toList();
+        });
     }
 
     /** Cancels an order, and then places another one. Either half can fail alone. */
@@ -125,13 +118,13 @@ public final class OrderOperations {
     /** Lowers the quantity of an order, which keeps its place in the queue. */
     public Action amend(BinanceRequest request) {
         BinanceParameters parameters = request.parameters();
-        Account account = gateway.tradable(request, Call.REPLACE_ORDER);
-        ListedInstrument instrument = gateway.instrument(request);
+        Account account = request.trader().accountFor(Operation.REPLACE);
+        ListedInstrument instrument = request.instrument(venue);
         OrderLookup lookup =
                 OrderLookup.ofOrder(parameters, "orderId", "origClientOrderId").in(instrument);
         long lots = instrument.lot().count("newQty", new SymbolFilters(instrument).quantity(parameters, "newQty"));
         Optional<String> newId = BinanceIds.read(parameters, "newClientOrderId");
-        return () -> gateway.find(account, lookup).compose(found -> {
+        return () -> directory.find(request.trader(), account, lookup).compose(found -> {
             OrderLeg leg =
                     found.filter(OrderLeg::isOpen).orElseThrow(() -> BinanceError.of(-2038, "Unknown order sent."));
             if (lots >= leg.quantity()) {
@@ -145,24 +138,25 @@ public final class OrderOperations {
                 throw BinanceError.invalid("newClientOrderId").because("The order keeps its id " + leg.clientId());
             }
             String total = instrument.lot().text(leg.order().quantity() - leg.quantity() + lots);
-            return gateway.call(request, Call.REPLACE_ORDER, idOf(leg), new Fields(Map.of("quantity", total)))
-                    .map(answer -> amended(account, leg.id(), answer));
+            return request.trader()
+                    .replace(leg.order(), Map.of("quantity", total))
+                    .map(replaced -> amended(account, leg.id(), replaced));
         });
     }
 
     private OrderTranslation translation(BinanceRequest request) {
-        return new OrderTranslation(request.parameters(), gateway.instrument(request));
+        return new OrderTranslation(request.parameters(), request.instrument(venue));
     }
 
     private Action submit(BinanceRequest request, OrderTranslation.Translated order, String usualForm) {
         BinanceParameters parameters = request.parameters();
-        Account account = gateway.tradable(request, Call.PLACE_ORDER);
+        Account account = request.trader().accountFor(Operation.PLACE);
         String form = parameters.has("newOrderRespType")
                 ? parameters.choice("newOrderRespType", "ACK", "RESULT", "FULL")
                 : usualForm;
-        long before = gateway.model().applied();
-        return () -> gateway.place(request, account, order).map(answer -> {
-            OrderLegs all = gateway.legs(account);
+        long before = venue.model().applied();
+        return () -> directory.place(request.trader(), account, order).map(placed -> {
+            OrderLegs all = directory.legs(account);
             Function<OrderLeg, JsonObject> report = leg -> switch (form) {
                 case "ACK" -> LegDocuments.acknowledged(leg);
                 case "RESULT" -> LegDocuments.placed(leg);
@@ -170,20 +164,20 @@ public final class OrderOperations {
                     LegDocuments.placed(leg)
                             .put(
                                     "fills",
-                                    eventsAfter(account, before, AccountEvent.Executed.class)
+                                    AccountTrader.eventsAfter(account, before, AccountEvent.Executed.class)
                                             .filter(fill -> all.executedBy(fill).id() == leg.id())
                                             .map(LegDocuments::fill)
                                             .toList());
             };
-            return orderOrList(all.of(gateway.orderOf(answer)), report);
+            return orderOrList(all.of(placed), report);
         });
     }
 
     private Action cancelNamed(
             BinanceRequest request, OrderLookup named, String cancelIdName, Predicate<OrderLeg> cancellable) {
         BinanceParameters parameters = request.parameters();
-        Account account = gateway.tradable(request, Call.CANCEL_ORDER);
-        OrderLookup lookup = named.in(gateway.instrument(request));
+        Account account = request.trader().accountFor(Operation.CANCEL);
+        OrderLookup lookup = named.in(request.instrument(venue));
         Optional<String> cancelId = BinanceIds.read(parameters, cancelIdName);
         boolean needsFill = parameters.has("cancelRestrictions");
         if (needsFill) {
@@ -193,23 +187,23 @@ public final class OrderOperations {
                     BinanceError.of(-1145, "Invalid cancelRestrictions"),
                     "ONLY_PARTIALLY_FILLED");
         }
-        return () -> gateway.find(account, lookup)
+        return () -> directory.find(request.trader(), account, lookup)
                 .compose(found -> {
                     OrderLeg leg = found.filter(cancellable).orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ORDER));
                     if (needsFill && leg.filled() == 0) {
                         throw BinanceError.of(-2011, "Order was not canceled due to cancel restrictions.");
                     }
-                    return gateway.call(request, Call.CANCEL_ORDER, idOf(leg), Fields.ABSENT);
+                    return request.trader().cancel(leg.order());
                 })
-                .map(answer -> cancelled(gateway.legs(account).of(gateway.orderOf(answer)), cancelId));
+                .map(order -> cancelled(directory.legs(account).of(order), cancelId));
     }
 
-    private JsonObject amended(Account account, long orderId, JsonObject answer) {
-        Order order = gateway.orderOf(answer);
-        OrderLegs legs = gateway.legs(account);
+    private JsonObject amended(Account account, long orderId, AccountTrader.Replaced replaced) {
+        Order order = replaced.order();
+        OrderLegs legs = directory.legs(account);
         OrderLeg leg = legs.withId(order, orderId);
         JsonObject json = JsonObject.of("transactTime", BinanceNumbers.millis(order.updatedMicros()))
-                .put("executionId", LegDocuments.executionId(leg, answer.getLong("sequence")))
+                .put("executionId", LegDocuments.executionId(leg, replaced.sequence()))
                 .put("amendedOrder", LegDocuments.amended(leg));
         return order.placed().isOco() ? json.put("listStatus", LegDocuments.list(legs.of(order))) : json;
     }
@@ -234,18 +228,6 @@ public final class OrderOperations {
                         .status(409)
                 : BinanceError.of(-2022, "Order cancel-replace failed.");
         throw error.with("data", json);
-    }
-
-    private static Map<String, String> idOf(OrderLeg leg) {
-        return Map.of("id", String.valueOf(leg.order().id()));
-    }
-
-    private static <T extends AccountEvent> Stream<T> eventsAfter(Account account, long sequence, Class<T> kind) {
-        EventRing<AccountEvent> events = account.events();
-        return IntStream.range(events.firstAfter(sequence), events.size())
-                .mapToObj(events::get)
-                .filter(kind::isInstance)
-                .map(kind::cast);
     }
 
     /** The outcome of the cancel or of the new order of a replace. */

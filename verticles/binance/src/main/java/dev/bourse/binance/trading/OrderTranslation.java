@@ -4,8 +4,6 @@ import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.binance.protocol.BinanceParameters;
 import dev.bourse.binance.protocol.SymbolFilters;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.order.Fields;
-import dev.bourse.gateway.order.OrderReader;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Translates the parameters of a new order or list into the body of {@code POST /v1/order}. Use it once. */
 final class OrderTranslation {
@@ -24,10 +21,10 @@ final class OrderTranslation {
     private final ListedInstrument instrument;
     private final SymbolFilters filters;
     private final boolean buy;
-    private final Map<String, @Nullable Object> body = new LinkedHashMap<>();
+    private final Map<String, Object> body = new LinkedHashMap<>();
 
     /** @param legIds the client's ids of the limit leg and the stop leg of a list */
-    record Translated(Fields body, List<Optional<String>> legIds) {}
+    record Translated(Map<String, Object> body, List<Optional<String>> legIds) {}
 
     OrderTranslation(BinanceParameters parameters, ListedInstrument instrument) {
         this.parameters = parameters;
@@ -43,9 +40,7 @@ final class OrderTranslation {
                     "selfTradePreventionMode",
                     BinanceError.of(-1013, "This symbol does not allow the specified self-trade prevention mode."),
                     PreventionMode.names().toArray(String[]::new));
-            body.put(
-                    "selfTradePrevention",
-                    Fields.word(PreventionMode.valueOf(mode).rule()));
+            body.put("selfTradePrevention", PreventionMode.valueOf(mode).ruleName());
         }
     }
 
@@ -138,7 +133,7 @@ final class OrderTranslation {
     }
 
     private Translated list(String priceName, String stopName, String... legs) {
-        body.put("orderType", OrderReader.OCO);
+        body.put("orderType", "oco");
         body.put("postOnly", true);
         quantityAt(put("price", filters.price(parameters, priceName)));
         BigDecimal stop = put("stopPrice", filters.price(parameters, stopName));
@@ -220,7 +215,7 @@ final class OrderTranslation {
         BinanceIds.readNew(parameters, idName)
                 .or(() -> legIds.stream().flatMap(Optional::stream).findFirst())
                 .ifPresent(id -> body.put("clientOrderId", id));
-        return new Translated(new Fields(body), legIds);
+        return new Translated(body, legIds);
     }
 
     private static BigDecimal raised(BigDecimal price, long bps) {

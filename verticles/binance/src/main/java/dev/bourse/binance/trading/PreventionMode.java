@@ -4,6 +4,7 @@ import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.gateway.model.Order;
 import java.util.List;
+import java.util.Locale;
 import java.util.stream.Stream;
 
 /** Binance's names for what happens if an account would trade with itself. */
@@ -18,8 +19,9 @@ public enum PreventionMode {
         this.rule = rule;
     }
 
-    SelfTradePrevention rule() {
-        return rule;
+    /** The name of the rule in Bourse's own API. */
+    String ruleName() {
+        return rule.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
     static String nameOf(Order order) {

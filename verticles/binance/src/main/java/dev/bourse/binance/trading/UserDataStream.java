@@ -3,15 +3,13 @@ package dev.bourse.binance.trading;
 import static dev.bourse.binance.protocol.BinanceNumbers.decimal;
 
 import dev.bourse.binance.protocol.BinanceNumbers;
-import dev.bourse.binance.protocol.BinanceRequest;
-import dev.bourse.gateway.access.Principal;
+import dev.bourse.dialect.AccountTrader;
+import dev.bourse.dialect.Caller;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.BalanceEvent;
-import dev.bourse.gateway.model.EventCursor;
 import dev.bourse.gateway.model.Order;
-import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.platform.http.socket.WebSocketConnection;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
@@ -19,78 +17,63 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Predicate;
 
 /**
  * Sends the events of an account as Binance's user data. A report has the order's totals, which the model only knows
  * for the present. So each event is written when it happens, and a client that reads too slowly is disconnected. Runs
  * on the gateway's context.
  */
-public final class UserDataStream implements EventStreams.EventSink {
-    private final TraderAccess gateway;
-    private final Principal principal;
-    private final Predicate<Principal> isLive;
+public final class UserDataStream implements AccountTrader.Listener {
+    private final OrderDirectory directory;
+    private final Caller caller;
     private final Account account;
     private final WebSocketConnection connection;
     private final long id;
-    private final EventStreams.EventStream events;
-
+    private final Runnable unsubscribe;
     /** By asset, because the event of a deposit has only the new balance. */
     private final Map<Integer, Long> totals = new HashMap<>();
 
     /** Subscribes to the caller's account, or fails if the caller may not read it. */
-    public UserDataStream(
-            TraderAccess gateway,
-            EventStreams streams,
-            BinanceRequest request,
-            Predicate<Principal> isLive,
-            WebSocketConnection connection,
-            long id) {
+    public UserDataStream(OrderDirectory directory, Caller caller, WebSocketConnection connection, long id) {
+        this.directory = directory;
+        this.caller = caller;
         this.connection = connection;
         this.id = id;
-        this.isLive = isLive;
-        this.gateway = gateway;
-        principal = request.principal();
-        account = gateway.readable(request);
+        account = caller.trader().account();
         account.balances().forEach((asset, balance) -> totals.put(asset, balance.total()));
-        events = streams.open(account, gateway.model().applied(), true, this);
+        unsubscribe = caller.trader().subscribe(this);
     }
 
     /** Ends the subscription, and tells the client if it is still there. */
     public void end(long nowMillis) {
-        events.close();
+        unsubscribe.run();
         write(JsonObject.of("e", "eventStreamTerminated", "E", nowMillis));
     }
 
-    @Override
-    public Principal principal() {
-        return principal;
+    public Caller caller() {
+        return caller;
     }
 
     @Override
-    public boolean hasRoom() {
-        // A revoked key gets nothing more, although its stream only ends at the next check.
-        return !connection.isClosed() && isLive.test(principal);
+    public boolean isOpen() {
+        return !connection.isClosed();
     }
 
     @Override
-    public void send(EventCursor.Entry entry) {
-        if (entry.ofOrder() != null && entry.ofOrder().order().instrument().hasDecimalPrices()) {
-            reportOrder(entry.ofOrder());
-        }
-        if (entry.ofBalances() != null && !entry.ofBalances().balances().isEmpty()) {
-            reportBalances(entry.ofBalances());
-        }
-    }
-
-    @Override
-    public void fellBehind(long sequence) {
+    public void fellBehind() {
         connection.close(WebSocketConnection.TOO_SLOW, "events were lost, read the orders and balances again");
+    }
+
+    @Override
+    public void onOrder(AccountEvent event) {
+        if (event.order().instrument().hasDecimalPrices()) {
+            reportOrder(event);
+        }
     }
 
     private void reportOrder(AccountEvent event) {
         Order order = event.order();
-        List<OrderLeg> legs = gateway.legs(account).of(order);
+        List<OrderLeg> legs = directory.legs(account).of(order);
         List<OrderLeg> live = order.isTriggered() ? List.of(legs.getLast()) : legs;
         boolean ends = order.status() != Order.Status.NEW && !(event instanceof AccountEvent.Amended);
         if (order.placed().isOco() && (ends || event instanceof AccountEvent.Accepted)) {
@@ -128,7 +111,8 @@ public final class UserDataStream implements EventStreams.EventSink {
         legs.forEach(leg -> write(LegDocuments.executionReport(leg, event, "REPLACED")));
     }
 
-    private void reportBalances(BalanceEvent event) {
+    @Override
+    public void onBalances(BalanceEvent event) {
         long time = BinanceNumbers.millis(event.timeMicros());
         List<JsonObject> balances = new ArrayList<>();
         for (BalanceEvent.Amounts amounts : event.balances()) {

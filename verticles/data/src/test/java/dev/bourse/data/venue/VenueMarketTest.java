@@ -3,8 +3,8 @@ package dev.bourse.data.venue;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import dev.bourse.chaos.venue.Dialect;
 import dev.bourse.chaos.venue.Tape;
+import dev.bourse.chaos.venue.VenueApi;
 import dev.bourse.data.venue.VenueEvent.Heartbeat;
 import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.data.venue.VenueEvent.Levels;
@@ -205,9 +205,9 @@ final class VenueMarketTest {
                 .replaceAll("\\s", ",");
         String message = "{'channel':'book','type':'snapshot','data':[{" + levels + ",'checksum':?}]}";
 
-        read(new Kraken(), Dialect.json(message, 3310070434L));
+        read(new Kraken(), VenueApi.json(message, 3310070434L));
         assertThat(market.book().isValid()).isTrue();
-        read(new Kraken(), Dialect.json(message, 3310070435L));
+        read(new Kraken(), VenueApi.json(message, 3310070435L));
         assertThat(events).containsExactly("the checksum of the book differs");
     }
 
@@ -215,21 +215,21 @@ final class VenueMarketTest {
     void aLevelOfCoinbaseWithAGarbledNegativeSizeIsEmpty() {
         read(
                 new Coinbase(),
-                Dialect.json("{'type':'snapshot','bids':[['6','0.-25'],['5','1'],['4','1']],'asks':[['7','1']]}"));
+                VenueApi.json("{'type':'snapshot','bids':[['6','0.-25'],['5','1'],['4','1']],'asks':[['7','1']]}"));
         read(
                 new Coinbase(),
-                Dialect.json("{'type':'l2update','time':'2025-03-04T15:00:05Z','changes':[['buy','5','0.-5']]}"));
+                VenueApi.json("{'type':'l2update','time':'2025-03-04T15:00:05Z','changes':[['buy','5','0.-5']]}"));
 
         assertThat(events).containsExactly("quote 4 7");
     }
 
     @Test
     void errorsOfVenuesAndAbsurdNumbersAreNamed() {
-        assertThatThrownBy(() -> read(new Kraken(), Dialect.json("{'success':false,'error':'No pair'}")))
+        assertThatThrownBy(() -> read(new Kraken(), VenueApi.json("{'success':false,'error':'No pair'}")))
                 .hasMessage("No pair");
-        assertThatThrownBy(() -> read(new Coinbase(), Dialect.json("{'type':'error','message':'A','reason':'B'}")))
+        assertThatThrownBy(() -> read(new Coinbase(), VenueApi.json("{'type':'error','message':'A','reason':'B'}")))
                 .hasMessage("A: B");
-        assertThatThrownBy(() -> read(new Binance(), Dialect.json("{'data':{'e':'trade','t':1e999999999}}")))
+        assertThatThrownBy(() -> read(new Binance(), VenueApi.json("{'data':{'e':'trade','t':1e999999999}}")))
                 .hasMessageMatching("t must be .*, but is '1E\\+999999999'");
     }
 

@@ -1,5 +1,9 @@
 package dev.bourse.sandbox.fault;
 
+import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.dialect.wire.StreamMessage;
+import java.util.Set;
+
 /** The events of one client that a fault can count. Time is not among them, so that a failure repeats. */
 public enum FaultTrigger {
     /** A request for a new order. */
@@ -26,5 +30,27 @@ public enum FaultTrigger {
     /** The name in a script. */
     public String word() {
         return ScriptItem.word(this);
+    }
+
+    /** What a request counts as. */
+    public static Set<FaultTrigger> of(ClientRequest request) {
+        return switch (request.action()) {
+            case ORDER -> Set.of(REQUEST, ORDER);
+            case CANCEL -> Set.of(REQUEST, CANCEL);
+            case REPLACE -> Set.of(REQUEST, REPLACE);
+            case QUERY -> Set.of(REQUEST, QUERY);
+            case MARKET_QUERY -> Set.of(REQUEST, MARKET_QUERY);
+            case TIME, OTHER -> Set.of(REQUEST);
+        };
+    }
+
+    /** What a message of a stream counts as. */
+    public static Set<FaultTrigger> of(StreamMessage message) {
+        return switch (message.subject()) {
+            case ORDER -> message.isFill() ? Set.of(REPORT, FILL) : Set.of(REPORT);
+            case BOOK -> Set.of(UPDATE, BOOK);
+            case MARKET -> Set.of(UPDATE);
+            case OTHER -> Set.of();
+        };
     }
 }

@@ -15,12 +15,6 @@ import java.util.List;
  */
 public record Transcript(List<TranscriptEntry> entries, long dropped, List<TranscriptEntry.Fired> fired) {
     static final int MAX_ENTRIES = 30_000;
-    private static final int MAX_TEXT = 400;
-
-    /** As much of a text as an entry keeps, with the separators of FIX made visible. */
-    public static String shortened(String text) {
-        return (text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...").replace('\001', '|');
-    }
 
     /** Collects a transcript. Not thread-safe. */
     public static final class Recorder {

@@ -1,6 +1,10 @@
 package dev.bourse.sandbox.fault;
 
-import dev.bourse.sandbox.fault.VenueAnswer.Outcome;
+import dev.bourse.dialect.wire.ClientProtocol;
+import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.dialect.wire.StreamReport;
+import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 
 /** Something that has passed between a client and the venue. The entries of one request have the same call number. */
 public sealed interface TranscriptEntry {

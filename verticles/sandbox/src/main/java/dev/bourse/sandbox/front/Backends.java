@@ -11,7 +11,7 @@ public interface Backends {
      * The port of an API, which may be started by this call. Called for each request. Fails with a problem if there is
      * none.
      */
-    Future<Integer> port(Door door);
+    Future<Integer> port(Backend backend);
 
     /** Where the faults happen that need a trade or a halt. */
     FaultMarket market();

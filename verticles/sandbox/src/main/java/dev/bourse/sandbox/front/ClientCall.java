@@ -1,6 +1,7 @@
 package dev.bourse.sandbox.front;
 
-import dev.bourse.sandbox.fault.VenueAnswer;
+import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueError;
 import io.vertx.core.Future;
 import java.time.Duration;
 

@@ -1,6 +1,6 @@
 package dev.bourse.sandbox.front;
 
-import dev.bourse.sandbox.fault.ClientProtocol;
+import dev.bourse.dialect.wire.ClientProtocol;
 import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.Deque;

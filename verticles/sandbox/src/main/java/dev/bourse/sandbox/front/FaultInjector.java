@@ -1,10 +1,15 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.dialect.wire.ClientProtocol;
+import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.dialect.wire.ClientRequest.Action;
+import dev.bourse.dialect.wire.ParsedRequest;
+import dev.bourse.dialect.wire.StreamMessage;
+import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueAnswer.Outcome;
+import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
-import dev.bourse.sandbox.fault.ClientProtocol;
-import dev.bourse.sandbox.fault.ClientRequest;
-import dev.bourse.sandbox.fault.ClientRequest.Action;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.FaultSchedule;
@@ -13,8 +18,6 @@ import dev.bourse.sandbox.fault.FaultTrigger;
 import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
-import dev.bourse.sandbox.fault.VenueAnswer;
-import dev.bourse.sandbox.fault.VenueAnswer.Outcome;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -125,13 +128,13 @@ final class FaultInjector {
         if (!request.symbol().isEmpty()) {
             lastSymbol = request.symbol();
         }
-        return new CallInFlight(calls, parsed, call, schedule.count(request.triggers())).start();
+        return new CallInFlight(calls, parsed, call, schedule.count(FaultTrigger.of(request))).start();
     }
 
     /** Handles an unsolicited message from the venue. */
     void push(ClientStream stream, StreamMessage message) {
         message.report().ifPresent(report -> learn(report.clientOrderId(), report.orderId()));
-        FaultSchedule.Due due = schedule.count(message.triggers());
+        FaultSchedule.Due due = schedule.count(FaultTrigger.of(message));
         fire(due, 0, FaultKind.STREAM_SILENCE).ifPresent(fault -> stream.holdUntil(after(fault.duration())));
         if (fire(due, 0, FaultKind.STREAM_CLOSE).isPresent()) {
             lose(stream, message);
@@ -141,7 +144,7 @@ final class FaultInjector {
         } else {
             pass(stream, message, due);
         }
-        if (message.triggers().contains(FaultTrigger.FILL)) {
+        if (message.isFill()) {
             Promise<Void> awaited = nextFill;
             nextFill = Promise.promise();
             awaited.complete();
@@ -150,7 +153,7 @@ final class FaultInjector {
 
     private boolean isLost(ClientStream stream, StreamMessage message, FaultSchedule.Due due) {
         if (stream.losesAt(clock.monotonicNanos())) {
-            return !message.triggers().isEmpty();
+            return message.subject() != StreamMessage.Subject.OTHER;
         }
         Optional<Fault> loss = fire(due, 0, FaultKind.STREAM_GAP, FaultKind.MISSING_REPORT);
         loss.ifPresent(fault -> stream.loseAllUntil(endOf(fault)));
@@ -176,8 +179,7 @@ final class FaultInjector {
         if (delay.isPresent() || stream.isHeld()) {
             record(stream, message, Handling.DELAYED);
         }
-        // The other protocols number their reports, and a correct program relies on their order.
-        if (delay.isPresent() && stream.protocol() == ClientProtocol.BINANCE_SOCKET) {
+        if (delay.isPresent() && stream.protocol().reports() == ClientProtocol.Reports.UNNUMBERED) {
             delay.get().onComplete(over -> stream.inTurn(message.text(), delivery));
         } else {
             delay.ifPresent(stream::holdUntil);
@@ -417,7 +419,7 @@ final class FaultInjector {
 
         /** The results of other calls can have tokens and secrets. */
         private String shown(VenueAnswer answer, String text) {
-            return request.action() == Action.OTHER && answer.isAccepted() ? "" : Transcript.shortened(text);
+            return request.action() == Action.OTHER && answer.isAccepted() ? "" : ClientRequest.shortened(text);
         }
 
         /** Tries a fault in the market, if one is due. It has fired only if it had an effect. Never fails. */

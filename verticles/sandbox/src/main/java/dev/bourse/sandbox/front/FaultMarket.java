@@ -1,7 +1,7 @@
 package dev.bourse.sandbox.front;
 
-import dev.bourse.binance.trading.BinanceIds;
-import dev.bourse.sandbox.fault.ClientRequest;
+import dev.bourse.dialect.Dialects;
+import dev.bourse.dialect.wire.ClientRequest;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -9,11 +9,12 @@ import java.util.List;
 public interface FaultMarket {
     /** An open order. Without an id, it is the account's first in the symbol, or in any symbol if that is empty too. */
     record Target(long account, String symbol, String orderId) {
-        /** Whether an order of the core is meant. The id can be the core's or, millions of times smaller, Binance's. */
+        /** Whether an order of the core is meant. The id can be the core's or that of any dialect. */
         public boolean matches(long owner, long coreId) {
             return owner == account
-                    && List.of("", String.valueOf(coreId), String.valueOf(BinanceIds.orderId(coreId)))
-                            .contains(orderId);
+                    && (orderId.isEmpty()
+                            || orderId.equals(String.valueOf(coreId))
+                            || Dialects.orderIds(coreId).containsValue(orderId));
         }
     }
 

@@ -1,12 +1,13 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.dialect.wire.ClientProtocol;
+import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFramer;
 import dev.bourse.fix.message.FixFrames;
 import dev.bourse.platform.time.Clock;
-import dev.bourse.sandbox.fault.ClientProtocol;
 import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
-import dev.bourse.sandbox.fault.VenueAnswer;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.net.NetSocket;
@@ -36,13 +37,13 @@ final class FixRelay extends ClientStream {
     private static final int MAX_SESSIONS = 1_000;
 
     private final NetSocket client;
-    private final NetSocket door;
+    private final NetSocket backend;
     private final Clock clock;
     private final Map<String, FaultInjector> byKey;
     private final SequencedMap<String, RelayedFixSession> sessions;
     private final FlowControl flow;
     private final FixFramer ofClient = new FixFramer();
-    private final FixFramer ofDoor = new FixFramer(MAX_VENUE_BODY);
+    private final FixFramer ofBackend = new FixFramer(MAX_VENUE_BODY);
     private final Deque<FixCall> unanswered = new ArrayDeque<>();
     private RelayedFixSession session = new RelayedFixSession();
     private String sessionName = "";
@@ -50,37 +51,37 @@ final class FixRelay extends ClientStream {
     private int connection;
 
     /** The header of the messages that the front writes, once the FIX group has accepted the Logon. */
-    private record Headers(FixFrames toClient, FixFrames toDoor) {
-        static Headers of(RelayedFixMessage logonOfDoor) {
+    private record Headers(FixFrames toClient, FixFrames toBackend) {
+        static Headers of(RelayedFixMessage logonOfBackend) {
             return new Headers(
-                    new FixFrames(MessageUtils.getSessionID(logonOfDoor.text())),
-                    new FixFrames(MessageUtils.getReverseSessionID(logonOfDoor.text())));
+                    new FixFrames(MessageUtils.getSessionID(logonOfBackend.text())),
+                    new FixFrames(MessageUtils.getReverseSessionID(logonOfBackend.text())));
         }
     }
 
     /** @param nobody owns the connection until its Logon shows the key of a trader */
     FixRelay(
             NetSocket client,
-            NetSocket door,
+            NetSocket backend,
             Clock clock,
             FaultInjector nobody,
             Map<String, FaultInjector> byKey,
             SequencedMap<String, RelayedFixSession> sessions) {
         super(ClientProtocol.FIX, nobody);
         this.client = client;
-        this.door = door;
+        this.backend = backend;
         this.clock = clock;
         this.byKey = byKey;
         this.sessions = sessions;
-        flow = new FlowControl(client, door, this::isOpen);
+        flow = new FlowControl(client, backend, this::isOpen);
     }
 
     void start() {
         owner().connected(this);
         read(client, ofClient, this::readClient);
-        read(door, ofDoor, () -> {
-            for (String text; isOpen() && (text = ofDoor.next()) != null; ) {
-                fromDoor(new RelayedFixMessage(text));
+        read(backend, ofBackend, () -> {
+            for (String text; isOpen() && (text = ofBackend.next()) != null; ) {
+                fromBackend(new RelayedFixMessage(text));
             }
         });
         flow.start();
@@ -120,18 +121,18 @@ final class FixRelay extends ClientStream {
                 && headers != null
                 && session.isWithheld(message.sequence())
                 && !message.type().equals(MsgType.SEQUENCE_RESET)) {
-            write(door, headers.toDoor().gapFill(message.sequence(), message.sequence() + 1, clock.millis()));
+            write(backend, headers.toBackend().gapFill(message.sequence(), message.sequence() + 1, clock.millis()));
             return;
         }
-        FixFaultDialect.request(message, session)
+        FixWireFormat.request(message, session)
                 .filter(request -> !resent && (first || headers != null))
                 .ifPresentOrElse(
                         request -> flow.waitFor(
                                 owner().handle(protocol(), request, new FixCall(message)), this::readClient),
-                        () -> write(door, session.forVenue(message).text()));
+                        () -> write(backend, session.forVenue(message).text()));
     }
 
-    private void fromDoor(RelayedFixMessage message) {
+    private void fromBackend(RelayedFixMessage message) {
         if (message.type().equals(MsgType.LOGON)) {
             headers = Headers.of(message);
             connection = session.logOn(message.sequence() == 1);
@@ -151,15 +152,15 @@ final class FixRelay extends ClientStream {
             session.arrived(message);
         }
         unanswered.stream()
-                .filter(call -> FixFaultDialect.answers(message, call.request))
+                .filter(call -> FixWireFormat.answers(message, call.request))
                 .findFirst()
                 .ifPresentOrElse(
-                        call -> call.complete(message), () -> owner().push(this, FixFaultDialect.pushed(message)));
+                        call -> call.complete(message), () -> owner().push(this, FixWireFormat.pushed(message)));
     }
 
     private void resend(String text) {
         if (isOpen()) {
-            owner().record(this, FixFaultDialect.pushed(new RelayedFixMessage(text)), Handling.DELIVERED);
+            owner().record(this, FixWireFormat.pushed(new RelayedFixMessage(text)), Handling.DELIVERED);
             write(client, text);
         }
     }
@@ -216,7 +217,7 @@ final class FixRelay extends ClientStream {
     @Override
     void closeSockets() {
         client.close();
-        door.close();
+        backend.close();
         while (!unanswered.isEmpty()) {
             unanswered.removeFirst().answered.fail("the connection has ended");
         }
@@ -234,7 +235,7 @@ final class FixRelay extends ClientStream {
         void complete(RelayedFixMessage message) {
             unanswered.remove(this);
             answer = message;
-            answered.complete(FixFaultDialect.answer(message));
+            answered.complete(FixWireFormat.answer(message));
         }
 
         @Override
@@ -246,7 +247,7 @@ final class FixRelay extends ClientStream {
                 unanswered.removeFirst();
             }
             unanswered.add(this);
-            write(door, session.forVenue(request).text());
+            write(backend, session.forVenue(request).text());
             return answered.future();
         }
 
@@ -254,7 +255,7 @@ final class FixRelay extends ClientStream {
         public void withhold() {
             if (headers != null) {
                 session.withhold(request.sequence());
-                write(door, headers.toDoor().frame(new FixBody(MsgType.HEARTBEAT), request.sequence(), clock.millis()));
+                write(backend, headers.toBackend().frame(new FixBody(MsgType.HEARTBEAT), request.sequence(), clock.millis()));
             }
         }
 
@@ -268,7 +269,7 @@ final class FixRelay extends ClientStream {
             RelayedFixMessage present = Objects.requireNonNull(answer);
             RelayedFixMessage given =
                     new RelayedFixMessage(text).with(SendingTime.FIELD, present.get(SendingTime.FIELD));
-            for (int tag : FixFaultDialect.QUERY_IDS) {
+            for (int tag : FixWireFormat.QUERY_IDS) {
                 given = given.with(tag, present.get(tag));
             }
             sendInTurn(given.text());
@@ -285,8 +286,8 @@ final class FixRelay extends ClientStream {
                 leaveUnanswered();
                 return "no answer";
             }
-            String reason = FixFaultDialect.reason(error, retryAfter);
-            sendInTurn(framed(FixFaultDialect.rejection(request, error, session).put(Text.FIELD, reason)));
+            String reason = FixWireFormat.reason(error, retryAfter);
+            sendInTurn(framed(FixWireFormat.rejection(request, error, session).put(Text.FIELD, reason)));
             if (error == VenueError.TIMESTAMP_AHEAD) {
                 logOut(reason);
             }
@@ -310,7 +311,7 @@ final class FixRelay extends ClientStream {
 
         @Override
         public String content(String text) {
-            return FixFaultDialect.content(text);
+            return FixWireFormat.content(text);
         }
     }
 }

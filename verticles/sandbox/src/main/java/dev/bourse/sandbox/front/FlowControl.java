@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 /** Back-pressure between the two sockets of a relay, which cannot simply pipe them. */
 final class FlowControl {
     private final End client;
-    private final End door;
+    private final End backend;
     private final BooleanSupplier open;
     private boolean waiting;
 
@@ -28,23 +28,23 @@ final class FlowControl {
         }
     }
 
-    FlowControl(WebSocketBase client, WebSocketBase door, BooleanSupplier open) {
-        this(new End(client, client), new End(door, door), open);
+    FlowControl(WebSocketBase client, WebSocketBase backend, BooleanSupplier open) {
+        this(new End(client, client), new End(backend, backend), open);
     }
 
-    FlowControl(NetSocket client, NetSocket door, BooleanSupplier open) {
-        this(new End(client, client), new End(door, door), open);
+    FlowControl(NetSocket client, NetSocket backend, BooleanSupplier open) {
+        this(new End(client, client), new End(backend, backend), open);
     }
 
-    private FlowControl(End client, End door, BooleanSupplier open) {
+    private FlowControl(End client, End backend, BooleanSupplier open) {
         this.client = client;
-        this.door = door;
+        this.backend = backend;
         this.open = open;
     }
 
     void start() {
         client.out().drainHandler(drained -> adjust());
-        door.out().drainHandler(drained -> adjust());
+        backend.out().drainHandler(drained -> adjust());
         adjust();
     }
 
@@ -72,8 +72,8 @@ final class FlowControl {
      */
     void adjust() {
         if (open.getAsBoolean()) {
-            door.read(!client.isFull());
-            client.read(!waiting && !door.isFull() && !client.isFull());
+            backend.read(!client.isFull());
+            client.read(!waiting && !backend.isFull() && !client.isFull());
         }
     }
 }

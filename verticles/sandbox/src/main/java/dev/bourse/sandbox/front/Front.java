@@ -1,5 +1,8 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.dialect.Dialects;
+import dev.bourse.dialect.WireFormat;
+import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.ConnectionGuard;
@@ -42,7 +45,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
@@ -52,6 +54,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Listens on the addresses of a sandbox, and passes what arrives to the APIs of the present generation. A request
@@ -61,7 +64,7 @@ import java.util.function.Supplier;
 public final class Front extends VerticleBase {
     private static final int MAX_CONNECTIONS = ConnectionGuard.Limits.SHARE;
     private static final int HANDSHAKE_SECONDS = 1;
-    private static final int MAX_DOOR_MESSAGE_BYTES = 16 << 20;
+    private static final int MAX_BACKEND_MESSAGE_BYTES = 16 << 20;
 
     /** Shorter than the time after which any API closes an idle connection. */
     private static final int KEEP_ALIVE_SECONDS = 5;
@@ -69,8 +72,10 @@ public final class Front extends VerticleBase {
     private final Options options;
     private final Consumer<Router> control;
     private final Clock clock = Clock.SYSTEM;
-    private final JsonDialect binance = new BinanceFaultDialect(clock);
-    private final JsonDialect bourse = new BourseFaultDialect();
+    private final WireFormat bourse = new BourseWireFormat();
+    private final List<WireFormat> formats = Stream.concat(
+                    Dialects.ALL.stream().map(dialect -> dialect.wireFormat(clock)), Stream.of(bourse))
+            .toList();
     private final ConnectionGuard guard;
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
     private volatile int fixPort;
@@ -111,8 +116,8 @@ public final class Front extends VerticleBase {
             }
         }
 
-        Future<Integer> port(Door door) {
-            return Future.fromCompletionStage(backends.port(door).toCompletionStage(), context);
+        Future<Integer> port(Backend backend) {
+            return Future.fromCompletionStage(backends.port(backend).toCompletionStage(), context);
         }
 
         FaultInjector trader(String name) {
@@ -151,7 +156,7 @@ public final class Front extends VerticleBase {
         }
     }
 
-    /** @param control adds the routes that come before those of the doors, once for each HTTP port */
+    /** @param control adds the routes that come before those of the connector, once for each HTTP port */
     public Front(Options options, Consumer<Router> control) {
         this.options = options;
         this.control = control;
@@ -237,16 +242,16 @@ public final class Front extends VerticleBase {
                         new PoolOptions().setHttp1MaxSize(MAX_CONNECTIONS).setMaxWaitQueueSize(0)),
                 vertx.createWebSocketClient(new WebSocketClientOptions()
                         .setMaxConnections(MAX_CONNECTIONS)
-                        .setMaxFrameSize(MAX_DOOR_MESSAGE_BYTES)
-                        .setMaxMessageSize(MAX_DOOR_MESSAGE_BYTES)),
+                        .setMaxFrameSize(MAX_BACKEND_MESSAGE_BYTES)
+                        .setMaxMessageSize(MAX_BACKEND_MESSAGE_BYTES)),
                 vertx.createNetClient());
         List<Future<?>> listening = new ArrayList<>();
         for (Client client : options.clients()) {
             listening.add(listenForHttp(client.name(), listening.isEmpty() ? options.port() : 0, connectors));
         }
         listening.add(
-                listenForTcp(Door.FIX, options.fixPort(), connectors.tcp()).onSuccess(port -> fixPort = port));
-        listening.add(listenForTcp(Door.BINARY, options.binaryPort(), connectors.tcp())
+                listenForTcp(Backend.FIX, options.fixPort(), connectors.tcp()).onSuccess(port -> fixPort = port));
+        listening.add(listenForTcp(Backend.BINARY, options.binaryPort(), connectors.tcp())
                 .onSuccess(port -> binaryPort = port));
         return Future.all(listening);
     }
@@ -277,33 +282,37 @@ public final class Front extends VerticleBase {
     }
 
     private void route(RoutingContext routing, String traderOfPort, Connectors connectors) {
-        Door door = Door.of(routing.normalizedPath());
+        String path = routing.normalizedPath();
+        WireFormat format =
+                formats.stream().filter(each -> each.serves(path)).findFirst().orElseThrow();
+        Backend backend = format.equals(bourse)
+                ? Backend.ofPath(path)
+                : new Backend(format.rest().api());
         HttpServerRequest request = routing.request().pause();
-        JsonDialect dialect = door == Door.BINANCE ? binance : bourse;
         attached.future()
-                .compose(present -> present.port(door).compose(port -> {
+                .compose(present -> present.port(backend).compose(port -> {
                     if (routing.response().closed()) {
                         // The client has not waited for this generation.
                         return Future.succeededFuture();
                     }
                     FaultInjector trader =
-                            present.byKey.getOrDefault(dialect.key(request.headers()), present.trader(traderOfPort));
+                            present.byKey.getOrDefault(format.key(request.headers()), present.trader(traderOfPort));
                     if (!present.equals(attached.future().result())) {
                         // The sandbox was reset while the API was starting.
                         route(routing, traderOfPort, connectors);
-                    } else if (passesUntouched(request, door)) {
+                    } else if (passesUntouched(request, backend, format)) {
                         connectors
                                 .proxy()
                                 .forward(
                                         routing,
-                                        door.name().toLowerCase(Locale.ROOT),
+                                        backend.name(),
                                         new Origin("http://" + Backends.HOST + ":" + port));
                     } else if (!request.canUpgradeToWebSocket()) {
-                        new RestRelay(routing, dialect, connectors.calls(), port).start(trader);
+                        new RestRelay(routing, format, connectors.calls(), port).start(trader);
                     } else if (trader.outage().isPositive()) {
                         RestRelay.refuse(
                                 request.resume().response(),
-                                dialect.restError(VenueError.UNAVAILABLE),
+                                format.restError(VenueError.UNAVAILABLE),
                                 trader.outage());
                     } else {
                         return present.during(upgrade(
@@ -311,7 +320,7 @@ public final class Front extends VerticleBase {
                                 connectors.sockets(),
                                 port,
                                 (client, socket) -> new SocketRelay(
-                                                dialect,
+                                                format,
                                                 client,
                                                 ConnectionGuard.of(routing),
                                                 socket,
@@ -325,13 +334,13 @@ public final class Front extends VerticleBase {
     }
 
     /** The page must show the real state while a program gets faults, and an upload is not trading. */
-    private static boolean passesUntouched(HttpServerRequest request, Door door) {
+    private boolean passesUntouched(HttpServerRequest request, Backend backend, WireFormat format) {
         boolean ofBrowser =
                 Objects.toString(request.getHeader(HttpHeaders.USER_AGENT), "").startsWith("Mozilla/")
                         && !request.headers().contains("Bourse-Key");
-        return door == Door.PAGE
-                || (door != Door.BINANCE && ofBrowser)
-                || JsonDialect.number(request.getHeader(HttpHeaders.CONTENT_LENGTH)) > RestRelay.MAX_BODY_BYTES;
+        return backend.equals(Backend.PAGE)
+                || (format.equals(bourse) && ofBrowser)
+                || WireFormat.number(request.getHeader(HttpHeaders.CONTENT_LENGTH)) > RestRelay.MAX_BODY_BYTES;
     }
 
     /** Connects to the API first, so that a refusal reaches the client. */
@@ -350,15 +359,15 @@ public final class Front extends VerticleBase {
                 .setURI(routing.request().uri())
                 .setAllowOriginHeader(false)
                 .setHeaders(RestRelay.forwardedHeaders(routing));
-        return sockets.connect(target).compose(door -> {
+        return sockets.connect(target).compose(backend -> {
             if (routing.response().closed()) {
-                return door.close();
+                return backend.close();
             }
-            door.pause();
+            backend.pause();
             return routing.request()
                     .toWebSocket()
-                    .onSuccess(client -> relay.accept(client, door))
-                    .onFailure(left -> door.resume().close())
+                    .onSuccess(client -> relay.accept(client, backend))
+                    .onFailure(left -> backend.resume().close())
                     .mapEmpty();
         });
     }
@@ -384,14 +393,14 @@ public final class Front extends VerticleBase {
         }
     }
 
-    private Future<Integer> listenForTcp(Door door, int port, NetClient doors) {
+    private Future<Integer> listenForTcp(Backend backend, int port, NetClient connector) {
         return vertx.createNetServer()
                 .connectHandler(client -> guard.connected(client).ifPresent(admitted -> {
                     client.pause().exceptionHandler(broken -> client.close());
                     attached.future()
-                            .compose(present -> present.port(door)
-                                    .compose(behind -> doors.connect(behind, Backends.HOST)
-                                            .onSuccess(socket -> join(door, client, socket, present))))
+                            .compose(present -> present.port(backend)
+                                    .compose(behind -> connector.connect(behind, Backends.HOST)
+                                            .onSuccess(socket -> join(backend, client, socket, present))))
                             .onFailure(absent -> client.close());
                 }))
                 .listen(port, options.host())
@@ -400,8 +409,8 @@ public final class Front extends VerticleBase {
                         Future.failedFuture(StartFailure.cannotListen("port", options.host(), port, failure)));
     }
 
-    private void join(Door door, NetSocket client, NetSocket behind, Attachment present) {
-        if (door == Door.FIX) {
+    private void join(Backend backend, NetSocket client, NetSocket behind, Attachment present) {
+        if (backend.equals(Backend.FIX)) {
             new FixRelay(client, behind, clock, present.nobody, present.byKey, present.fixSessions).start();
         } else {
             present.binaryClients.add(client);

@@ -1,11 +1,13 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.dialect.WireFormat;
+import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.SafeRequests;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
-import dev.bourse.sandbox.fault.VenueAnswer;
 import io.vertx.core.Future;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -29,17 +31,17 @@ final class RestRelay implements ClientCall {
                     + "|accept-encoding|origin|sec-websocket-.*|forwarded|x-forwarded-.*|x-real-ip|bourse-user");
 
     private final RoutingContext context;
-    private final JsonDialect dialect;
-    private final HttpClient doors;
+    private final WireFormat format;
+    private final HttpClient backends;
     private final int port;
     private final Buffer body = Buffer.buffer();
     private MultiMap answerHeaders = MultiMap.caseInsensitiveMultiMap();
     private int status;
 
-    RestRelay(RoutingContext context, JsonDialect dialect, HttpClient doors, int port) {
+    RestRelay(RoutingContext context, WireFormat format, HttpClient backends, int port) {
         this.context = context;
-        this.dialect = dialect;
-        this.doors = doors;
+        this.format = format;
+        this.backends = backends;
         this.port = port;
     }
 
@@ -59,10 +61,10 @@ final class RestRelay implements ClientCall {
     }
 
     /** Answers with the error of a fault, and returns its text. */
-    static String refuse(HttpServerResponse response, JsonDialect.ErrorAnswer error, Duration retryAfter) {
+    static String refuse(HttpServerResponse response, WireFormat.ErrorAnswer error, Duration retryAfter) {
         MultiMap headers = MultiMap.caseInsensitiveMultiMap().set(HttpHeaders.CONTENT_TYPE, error.mediaType());
         if (retryAfter.isPositive()) {
-            headers.set(HttpHeaders.RETRY_AFTER, String.valueOf(JsonDialect.wholeSeconds(retryAfter)));
+            headers.set(HttpHeaders.RETRY_AFTER, String.valueOf(WireFormat.wholeSeconds(retryAfter)));
         }
         String text = error.body().encode();
         respond(response, error.status(), headers, text);
@@ -89,7 +91,7 @@ final class RestRelay implements ClientCall {
                 })
                 .endHandler(ended -> {
                     if (body.length() <= MAX_BODY_BYTES) {
-                        trader.handle(dialect.rest(), dialect.restRequest(request, body), this);
+                        trader.handle(format.rest(), format.restRequest(request, body), this);
                     }
                 })
                 .resume();
@@ -109,13 +111,13 @@ final class RestRelay implements ClientCall {
     }
 
     private Future<VenueAnswer> send(RequestOptions options) {
-        return doors.request(options)
+        return backends.request(options)
                 .compose(request -> (body.length() == 0 ? request.send() : request.send(body)).compose(response -> {
                     status = response.statusCode();
                     answerHeaders = response.headers();
                     return response.body();
                 }))
-                .map(answer -> dialect.answer(status, answer.toString()));
+                .map(answer -> format.answer(status, answer.toString()));
     }
 
     @Override
@@ -130,7 +132,7 @@ final class RestRelay implements ClientCall {
 
     @Override
     public String fail(VenueError error, Duration retryAfter) {
-        return refuse(context.response(), dialect.restError(error), retryAfter);
+        return refuse(context.response(), format.restError(error), retryAfter);
     }
 
     @Override
@@ -140,11 +142,11 @@ final class RestRelay implements ClientCall {
 
     @Override
     public String content(String text) {
-        return dialect.content(text);
+        return format.content(text);
     }
 
     @Override
     public String setBack(String text, Duration lag) {
-        return dialect.setBack(text, lag);
+        return format.setBack(text, lag);
     }
 }

@@ -1,7 +1,10 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.dialect.WireFormat;
+import dev.bourse.dialect.wire.ParsedRequest;
+import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.platform.http.ConnectionGuard;
-import dev.bourse.sandbox.fault.VenueAnswer;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -25,38 +28,38 @@ final class SocketRelay extends ClientStream {
 
     private static final short GOING_AWAY = 1001;
 
-    private final JsonDialect dialect;
+    private final WireFormat format;
     private final ServerWebSocket client;
-    private final WebSocket door;
+    private final WebSocket backend;
     private final ConnectionGuard.Guarded connection;
     private final Map<String, FaultInjector> byKey;
     private final FlowControl flow;
     private final Deque<SocketCall> unanswered = new ArrayDeque<>();
 
     SocketRelay(
-            JsonDialect dialect,
+            WireFormat format,
             ServerWebSocket client,
             ConnectionGuard.Guarded connection,
-            WebSocket door,
+            WebSocket backend,
             FaultInjector owner,
             Map<String, FaultInjector> byKey) {
-        super(dialect.socket(client.path()), owner);
-        this.dialect = dialect;
+        super(format.socket(client.path()), owner);
+        this.format = format;
         this.client = client;
         this.connection = connection;
-        this.door = door;
+        this.backend = backend;
         this.byKey = byKey;
-        flow = new FlowControl(client, door, this::isOpen);
+        flow = new FlowControl(client, backend, this::isOpen);
     }
 
     void start() {
         owner().connected(this);
-        if (client.isClosed() || door.isClosed()) {
+        if (client.isClosed() || backend.isClosed()) {
             abort();
             return;
         }
-        join(client, door, this::fromClient);
-        join(door, client, this::fromDoor);
+        join(client, backend, this::fromClient);
+        join(backend, client, this::fromBackend);
         flow.start();
     }
 
@@ -93,24 +96,24 @@ final class SocketRelay extends ClientStream {
     }
 
     private void fromClient(String text) {
-        JsonObject message = JsonDialect.parse(text);
-        ParsedRequest request = dialect.socketRequest(message).orElse(null);
+        JsonObject message = WireFormat.parse(text);
+        ParsedRequest request = format.socketRequest(message).orElse(null);
         if (request == null) {
-            write(door, () -> door.writeTextMessage(text));
+            write(backend, () -> backend.writeTextMessage(text));
             return;
         }
         belongTo(byKey.getOrDefault(request.key(), owner()));
         flow.waitFor(owner().handle(protocol(), request, new SocketCall(message.getValue("id"), text)), () -> {});
     }
 
-    private void fromDoor(String text) {
-        JsonObject message = JsonDialect.parse(text);
-        VenueAnswer answer = dialect.socketAnswer(message).orElse(null);
+    private void fromBackend(String text) {
+        JsonObject message = WireFormat.parse(text);
+        VenueAnswer answer = format.socketAnswer(message).orElse(null);
         if (answer == null) {
-            owner().push(this, dialect.pushed(protocol(), message, text));
+            owner().push(this, format.pushed(protocol(), message, text));
             return;
         }
-        String id = JsonDialect.text(message, "id");
+        String id = WireFormat.text(message, "id");
         unanswered.stream()
                 .filter(call -> Objects.toString(call.id, "").equals(id))
                 .findFirst()
@@ -131,17 +134,17 @@ final class SocketRelay extends ClientStream {
 
     @Override
     void shutDown() {
-        dialect.shutdownNotice(client.path()).ifPresent(notice -> send(notice.encode()));
+        format.shutdownNotice(client.path()).ifPresent(notice -> send(notice.encode()));
         if (end(/* byClient= */ false)) {
             client.resume().close(GOING_AWAY, "maintenance");
-            door.resume().close();
+            backend.resume().close();
         }
     }
 
     @Override
     void closeSockets() {
         connection.drop();
-        door.resume().close();
+        backend.resume().close();
     }
 
     private final class SocketCall implements ClientCall {
@@ -172,7 +175,7 @@ final class SocketRelay extends ClientStream {
                 unanswered.removeFirst();
             }
             unanswered.add(this);
-            write(door, () -> door.writeTextMessage(request));
+            write(backend, () -> backend.writeTextMessage(request));
             return answered.future();
         }
 
@@ -187,14 +190,14 @@ final class SocketRelay extends ClientStream {
                     text.equals(result)
                             ? message
                             : new JsonObject(message)
-                                    .put(dialect.resultField(), Json.decodeValue(text))
+                                    .put(format.resultField(), Json.decodeValue(text))
                                     .encode());
         }
 
         @Override
         public String fail(VenueError error, Duration retryAfter) {
-            send(dialect.socketError(id, error, retryAfter).encode());
-            return dialect.restError(error).body().encode();
+            send(format.socketError(id, error, retryAfter).encode());
+            return format.restError(error).body().encode();
         }
 
         @Override
@@ -204,12 +207,12 @@ final class SocketRelay extends ClientStream {
 
         @Override
         public String content(String text) {
-            return dialect.content(text);
+            return format.content(text);
         }
 
         @Override
         public String setBack(String text, Duration lag) {
-            return dialect.setBack(text, lag);
+            return format.setBack(text, lag);
         }
     }
 }

@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.market;
 
+import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.matching.Side;
@@ -7,7 +8,6 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.gateway.order.CommandOutcome;
-import dev.bourse.sandbox.fault.ClientRequest;
 import dev.bourse.sandbox.front.FaultMarket;
 import dev.bourse.simulator.FlowInstrument;
 import io.vertx.core.Future;

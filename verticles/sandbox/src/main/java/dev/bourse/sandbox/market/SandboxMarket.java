@@ -43,7 +43,7 @@ import org.slf4j.LoggerFactory;
  * takes orders while its time stands still. Time passes no faster than the readers of the outputs follow, so no speed
  * makes anything pile up. Thread-safe.
  *
- * <p>A call that changes the market completes when all doors show the change. It fails with a {@link Problem}.
+ * <p>A call that changes the market completes when all APIs show the change. It fails with a {@link Problem}.
  */
 public final class SandboxMarket implements Exchange, FollowedOutputs.Source, AutoCloseable {
 
@@ -110,7 +110,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     /**
      * Plays the market's course, once the APIs follow the outputs.
      *
-     * @param published completes when the doors answer from models that have an output
+     * @param published completes when the APIs answer from models that have an output
      */
     public Future<Void> begin(MarketPace first, LongFunction<Future<Void>> published) {
         shown = published;

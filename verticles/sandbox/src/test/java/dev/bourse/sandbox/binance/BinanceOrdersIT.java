@@ -5,9 +5,10 @@ import static dev.bourse.sandbox.binance.BinanceCaller.fields;
 import static dev.bourse.sandbox.binance.BinanceCaller.objects;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import dev.bourse.binance.BinanceDoor;
-import dev.bourse.binance.BinanceOptions;
+import dev.bourse.binance.BinanceDialect;
 import dev.bourse.binance.protocol.BinanceOperation;
+import dev.bourse.dialect.Dialect;
+import dev.bourse.dialect.DialectServer;
 import dev.bourse.marketdata.candle.CandlePast;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
@@ -46,7 +47,7 @@ class BinanceOrdersIT {
 
     private final BinanceCaller alice = BinanceCaller.of(sandbox, 0);
     private final BinanceCaller bob = BinanceCaller.of(sandbox, 1);
-    private final List<BinanceDoor> doors = new ArrayList<>();
+    private final List<DialectServer> servers = new ArrayList<>();
     private final AtomicLong wallMillis = new AtomicLong(1_800_000_000_000L);
 
     @BeforeAll
@@ -62,7 +63,7 @@ class BinanceOrdersIT {
 
     @AfterEach
     void reset() {
-        doors.forEach(door -> door.stop().await());
+        servers.forEach(server -> server.stop().await());
         sandbox.reset().await();
     }
 
@@ -106,7 +107,7 @@ class BinanceOrdersIT {
         long stop = alice.signed("GET", "order", ETH + "origClientOrderId=down")
                 .json()
                 .getLong("orderId");
-        BinanceCaller elsewhere = atAnotherDoor(Map.of());
+        BinanceCaller elsewhere = atAnotherServer(Map.of());
         assertThat(each(
                         elsewhere
                                 .signed("GET", "myTrades", ETH + "orderId=" + stop)
@@ -308,7 +309,7 @@ type=market&quantity=1 | -1116
 
     @Test
     void aSignedOrderCountsOnceAndOnlyInItsWindow() {
-        BinanceCaller caller = atAnotherDoor(Map.of());
+        BinanceCaller caller = atAnotherServer(Map.of());
         String form = caller.sign(ETH + limit("SELL", 1, 100));
         Function<String, Response> send = body -> caller.send("POST", "/api/v3/order", body);
 
@@ -345,7 +346,7 @@ type=market&quantity=1 | -1116
 
     @Test
     void allConnectionsOfAnAddressHaveOneShareOfTheStreams() {
-        BinanceCaller caller = atAnotherDoor(Map.of());
+        BinanceCaller caller = atAnotherServer(Map.of());
         List<String> names = Stream.of("btcusdt", "ethusdt", "aero01", "bank01")
                 .flatMap(symbol -> Stream.of("1m", "3m", "5m", "15m", "30m", "1h", "2h", "4h")
                         .map(interval -> symbol + "@kline_" + interval))
@@ -367,7 +368,7 @@ type=market&quantity=1 | -1116
 
     @Test
     void limitsEndWithTheirWindowAndNeverStopACancel() {
-        BinanceCaller caller = atAnotherDoor(Map.of("binance.order-limit", "2", "binance.weight-limit", "250"));
+        BinanceCaller caller = atAnotherServer(Map.of("binance.order-limit", "2", "binance.weight-limit", "250"));
         place(caller, limit("SELL", 1, 100));
         place(caller, limit("SELL", 1, 100));
 
@@ -388,7 +389,7 @@ type=market&quantity=1 | -1116
     @Test
     void onlyFiveLevelsArePublicUnlessTheOperatorSaysOtherwise() {
         IntStream.range(100, 107).forEach(price -> place(alice, limit("SELL", 1, price)));
-        BinanceCaller caller = atAnotherDoor(Map.of());
+        BinanceCaller caller = atAnotherServer(Map.of());
 
         assertThat(caller.get("depth?" + ETH).json().getJsonArray("asks")).hasSize(5);
         assertThat(caller.connect("/ws")
@@ -450,14 +451,15 @@ type=market&quantity=1 | -1116
         assertThat(statuses).contains(200, 400);
     }
 
-    /** Alice at a door with the defaults of a real market, a clock of the test, and no memory of earlier requests. */
-    private BinanceCaller atAnotherDoor(Map<String, String> values) {
+    /** Alice at a server with the defaults of a real market, a clock of the test, and no memory of earlier requests. */
+    private BinanceCaller atAnotherServer(Map<String, String> values) {
         Settings settings = Settings.of(values);
         settings.provide("binance.port", "0");
         Clock clock = () -> wallMillis.get() * 1_000_000;
-        doors.add(new BinanceDoor(
-                sandbox.gateway(), BinanceOptions.from(settings), clock, CandlePast.NONE, new PrometheusTelemetry()));
-        return alice.at(doors.getLast().start().await(), clock);
+        Dialect.Api api = new BinanceDialect().api(settings);
+        servers.add(DialectServer.start(
+                "binance", api, sandbox.gateway(), clock, CandlePast.NONE, new PrometheusTelemetry()));
+        return alice.at(servers.getLast().port().await(), clock);
     }
 
     private String replace(String mode, int quantity) {

@@ -3,6 +3,7 @@ package dev.bourse.sandbox.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.dialect.wire.ClientProtocol;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.json.Json;
 import io.vertx.core.json.JsonArray;

@@ -13,7 +13,6 @@ import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
-import dev.bourse.sandbox.fault.ClientProtocol;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.sandbox.fault.TranscriptEntry;
@@ -24,7 +23,7 @@ import dev.bourse.sandbox.scenario.SandboxTrader;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedClass;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
@@ -46,31 +44,32 @@ import org.junit.jupiter.params.provider.ValueSource;
  * nothing depends on the speed of the machine.
  */
 @ParameterizedClass
-@EnumSource(names = {"BINANCE_REST", "BINANCE_SOCKET", "BOURSE_REST", "BOURSE_SOCKET", "FIX"})
+@ValueSource(strings = {"binance-rest", "binance-socket", "bourse-rest", "bourse-socket", "fix"})
 class FaultMatrixIT {
     private static final String FILL = "\"x\":\"TRADE\"|\"event\":\"executed\"|\\|150=F\\|";
     private static final String BOOK = "depthUpdate|\"type\":\"change\"|\\|35=X\\|";
     private static final String OPEN = "\"status\":\"(NEW|new|open)\"|\\|39=0\\|";
     private static final String FILLED = "\"status\":\"(FILLED|filled)\"|\\|39=2\\|";
     private static final int OTHER_ACCOUNT = 1;
-    private static final Map<ClientProtocol, FaultedProgram> PROGRAMS = new EnumMap<>(ClientProtocol.class);
+    private static final Map<String, FaultedProgram> PROGRAMS = new HashMap<>();
     private static Vertx vertx;
     private static Sandbox sandbox;
 
-    private final ClientProtocol protocol;
+    private final String protocol;
     private final FaultedProgram program;
     private final String id = newId();
 
-    FaultMatrixIT(ClientProtocol protocol) {
+    FaultMatrixIT(String protocol) {
         this.protocol = protocol;
         SandboxTrader trader = sandbox.traders().stream()
-                .filter(each -> each.name().equals(protocol.word()))
+                .filter(each -> each.name().equals(protocol))
                 .findAny()
                 .orElseThrow();
-        boolean byRest = !protocol.hasReports();
+        boolean byRest = protocol.endsWith("-rest");
         program = PROGRAMS.computeIfAbsent(protocol, _ -> switch (protocol) {
-            case FIX -> new FaultedFixProgram(sandbox, trader);
-            case BOURSE_REST, BOURSE_SOCKET -> new FaultedJsonProgram.OfBourse(vertx, sandbox, trader, byRest);
+            case "fix" -> new FaultedFixProgram(sandbox, trader);
+            case "bourse-rest", "bourse-socket" ->
+                new FaultedJsonProgram.OfBourse(vertx, sandbox, trader, byRest);
             default -> new FaultedJsonProgram.OfBinance(vertx, sandbox, trader, byRest);
         });
     }
@@ -117,7 +116,7 @@ class FaultMatrixIT {
         Future<String> answer = program.buy(id, "99.00");
 
         awaitFired();
-        if (protocol == ClientProtocol.FIX) {
+        if (protocol.equals("fix")) {
             await(program.query(id));
             assertThat(answer.isComplete()).isFalse();
         } else {
@@ -242,7 +241,7 @@ class FaultMatrixIT {
         passAnotherOrder();
 
         assertThat(program.received(FILL, id))
-                .hasSize(protocol == ClientProtocol.FIX ? 1 : 0)
+                .hasSize(protocol.equals("fix") ? 1 : 0)
                 .allMatch(report -> report.contains("|43=Y|"));
         assertThat(await(program.query(id))).containsPattern(FILLED);
     }
@@ -358,7 +357,7 @@ class FaultMatrixIT {
     }
 
     private String word(String binance, String bourse, String fix) {
-        return protocol == ClientProtocol.FIX
+        return protocol.equals("fix")
                 ? fix
                 : program instanceof FaultedJsonProgram.OfBinance ? binance : bourse;
     }
@@ -366,12 +365,12 @@ class FaultMatrixIT {
     private void script(String items) {
         await(sandbox.front()
                 .inject(
-                        protocol.word(),
+                        protocol,
                         FaultScript.read(new JsonArray("[" + items.replace('\'', '"') + "]").getList())));
     }
 
     private Transcript transcript() {
-        return await(sandbox.front().transcript(protocol.word()));
+        return await(sandbox.front().transcript(protocol));
     }
 
     private void awaitFired() {
@@ -403,7 +402,7 @@ class FaultMatrixIT {
     }
 
     private void reconnect() {
-        program.awaitReceived(protocol == ClientProtocol.FIX ? 1 : 2, BROKEN);
+        program.awaitReceived(protocol.equals("fix") ? 1 : 2, BROKEN);
         script("");
         program.connect();
     }

@@ -112,7 +112,7 @@ abstract class FaultedJsonProgram extends FaultedProgram {
     static final class OfBinance extends FaultedJsonProgram {
         private static final String API = "/ws-api/v3";
 
-        /** Differs each time, because the door takes a signature once. */
+        /** Differs each time, because the API takes a signature once. */
         private int window = 60_000;
 
         long clockOffsetMillis;

@@ -20,7 +20,7 @@ import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -36,19 +36,20 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The front before doors that only say who they are and what they got. */
+/** The front before backends that only say who they are and what they got. */
 class FrontTest {
     private static Vertx vertx;
     private static Front front;
     private static HttpClient http;
     private static WebSocketClient sockets;
     private static NetClient tcp;
-    private static final Map<Door, Future<Integer>> DOORS = new EnumMap<>(Door.class);
+    private static final Backend BINANCE = new Backend("binance");
+    private static final Map<Backend, Future<Integer>> BACKENDS = new HashMap<>();
 
-    private record Stubs(Function<Door, @Nullable Future<Integer>> ports) implements Backends {
+    private record Stubs(Function<Backend, @Nullable Future<Integer>> ports) implements Backends {
         @Override
-        public Future<Integer> port(Door door) {
-            return Objects.requireNonNull(ports.apply(door));
+        public Future<Integer> port(Backend backend) {
+            return Objects.requireNonNull(ports.apply(backend));
         }
 
         @Override
@@ -63,16 +64,16 @@ class FrontTest {
         http = vertx.createHttpClient();
         sockets = vertx.createWebSocketClient();
         tcp = vertx.createNetClient();
-        for (Door door : List.of(Door.BINANCE, Door.GATEWAY, Door.MARKETDATA, Door.PAGE)) {
-            DOORS.put(
-                    door,
+        for (Backend backend : List.of(BINANCE, Backend.GATEWAY, Backend.MARKETDATA, Backend.PAGE)) {
+            BACKENDS.put(
+                    backend,
                     vertx.createHttpServer()
-                            .requestHandler(request -> echo(door, request))
+                            .requestHandler(request -> echo(backend.name(), request))
                             .listen(0, Backends.HOST)
                             .map(server -> server.actualPort()));
         }
-        DOORS.put(
-                Door.BINARY,
+        BACKENDS.put(
+                Backend.BINARY,
                 vertx.createNetServer()
                         .connectHandler(socket -> socket.pipeTo(socket))
                         .listen(0, Backends.HOST)
@@ -85,23 +86,23 @@ class FrontTest {
         await(vertx.deployVerticle(front));
     }
 
-    private static void echo(Door door, HttpServerRequest request) {
+    private static void echo(String backend, HttpServerRequest request) {
         if (request.path().endsWith("refused")) {
             request.response().setStatusCode(400).end("no such stream");
         } else if (request.canUpgradeToWebSocket()) {
             request.toWebSocket()
                     .onSuccess(socket -> socket.textMessageHandler(text -> {
-                        socket.writeTextMessage(door + " " + text);
+                        socket.writeTextMessage(backend + " " + text);
                         socket.close((short) 4002, "expired");
                     }));
         } else {
-            request.body().onSuccess(body -> request.response().end(door + " " + request.uri() + " " + body.length()));
+            request.body().onSuccess(body -> request.response().end(backend + " " + request.uri() + " " + body.length()));
         }
     }
 
     @BeforeEach
     void attach() throws TimeoutException {
-        await(front.attach(new Stubs(DOORS::get)));
+        await(front.attach(new Stubs(BACKENDS::get)));
     }
 
     @AfterAll
@@ -111,39 +112,39 @@ class FrontTest {
 
     @ParameterizedTest
     @CsvSource({
-        "/api/v3/order?a=%zz,BINANCE,5",
-        "/sapi/v1/x,BINANCE,0",
-        "/v1/order,GATEWAY,5",
-        "/v1/account/documents/1,GATEWAY,99000",
-        "/v1/marketdata/trades,MARKETDATA,0",
-        "/v1/analysis/news,PAGE,5",
-        "/apis,PAGE,0",
-        "/,PAGE,0"
+        "/api/v3/order?a=%zz,binance,5",
+        "/sapi/v1/x,binance,0",
+        "/v1/order,gateway,5",
+        "/v1/account/documents/1,gateway,99000",
+        "/v1/marketdata/trades,marketdata,0",
+        "/v1/analysis/news,page,5",
+        "/apis,page,0",
+        "/,page,0"
     })
-    void thePathChoosesTheDoor(String uri, Door door, int bytes) throws TimeoutException {
+    void thePathChoosesTheBackend(String uri, String backend, int bytes) throws TimeoutException {
         assertThat(await(send(to("alice", uri).setMethod(HttpMethod.POST), "x".repeat(bytes))))
-                .isEqualTo("200 " + door + " " + uri + " " + bytes);
+                .isEqualTo("200 " + backend + " " + uri + " " + bytes);
     }
 
     @ParameterizedTest
-    @CsvSource({"/ws/btcusdt@trade,BINANCE", "/v1/stream,GATEWAY", "/eventbus/websocket,PAGE"})
-    void aWebSocketPassesWithItsCloseCode(String uri, Door door) throws TimeoutException {
+    @CsvSource({"/ws/btcusdt@trade,binance", "/v1/stream,gateway", "/eventbus/websocket,page"})
+    void aWebSocketPassesWithItsCloseCode(String uri, String backend) throws TimeoutException {
         WebSocket socket = await(sockets.connect(front.port(), Backends.HOST, uri));
         List<String> messages = new CopyOnWriteArrayList<>();
         await(Future.<Void>future(closed -> socket.textMessageHandler(messages::add)
                 .closeHandler(closed::complete)
                 .writeTextMessage("{no json")));
 
-        assertThat(messages).containsExactly(door + " {no json");
+        assertThat(messages).containsExactly(backend + " {no json");
         assertThat(socket.closeStatusCode()).isEqualTo((short) 4002);
     }
 
     @Test
-    void onlyAReadIsRepeatedIfADoorClosesTheConnection() throws TimeoutException {
+    void onlyAReadIsRepeatedIfABackendClosesTheConnection() throws TimeoutException {
         try (ClosingServer read = new ClosingServer(vertx, "{}");
                 ClosingServer written = new ClosingServer(vertx, "{}")) {
             await(front.attach(
-                    new Stubs(door -> Future.succeededFuture((door == Door.BINANCE ? read : written).port()))));
+                    new Stubs(backend -> Future.succeededFuture((backend.equals(BINANCE) ? read : written).port()))));
 
             assertThat(await(send(to("bob", "/api/v3/depth"), ""))).isEqualTo("200 {}");
             assertThatThrownBy(() -> await(send(to("bob", "/v1/order").setMethod(HttpMethod.POST), "{}")));
@@ -152,7 +153,7 @@ class FrontTest {
     }
 
     @Test
-    void aDoorCanRefuseAWebSocket() {
+    void aBackendCanRefuseAWebSocket() {
         assertThatThrownBy(() -> await(sockets.connect(front.port(), Backends.HOST, "/ws/refused")))
                 .isInstanceOfSatisfying(
                         UpgradeRejectedException.class,
@@ -181,9 +182,9 @@ class FrontTest {
         await(closed);
         Future<String> waiting = send(to("alice", "/v1/time"), "");
         assertThat(await(send(to("alice", "/v1/sandbox"), ""))).isEqualTo("200 control");
-        await(front.attach(new Stubs(door -> DOORS.get(Door.PAGE))));
+        await(front.attach(new Stubs(backend -> BACKENDS.get(Backend.PAGE))));
 
-        assertThat(await(waiting)).startsWith("200 PAGE");
+        assertThat(await(waiting)).startsWith("200 page");
     }
 
     @Test

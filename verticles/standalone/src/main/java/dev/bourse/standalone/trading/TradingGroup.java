@@ -1,8 +1,8 @@
 package dev.bourse.standalone.trading;
 
-import dev.bourse.binance.BinanceGroup;
 import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.data.feed.Feed;
+import dev.bourse.dialect.DialectGroup;
 import dev.bourse.exchange.ExchangeGroup;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.client.ExchangeAddress;
@@ -102,7 +102,7 @@ public final class TradingGroup implements Group {
                 participants,
                 history,
                 new FixGroup(gateway),
-                BinanceGroup.after(gateway));
+                DialectGroup.after(gateway));
     }
 
     /** Runs the same services for the nodes in the settings, which are other processes. */

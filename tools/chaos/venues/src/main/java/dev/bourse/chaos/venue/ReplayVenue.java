@@ -152,7 +152,7 @@ public final class ReplayVenue {
             notifyAll();
             // Coinbase and Kraken begin with their newest trades.
             List<Tape.Fill> fills = tape.fills(position);
-            if (tape.dialect() != Dialect.BINANCE && !fills.isEmpty()) {
+            if (tape.dialect() != VenueApi.BINANCE && !fills.isEmpty()) {
                 socket.writeTextMessage(tape.dialect().trade(fills.getLast()));
             }
         });

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param book the levels before the first message
  */
-public record Tape(Dialect dialect, Change book, List<Entry> entries) {
+public record Tape(VenueApi dialect, Change book, List<Entry> entries) {
     /** The rate of a generated tape. */
     public static final int TRADES_A_SECOND = 100;
 
@@ -60,7 +60,7 @@ public record Tape(Dialect dialect, Change book, List<Entry> entries) {
     }
 
     /** Trades and changes of the book in turn, and two of each with the same time. */
-    public static Tape generated(Dialect dialect, int trades, long start) {
+    public static Tape generated(VenueApi dialect, int trades, long start) {
         Random random = new Random(7);
         Change book = new Change(1);
         List<Entry> entries = new ArrayList<>();
@@ -99,7 +99,7 @@ public record Tape(Dialect dialect, Change book, List<Entry> entries) {
                 }
             }
         }
-        return new Tape(Dialect.BINANCE, book, entries);
+        return new Tape(VenueApi.BINANCE, book, entries);
     }
 
     /** The trades in the first messages. */

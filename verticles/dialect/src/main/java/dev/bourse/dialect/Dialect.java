@@ -1,0 +1,36 @@
+package dev.bourse.dialect;
+
+import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.time.Clock;
+import io.vertx.ext.web.Router;
+import java.util.function.Function;
+
+/**
+ * An API that is compatible with that of another venue. An implementation names itself in its module's
+ * {@code META-INF/services}, and is then offered by gateways, the sandbox and the crash test. It has no state.
+ */
+public interface Dialect {
+    /**
+     * The API with its options.
+     *
+     * @param enabled whether a gateway offers it
+     * @param routes creates the router that serves it, on the venue's context
+     */
+    record Api(boolean enabled, HostPort address, Function<TradingVenue, Router> routes) {}
+
+    /** One word in lower case, with which its settings and metrics begin. */
+    String name();
+
+    /** Reads all its settings. An invalid value becomes a fault of the settings. */
+    Api api(Settings settings);
+
+    /** The API as a sandbox offers it: on a free port of loopback, and with limits that suit tests. */
+    Api sandboxApi();
+
+    /** The id by which its clients know an order of the core. */
+    String orderId(long coreId);
+
+    /** How the sandbox reads its messages and words its faults. */
+    WireFormat wireFormat(Clock clock);
+}

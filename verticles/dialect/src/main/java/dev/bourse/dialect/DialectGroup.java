@@ -1,0 +1,91 @@
+package dev.bourse.dialect;
+
+import dev.bourse.gateway.GatewayGroup;
+import dev.bourse.gateway.GatewayOptions;
+import dev.bourse.marketdata.candle.CandlePast;
+import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.launch.Group;
+import io.vertx.core.Future;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Adds to the gateway of this process the dialects that its settings enable. */
+public final class DialectGroup implements Group {
+    private static final Logger LOG = LoggerFactory.getLogger(DialectGroup.class);
+
+    private final GatewayGroup gateway;
+    private final boolean ownGateway;
+    private final List<DialectServer> servers = new CopyOnWriteArrayList<>();
+
+    private DialectGroup(GatewayGroup gateway, boolean ownGateway) {
+        this.gateway = gateway;
+        this.ownGateway = ownGateway;
+    }
+
+    /** For a gateway that is deployed before this group and stopped after it. */
+    public static Group after(GatewayGroup gateway) {
+        return new DialectGroup(gateway, false);
+    }
+
+    /** Takes the place of a gateway, which it starts and stops. */
+    public static Group including(GatewayGroup gateway) {
+        return new DialectGroup(gateway, true);
+    }
+
+    @Override
+    public String name() {
+        return ownGateway ? gateway.name() : "dialects";
+    }
+
+    @Override
+    public void check(Settings settings) {
+        if (ownGateway) {
+            gateway.check(settings);
+        }
+        Dialects.ALL.forEach(dialect -> api(dialect, settings));
+    }
+
+    @Override
+    public Future<?> deploy(Node node, Settings settings) {
+        Future<?> ready = ownGateway ? gateway.deploy(node, settings) : Future.succeededFuture();
+        for (Dialect dialect : Dialects.ALL) {
+            Dialect.Api api = api(dialect, settings);
+            if (api.enabled()) {
+                ready = ready.compose(before -> open(node, dialect.name(), api));
+            }
+        }
+        return ready;
+    }
+
+    @Override
+    public Optional<String> announcement() {
+        return ownGateway ? gateway.announcement() : Optional.empty();
+    }
+
+    @Override
+    public Future<?> stop() {
+        Future<?> closed = Future.join(servers.stream().map(DialectServer::stop).toList());
+        servers.clear();
+        return ownGateway ? closed.transform(ended -> gateway.stop().mapEmpty()) : closed;
+    }
+
+    private static Dialect.Api api(Dialect dialect, Settings settings) {
+        Dialect.Api api = dialect.api(settings);
+        if (api.enabled()) {
+            GatewayOptions.requireTls(settings, dialect.name() + ".host", api.address().host());
+        }
+        return api;
+    }
+
+    private Future<Integer> open(Node node, String name, Dialect.Api api) {
+        DialectServer server =
+                DialectServer.start(name, api, gateway.parts(), node.clock(), CandlePast.NONE, node.telemetry());
+        servers.add(server);
+        return server.port()
+                .onSuccess(port -> LOG.info("listening for clients of {} at {}", name, api.address().withPort(port)));
+    }
+}

@@ -1,0 +1,43 @@
+package dev.bourse.dialect;
+
+import dev.bourse.dialect.market.PublicMarketHost;
+import dev.bourse.gateway.GatewayParts;
+import dev.bourse.marketdata.candle.CandlePast;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.http.HttpServer;
+
+/** Serves one dialect on a running gateway, with the gateway's users, rights and limits. Thread-safe. */
+public final class DialectServer {
+    private final TradingVenue venue;
+    private final Future<HttpServer> server;
+
+    private DialectServer(TradingVenue venue, Future<HttpServer> server) {
+        this.venue = venue;
+        this.server = server;
+    }
+
+    /**
+     * Starts to listen.
+     *
+     * @param clock the wall clock, for signatures and rate limits
+     * @param past what a simulated market has invented for the time before its first trade
+     */
+    public static DialectServer start(
+            String name, Dialect.Api api, GatewayParts gateway, Clock clock, CandlePast past, Telemetry telemetry) {
+        TradingVenue venue =
+                new TradingVenue(gateway, new PublicMarketHost(name, gateway, past, clock), clock, telemetry);
+        return new DialectServer(venue, gateway.call(() -> venue.listen(name, api)));
+    }
+
+    /** Completes when it listens. */
+    public Future<Integer> port() {
+        return server.map(HttpServer::actualPort);
+    }
+
+    /** Closes the port and its connections, also after a failed start. Call it before the gateway stops. */
+    public Future<Void> stop() {
+        return venue.gateway.call(() -> server.compose(HttpServer::close).transform(closed -> venue.close()));
+    }
+}

@@ -1,0 +1,146 @@
+package dev.bourse.dialect;
+
+import dev.bourse.dialect.market.MarketBroadcast;
+import dev.bourse.dialect.market.PublicMarket;
+import dev.bourse.dialect.market.PublicMarketHost;
+import dev.bourse.dialect.market.StreamDefinition;
+import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.state.ExchangeTrade;
+import dev.bourse.exchange.state.TradeAmendment;
+import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.AccountEvent;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.telemetry.Telemetry;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import io.vertx.core.http.HttpServer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+
+/**
+ * The exchange as a dialect sees it. What is public is read here, and what belongs to an account through a
+ * {@link Caller} and its {@link AccountTrader}, which check the rights. Failures are problems of Bourse's own API,
+ * which the dialect translates. Use it on the gateway's context, where the dialect's routes run.
+ */
+public final class TradingVenue {
+    private static final long SECOND_MILLIS = 1_000;
+
+    final GatewayParts gateway;
+    final GatewayParts.Api api;
+    private final PublicMarketHost market;
+    private final Clock clock;
+    private final Telemetry telemetry;
+    private final List<Long> timers = new ArrayList<>();
+    private Future<Void> synchronising = Future.succeededFuture();
+    private boolean synchronisingWaits;
+
+    TradingVenue(GatewayParts gateway, PublicMarketHost market, Clock clock, Telemetry telemetry) {
+        this.gateway = gateway;
+        this.market = market;
+        this.clock = clock;
+        this.telemetry = telemetry;
+        api = gateway.api().orElseThrow(() -> new IllegalArgumentException("the gateway serves no calls"));
+    }
+
+    public Vertx vertx() {
+        return gateway.context().owner();
+    }
+
+    public Telemetry telemetry() {
+        return telemetry;
+    }
+
+    /** The wall clock, for signatures and rate limits. */
+    public Clock clock() {
+        return clock;
+    }
+
+    /** The market's time, which differs from the wall clock only in a sandbox. */
+    public long marketMicros() {
+        return gateway.marketClock().micros();
+    }
+
+    /** Runs a task each second, until the dialect's server stops. */
+    public void everySecond(Runnable task) {
+        timers.add(vertx().setPeriodic(SECOND_MILLIS, due -> task.run()));
+    }
+
+    /** The sender of a request that has not been authenticated. */
+    public Caller anonymous(Address address) {
+        return new Caller(this, Principal.PUBLIC, address);
+    }
+
+    /** Fails while the gateway is behind the exchange, as after its start. */
+    public void requireCurrent() {
+        gateway.exchange().requireCurrent();
+    }
+
+    /** The instruments, assets and rules. Do not keep it, because a restore replaces it. */
+    public ReadModel model() {
+        return gateway.exchange().model();
+    }
+
+    /** The fees that an account pays in an instrument. */
+    public FeeSchedule fees(Account account, ListedInstrument instrument) {
+        return model().feeSchedule(account.id())
+                .or(() -> account.firm() == 0 ? Optional.empty() : model().feeSchedule(account.firm()))
+                .orElse(instrument.fees());
+    }
+
+    /** The terms of a fill if an operator has corrected them. A cancelled trade has the quantity 0. */
+    public Optional<ExchangeTrade.Terms> correctedTerms(AccountEvent.Executed fill) {
+        return model().amended()
+                .find(fill.match(), fill.order().placed().isBuy())
+                .map(TradeAmendment::terms);
+    }
+
+    /**
+     * Reads books, trades and candles, once they show all that the gateway has answered.
+     *
+     * @param query gets the market and its time in microseconds, on the market's thread
+     */
+    public <T> Future<T> readMarket(BiFunction<PublicMarket, Long, T> query) {
+        return gateway.exchange()
+                .caughtUp()
+                .compose(caughtUp -> market.ask(data -> query.apply(data, Math.max(data.time(), marketMicros()))));
+    }
+
+    /**
+     * Creates the publisher of the dialect's market streams.
+     *
+     * @param streams defines a stream by its name, or throws if there is no such stream
+     */
+    public MarketBroadcast broadcast(Function<String, StreamDefinition> streams) {
+        return new MarketBroadcast(gateway, market, streams, clock);
+    }
+
+    Future<HttpServer> listen(String name, Dialect.Api served) {
+        market.start();
+        return api.listeners().apply(name, served.address()).start(served.routes().apply(this));
+    }
+
+    Future<Void> close() {
+        timers.forEach(vertx()::cancelTimer);
+        return market.stop().mapEmpty();
+    }
+
+    /** Waits for the outputs of all gateways. Callers share the next command, so that queries crowd out no order. */
+    Future<Void> synchronise() {
+        if (!synchronisingWaits) {
+            synchronisingWaits = true;
+            synchronising = synchronising.transform(before -> {
+                synchronisingWaits = false;
+                return gateway.exchange().synchronise();
+            });
+        }
+        return synchronising;
+    }
+}

@@ -1,0 +1,98 @@
+package dev.bourse.dialect.market;
+
+import dev.bourse.exchange.follow.ModelHost;
+import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.marketdata.candle.CandlePast;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Context;
+import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import java.util.ArrayDeque;
+import java.util.Queue;
+import java.util.concurrent.Executors;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Keeps the public market on a thread of its own. A query waits until it has all outputs that the gateway has, so that
+ * a client finds its own order in the book. Queries run in the order in which they were asked.
+ */
+public final class PublicMarketHost {
+    private static final int MAX_QUERIES = 1_024;
+    private static final long TIMEOUT_SECONDS = 10;
+
+    private final Context context;
+    private final ExchangeService exchange;
+    private final Host host;
+    private int pending;
+
+    private record WaitingQuery(long output, Consumer<PublicMarket> query) {}
+
+    /** @param name of its thread and its snapshots */
+    public PublicMarketHost(String name, GatewayParts gateway, CandlePast past, Clock clock) {
+        context = gateway.context();
+        exchange = gateway.exchange();
+        host = new Host(name, gateway, past, clock);
+    }
+
+    /** Starts the thread. */
+    public void start() {
+        host.start();
+    }
+
+    public Future<?> stop() {
+        return context.executeBlocking(Executors.callable(host::close));
+    }
+
+    /** Call it on the gateway's context, where it also completes. */
+    public <T> Future<T> ask(Function<PublicMarket, T> query) {
+        if (host.failure().isPresent()) {
+            return Future.failedFuture(unavailable());
+        }
+        Promise<T> answer = Promise.promise();
+        WaitingQuery waiting = new WaitingQuery(exchange.model().applied(), market -> {
+            Future<T> result = Future.succeededFuture(market).map(query);
+            context.runOnContext(later -> {
+                pending--;
+                result.onComplete(answer::tryComplete, answer::tryFail);
+            });
+        });
+        if (pending == MAX_QUERIES || !host.ask(market -> waiting, host.waiting::add, answer::tryFail)) {
+            return Future.failedFuture(Problem.of(ErrorCode.OVERLOADED).retryAfter(1));
+        }
+        pending++;
+        long timer = context.owner()
+                .setTimer(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS), late -> answer.tryFail(unavailable()));
+        return answer.future().onComplete(ended -> context.owner().cancelTimer(timer));
+    }
+
+    private static Problem unavailable() {
+        return Problem.of(ErrorCode.UNAVAILABLE, "The market data is behind the exchange")
+                .retryAfter(1);
+    }
+
+    private static final class Host extends ModelHost<PublicMarket> {
+        private final Queue<WaitingQuery> waiting = new ArrayDeque<>();
+
+        Host(String name, GatewayParts gateway, CandlePast past, Clock clock) {
+            super(
+                    gateway.outputs(),
+                    new ModelSnapshots(name, gateway.snapshots()),
+                    () -> new PublicMarket(past),
+                    clock,
+                    MAX_QUERIES);
+        }
+
+        @Override
+        protected void update(PublicMarket market, boolean history) {
+            while (!waiting.isEmpty() && waiting.element().output() <= market.number()) {
+                waiting.remove().query().accept(market);
+            }
+        }
+    }
+}
