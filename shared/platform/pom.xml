@@ -91,6 +91,61 @@
       </resource>
     </resources>
     <plugins>
+      <!-- Generates the class Api from openapi.yaml, unless neither it nor the generator has changed. -->
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>build-helper-maven-plugin</artifactId>
+        <version>${build-helper-plugin.version}</version>
+        <executions>
+          <execution>
+            <id>api</id>
+            <phase>initialize</phase>
+            <goals><goal>add-source</goal><goal>uptodate-property</goal></goals>
+            <configuration>
+              <sources><source>${project.build.directory}/generated-sources/api</source></sources>
+              <name>api.current</name>
+              <value>true</value>
+              <else>false</else>
+              <fileSet>
+                <directory>${project.basedir}/src</directory>
+                <includes>
+                  <include>build/**/*.java</include>
+                  <include>main/resources/api/openapi.yaml</include>
+                </includes>
+                <outputDirectory>${project.build.directory}/generated-sources/api</outputDirectory>
+                <mapper><type>merge</type><to>dev/bourse/platform/api/Api.java</to></mapper>
+              </fileSet>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>api</id>
+            <?m2e execute onConfiguration?>
+            <phase>generate-sources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${api.current}</skip>
+              <executable>${java.home}/bin/java</executable>
+              <workingDirectory>${project.basedir}</workingDirectory>
+              <arguments>
+                <argument>-XX:TieredStopAtLevel=1</argument>
+                <argument>-classpath</argument>
+                <classpath>
+                  <dependency>org.yaml:snakeyaml</dependency>
+                </classpath>
+                <argument>src/build/java/dev/bourse/platform/generator/ApiGenerator.java</argument>
+                <argument>src/main/resources/api/openapi.yaml</argument>
+                <argument>target/generated-sources/api/dev/bourse/platform/api/Api.java</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>

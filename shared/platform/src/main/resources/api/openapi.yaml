@@ -4286,7 +4286,6 @@ components:
       required: [time]
       properties:
         time: {$ref: '#/components/schemas/Timestamp'}
-        haltReason: {type: string, enum: [circuit-breaker], description: Missing unless the circuit breaker has halted the instrument}
       examples: [{time: 1700000000000000}]
     Nothing:
       description: An empty object
@@ -6959,6 +6958,7 @@ components:
       properties:
         symbol: {type: string}
         phase: {$ref: '#/components/schemas/Phase'}
+        haltReason: {type: string, enum: [circuit-breaker], description: Missing unless the circuit breaker has halted the instrument}
         auction:
           description: Result of the auction if it ended now. Missing outside auctions
           type: object

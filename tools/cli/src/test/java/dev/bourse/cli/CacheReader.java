@@ -85,6 +85,7 @@ final class CacheReader {
         published.forEach((symbol, signals) -> {
             Map<String, String> fields = new TreeMap<>();
             SignalDocument.of(signals.getLast())
+                    .json()
                     .forEach(field -> fields.put(field.getKey(), String.valueOf(field.getValue())));
             newest.put(symbol, fields);
         });
@@ -95,7 +96,7 @@ final class CacheReader {
     static Map<String, String> differences(Map<String, List<Signal>> published, List<JsonObject> messages) {
         Map<String, String> differences = new TreeMap<>();
         published.forEach((symbol, signals) -> {
-            List<JsonObject> expected = signals.stream().map(SignalDocument::of).toList();
+            List<JsonObject> expected = signals.stream().map(signal -> SignalDocument.of(signal).json()).toList();
             List<JsonObject> received = messages.stream()
                     .filter(message -> message.getString("symbol").equals(symbol))
                     .toList();

@@ -127,7 +127,7 @@ final class SignalCache implements CacheSource {
             }
         }
         messages.forEach(
-                message -> update.publish(SignalDocument.of(message.signal()).encode()));
+                message -> update.publish(SignalDocument.of(message.signal()).json().encode()));
     }
 
     /** The earlier owner may have ended before it sent its last signals, so they are sent now. */
@@ -149,7 +149,7 @@ final class SignalCache implements CacheSource {
     }
 
     private static List<String> fields(Signal signal) {
-        JsonObject document = SignalDocument.of(signal);
+        JsonObject document = SignalDocument.of(signal).json();
         List<String> fields = new ArrayList<>(2 * document.size());
         document.forEach(field -> {
             fields.add(field.getKey());

@@ -20,13 +20,13 @@ import dev.bourse.gateway.call.RecordedTrades;
 import dev.bourse.gateway.call.ReportedReads;
 import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.trading.TradingFeature;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
@@ -93,7 +93,7 @@ final class GatewayServer {
                                 context.users(), options.model().limits().maxInFlight()))
                 .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
                 .putIndependent(
-                        Call.TIME, request -> Future.succeededFuture(Reply.ok(JsonObject.of("time", clock.micros()))))
+                        Call.TIME, request -> Future.succeededFuture(Reply.ok(new Api.ServerTime().time(clock.micros()))))
                 .putIndependent(Call.RECORD_READ, reads::record);
     }
 

@@ -1,6 +1,8 @@
 package dev.bourse.platform.bus;
 
 import dev.bourse.market.bar.Bar;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.api.ApiDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -15,56 +17,51 @@ public final class BarJson {
 
     /** An object for each bar. */
     public static JsonArray encode(List<Bar> bars) {
-        JsonArray array = new JsonArray();
-        bars.forEach(bar -> array.add(object(bar)));
-        return array;
+        return ApiDocument.array(bars.stream().map(BarJson::document).toList());
     }
 
     /** Reads the result of {@link #encode}. */
     public static List<Bar> decode(JsonArray bars) {
-        return bars.stream().map(JsonObject.class::cast).map(BarJson::bar).toList();
+        return bars.stream()
+                .map(each -> bar(new Api.AnalysisCandle((JsonObject) each)))
+                .toList();
     }
 
-    private static JsonObject object(Bar bar) {
-        JsonObject json = new JsonObject().put("start", bar.start()).put("end", bar.end());
+    /** The document of one bar. */
+    public static Api.AnalysisCandle document(Bar bar) {
+        Api.AnalysisCandle json = new Api.AnalysisCandle().start(bar.start()).end(bar.end());
         bar.prices()
-                .ifPresent(prices -> json.put("open", prices.open().toPlainString())
-                        .put("high", prices.high().toPlainString())
-                        .put("low", prices.low().toPlainString())
-                        .put("close", prices.close().toPlainString()));
+                .ifPresent(prices -> json.open(prices.open())
+                        .high(prices.high())
+                        .low(prices.low())
+                        .close(prices.close()));
         Bar.Totals totals = bar.totals();
-        json.put("volume", totals.volume().toPlainString())
-                .put("buyVolume", totals.buyVolume().toPlainString())
-                .put("sellVolume", totals.sellVolume().toPlainString())
-                .put("turnover", totals.turnover().toPlainString())
-                .put("trades", totals.trades());
-        totals.vwap().ifPresent(vwap -> json.put("vwap", vwap.toPlainString()));
+        json.volume(totals.volume())
+                .buyVolume(totals.buyVolume())
+                .sellVolume(totals.sellVolume())
+                .turnover(totals.turnover())
+                .trades(totals.trades());
+        totals.vwap().ifPresent(json::vwap);
         if (!bar.indicators().isEmpty()) {
             JsonObject values = new JsonObject();
             bar.indicators().forEach((name, value) -> values.put(name, value.toPlainString()));
-            json.put("indicators", values);
+            json.indicators(values);
         }
         return json;
     }
 
-    private static Bar bar(JsonObject json) {
-        Optional<Bar.Prices> prices = json.containsKey("open")
-                ? Optional.of(new Bar.Prices(
-                        decimal(json, "open"), decimal(json, "high"), decimal(json, "low"), decimal(json, "close")))
-                : Optional.empty();
-        Bar.Totals totals = new Bar.Totals(
-                decimal(json, "volume"),
-                decimal(json, "buyVolume"),
-                decimal(json, "sellVolume"),
-                decimal(json, "turnover"),
-                json.getLong("trades"));
-        JsonObject values = json.getJsonObject("indicators", JsonObject.of());
+    private static Bar bar(Api.AnalysisCandle json) {
+        Optional<Bar.Prices> prices = json.open()
+                .map(open -> new Bar.Prices(
+                        open,
+                        json.high().orElseThrow(),
+                        json.low().orElseThrow(),
+                        json.close().orElseThrow()));
+        Bar.Totals totals =
+                new Bar.Totals(json.volume(), json.buyVolume(), json.sellVolume(), json.turnover(), json.trades());
+        JsonObject values = json.indicators().orElseGet(JsonObject::new);
         Map<String, BigDecimal> indicators = new LinkedHashMap<>();
-        values.fieldNames().forEach(name -> indicators.put(name, decimal(values, name)));
-        return new Bar(json.getLong("start"), json.getLong("end"), prices, totals, indicators);
-    }
-
-    private static BigDecimal decimal(JsonObject json, String field) {
-        return new BigDecimal(json.getString(field));
+        values.fieldNames().forEach(name -> indicators.put(name, new BigDecimal(values.getString(name))));
+        return new Bar(json.start(), json.end(), prices, totals, indicators);
     }
 }

@@ -151,7 +151,7 @@ public final class ConditionChecks {
         long from = check.fromMillis();
         for (Signal signal : oldestFirst) {
             if (signal.cause().time() >= from && matches(check.condition(), signal)) {
-                JsonObject document = SignalDocument.of(signal);
+                JsonObject document = SignalDocument.of(signal).json();
                 check.result()
                         .put("status", "met")
                         .put("time", document.getLong("time"))

@@ -9,9 +9,10 @@ import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateJson;
 import dev.bourse.market.message.StateLayout;
-import io.vertx.core.json.JsonArray;
+import dev.bourse.platform.api.Api;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -23,7 +24,7 @@ public final class ExplanationDocument {
     private static final int HEADER_BYTES = BatchCodec.encode(new SignalBatch(NO_HEADER, List.of())).length;
 
     private final Signal published;
-    private final JsonArray states = new JsonArray();
+    private final List<JsonObject> states = new ArrayList<>();
 
     /** Starts the explanation of a signal, without states. */
     public ExplanationDocument(Signal published) {
@@ -38,44 +39,36 @@ public final class ExplanationDocument {
 
     /** The document if the states are no longer kept. */
     public JsonObject tooOld() {
-        return json("too-old");
+        return document("too-old").json();
     }
 
     /** The document if the version of the engine no longer runs. */
     public JsonObject engineChanged() {
-        return json("engine-changed");
+        return document("engine-changed").json();
     }
 
     /** The document with the result of the second evaluation, which is empty if the engine gave no class. */
     public JsonObject comparedWith(Optional<Signal> recomputed) {
         boolean isEqual = recomputed.isPresent() && Arrays.equals(bytes(published), bytes(recomputed.get()));
-        JsonObject json = json(isEqual ? "equal" : "different");
-        recomputed.ifPresent(signal -> json.put("recomputed", result(signal)));
-        return json;
+        return document(isEqual ? "equal" : "different")
+                .recomputed(recomputed.map(ExplanationDocument::result).orElse(null))
+                .json();
     }
 
-    private JsonObject json(String verdict) {
-        return JsonObject.of("verdict", verdict, "published", result(published), "states", states);
+    private Api.SignalExplanation document(String verdict) {
+        return new Api.SignalExplanation().verdict(verdict).published(result(published)).states(states);
     }
 
-    private static JsonObject result(Signal signal) {
-        JsonArray inputs = new JsonArray();
+    private static Api.EngineResult result(Signal signal) {
+        List<Api.EngineResultInputsItem> inputs = new ArrayList<>();
         for (Signal.Input input : signal.inputs()) {
-            JsonObject json = JsonObject.of("name", input.name());
+            Api.EngineResultInputsItem json = new Api.EngineResultInputsItem().name(input.name());
             if (input.value() != StateField.ABSENT) {
-                json.put(
-                        "value",
-                        BigDecimal.valueOf(input.value(), input.decimals()).toPlainString());
+                json.value(BigDecimal.valueOf(input.value(), input.decimals()).toPlainString());
             }
             inputs.add(json);
         }
-        return JsonObject.of(
-                "signal",
-                SignalDocument.of(signal),
-                "inputs",
-                inputs,
-                "bytes",
-                HexFormat.of().formatHex(bytes(signal)));
+        return new Api.EngineResult().signal(SignalDocument.of(signal)).inputs(inputs).bytes(HexFormat.of().formatHex(bytes(signal)));
     }
 
     /** The row of the signal in a batch. */

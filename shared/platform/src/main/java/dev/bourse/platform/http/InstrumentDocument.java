@@ -2,6 +2,7 @@ package dev.bourse.platform.http;
 
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.platform.api.Api;
 import io.vertx.core.json.JsonObject;
 import java.util.function.IntFunction;
 
@@ -10,11 +11,11 @@ public final class InstrumentDocument {
     private InstrumentDocument() {}
 
     /** One instrument. Its steps are decimal texts with all decimals of the instrument. */
-    public static JsonObject of(Instrument instrument) {
-        return new JsonObject()
-                .put("symbol", instrument.symbol())
-                .put("tickSize", Decimals.format(instrument.tickSize(), instrument.priceDecimals()))
-                .put("lotSize", Decimals.format(instrument.lotSize(), instrument.sizeDecimals()));
+    public static Api.Instrument of(Instrument instrument) {
+        return new Api.Instrument()
+                .symbol(instrument.symbol())
+                .tickSize(Decimals.format(instrument.tickSize(), instrument.priceDecimals()))
+                .lotSize(Decimals.format(instrument.lotSize(), instrument.sizeDecimals()));
     }
 
     /** The page that a request asks for, of a list with {@code total} instruments. */

@@ -1,5 +1,6 @@
 package dev.bourse.platform.http;
 
+import dev.bourse.platform.api.ApiDocument;
 import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
@@ -24,6 +25,11 @@ public record Reply(int status, JsonObject body, Optional<String> csv) {
         return new Reply(200, body);
     }
 
+    /** Status 200 with a document of the contract. */
+    public static Reply ok(ApiDocument body) {
+        return ok(body.json());
+    }
+
     /** Status 200 with comma-separated values. */
     public static Reply csv(String text) {
         return new Reply(200, new JsonObject(), Optional.of(text));
@@ -32,5 +38,10 @@ public record Reply(int status, JsonObject body, Optional<String> csv) {
     /** Status 201 with the document of what was created. */
     public static Reply created(JsonObject body) {
         return new Reply(201, body);
+    }
+
+    /** Status 201 with a document of the contract. */
+    public static Reply created(ApiDocument body) {
+        return created(body.json());
     }
 }

@@ -49,6 +49,8 @@ final class Packages {
             "servers",
             "programs",
             "release",
+            // Documents of the API, which are JSON objects of Vert.x.
+            "platform.api",
             // Sockets, files, the cluster and the process itself.
             "platform.bus",
             "platform.cache",

@@ -1,5 +1,8 @@
 package dev.bourse.gateway.call;
 
+import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
+import static dev.bourse.platform.api.ApiDocument.unlessZero;
+
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.access.Scope;
@@ -10,6 +13,7 @@ import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.ReadLog;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
@@ -20,6 +24,7 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
@@ -231,10 +236,10 @@ public final class Audit {
                         parameters.whole("after", 0, Long.MAX_VALUE, 0),
                         (int) parameters.whole("limit", 1, 1_000, 100)));
         return log.read(query).map(page -> {
-            JsonArray entries = new JsonArray();
+            List<Api.AuditEntry> entries = new ArrayList<>();
             page.entries().forEach(entry -> entries.add(document(entry)));
-            JsonObject body = new JsonObject().put("entries", entries);
-            return Reply.ok(page.next() > 0 ? body.put("next", String.valueOf(page.next())) : body);
+            Api.Audit body = new Api.Audit().entries(entries);
+            return Reply.ok(page.next() > 0 ? body.next(String.valueOf(page.next())) : body);
         });
     }
 
@@ -242,14 +247,14 @@ public final class Audit {
     Future<Reply> check(Request request) {
         return log.check(request.parameters().whole("after", 0, Long.MAX_VALUE, 0))
                 .map(check -> {
-                    JsonObject body = new JsonObject()
-                            .put("intact", check.fault().isEmpty())
-                            .put("last", check.last())
-                            .put("hash", check.hash());
+                    Api.AuditCheck body = new Api.AuditCheck()
+                            .intact(check.fault().isEmpty())
+                            .last(check.last())
+                            .hash(check.hash());
                     if (!check.fault().isEmpty()) {
-                        body.put("broken", check.last() + 1).put("fault", check.fault());
+                        body.broken(check.last() + 1).fault(check.fault());
                     }
-                    return Reply.ok(check.next() > 0 ? body.put("next", String.valueOf(check.next())) : body);
+                    return Reply.ok(check.next() > 0 ? body.next(String.valueOf(check.next())) : body);
                 });
     }
 
@@ -330,29 +335,23 @@ public final class Audit {
                 : new Outcome(500, "internal", "", "");
     }
 
-    private static JsonObject document(AuditEntry entry) {
-        JsonObject document = new JsonObject()
-                .put("number", entry.number())
-                .put("time", entry.timeMillis() * 1_000)
-                .put("user", entry.caller().user())
-                .put("role", entry.caller().role())
-                .put("credential", entry.caller().credential())
-                .put("address", entry.caller().address())
-                .put("call", entry.call())
-                .put("parameters", new JsonObject(entry.parameters()));
-        if (entry.outcome().status() > 0) {
-            document.put("status", entry.outcome().status());
-        }
-        put(document, "oldValue", entry.outcome().oldValue());
-        put(document, "newValue", entry.outcome().newValue());
-        return entry.outcome().code().isEmpty()
-                ? document
-                : document.put("code", entry.outcome().code());
+    private static Api.AuditEntry document(AuditEntry entry) {
+        return new Api.AuditEntry()
+                .number(entry.number())
+                .time(entry.timeMillis() * 1_000)
+                .user(entry.caller().user())
+                .role(entry.caller().role())
+                .credential(entry.caller().credential())
+                .address(entry.caller().address())
+                .call(entry.call())
+                .parameters(new JsonObject(entry.parameters()))
+                .status(unlessZero(entry.outcome().status()))
+                .oldValue(parse(entry.outcome().oldValue()))
+                .newValue(parse(entry.outcome().newValue()))
+                .code(unlessEmpty(entry.outcome().code()));
     }
 
-    private static void put(JsonObject document, String name, String json) {
-        if (!json.isEmpty()) {
-            document.put(name, new JsonObject(json));
-        }
+    private static @Nullable JsonObject parse(String json) {
+        return json.isEmpty() ? null : new JsonObject(json);
     }
 }

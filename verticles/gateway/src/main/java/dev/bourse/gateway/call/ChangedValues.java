@@ -46,7 +46,7 @@ final class ChangedValues {
             case CHANGE_PHASE ->
                 exchange.model()
                         .instrument(text(request.parameters(), "symbol"))
-                        .map(Documents::instrument);
+                        .map(listed -> Documents.instrument(listed).json());
             default -> Optional.empty();
         };
     }
@@ -64,14 +64,14 @@ final class ChangedValues {
                 ? exchange.model()
                         .account(Integer.parseInt(number))
                         .map(account -> account.isFirm()
-                                ? FirmDocuments.summary(account)
-                                : Documents.account(account, exchange.model()))
+                                ? FirmDocuments.summary(account).json()
+                                : Documents.account(account, exchange.model()).json())
                 : Optional.empty();
     }
 
     private Optional<JsonObject> transfer(String id) {
         return id.matches("\\d{1,18}")
-                ? exchange.model().transfers().find(Long.parseLong(id)).map(Documents::transfer)
+                ? exchange.model().transfers().find(Long.parseLong(id)).map(found -> Documents.transfer(found).json())
                 : Optional.empty();
     }
 
@@ -87,7 +87,7 @@ final class ChangedValues {
                 // A higher number means that the sessions have ended.
                 .put("sessionGeneration", user.credentials().generation());
         user.claim().map(AccountClaim::account).ifPresent(account -> json.put("account", account));
-        user.membership().ifPresent(member -> json.put("membership", FirmDocuments.membership(member)));
+        user.membership().ifPresent(member -> json.put("membership", FirmDocuments.membership(member).json()));
         return json;
     }
 

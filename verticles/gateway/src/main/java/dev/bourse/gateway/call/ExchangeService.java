@@ -14,6 +14,7 @@ import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.ExchangeFailure;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
+import dev.bourse.platform.api.ApiDocument;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.flow.Backoff;
@@ -27,7 +28,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -308,8 +308,8 @@ public final class ExchangeService implements Outputs.Owner {
     }
 
     /** As {@link #reply}, for a change of rules whose answer is its effect and its sequence. */
-    public Future<Reply> change(byte[] command, Function<CommittedAnswer, JsonObject> effect) {
-        return reply(command, answer -> Reply.ok(effect.apply(answer).put("sequence", answer.lastOutput())));
+    public Future<Reply> change(byte[] command, Function<CommittedAnswer, ApiDocument> effect) {
+        return reply(command, answer -> Reply.ok(effect.apply(answer).json().put("sequence", answer.lastOutput())));
     }
 
     /**

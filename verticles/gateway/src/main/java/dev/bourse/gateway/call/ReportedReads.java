@@ -6,6 +6,7 @@ import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.AuditLog;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.ReadLog;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
@@ -80,7 +81,7 @@ public final class ReportedReads {
     }
 
     private static Reply recorded(long millis) {
-        return Reply.ok(JsonObject.of("time", millis * 1_000));
+        return Reply.ok(new Api.RecordedRead().time(millis * 1_000));
     }
 
     private AuditEntry entry(Request request) {

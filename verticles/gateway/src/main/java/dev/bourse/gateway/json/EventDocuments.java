@@ -4,9 +4,7 @@ import dev.bourse.exchange.account.Accounts;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.BalanceEvent;
 import dev.bourse.gateway.model.EventCursor;
-import dev.bourse.gateway.order.Fields;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import dev.bourse.platform.api.Api;
 import java.util.Objects;
 
 /** The private stream as JSON. An event of an order carries the balances that it has changed, so it stays one event. */
@@ -14,34 +12,33 @@ public final class EventDocuments {
     private EventDocuments() {}
 
     /** The effect of one output on an account. */
-    public static JsonObject of(EventCursor.Entry entry) {
+    public static Api.AccountEvent of(EventCursor.Entry entry) {
         AccountEvent ofOrder = entry.ofOrder();
         BalanceEvent ofBalances = entry.ofBalances();
-        JsonObject json = ofOrder == null ? alone(Objects.requireNonNull(ofBalances)) : OrderDocuments.event(ofOrder);
+        Api.AccountEvent json =
+                ofOrder == null ? alone(Objects.requireNonNull(ofBalances)) : OrderDocuments.event(ofOrder);
         if (ofBalances != null) {
-            json.put(
-                    "balances",
-                    new JsonArray(ofBalances.balances().stream()
+            json.balances(ofBalances.balances().stream()
                             .map(EventDocuments::balance)
-                            .toList()));
+                            .toList());
         }
         return json;
     }
 
-    private static JsonObject alone(BalanceEvent event) {
-        JsonObject json = new JsonObject()
-                .put("event", "balance")
-                .put("sequence", event.sequence())
-                .put("time", event.timeMicros())
-                .put("cause", Fields.word(event.cause()));
+    private static Api.AccountEvent alone(BalanceEvent event) {
+        Api.AccountEvent json = new Api.AccountEvent()
+                .event("balance")
+                .sequence(event.sequence())
+                .time(event.timeMicros())
+                .cause(event.cause());
         event.shortSales().forEach(of -> ShortDocuments.put(json, of, event.sequence()));
-        return event.account() >= Accounts.FIRST_OF_FIRMS ? json.put("account", event.account()) : json;
+        return event.account() >= Accounts.FIRST_OF_FIRMS ? json.account(event.account()) : json;
     }
 
-    private static JsonObject balance(BalanceEvent.Amounts amounts) {
-        return new JsonObject()
-                .put("asset", amounts.asset().symbol())
-                .put("available", amounts.asset().text(amounts.available()))
-                .put("held", amounts.asset().text(amounts.held()));
+    private static Api.Balance balance(BalanceEvent.Amounts amounts) {
+        return new Api.Balance()
+                .asset(amounts.asset().symbol())
+                .available(amounts.asset().text(amounts.available()))
+                .held(amounts.asset().text(amounts.held()));
     }
 }

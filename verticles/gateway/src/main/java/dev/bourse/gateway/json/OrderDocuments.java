@@ -1,5 +1,8 @@
 package dev.bourse.gateway.json;
 
+import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
+import static dev.bourse.platform.api.ApiDocument.unlessFalse;
+
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
@@ -19,9 +22,12 @@ import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.api.ApiDocument;
 import dev.bourse.platform.http.Responses;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -34,26 +40,34 @@ public final class OrderDocuments {
     private OrderDocuments() {}
 
     /** An order in its present state. */
-    public static JsonObject order(Order order) {
+    public static Api.Order order(Order order) {
         ListedInstrument instrument = order.instrument();
-        JsonObject json = new JsonObject().put("id", String.valueOf(order.id())).put("symbol", instrument.symbol());
+        Api.Order json = new Api.Order().id(String.valueOf(order.id())).symbol(instrument.symbol());
         putFields(json, order, order.terms(), order.price(), order.quantity(), order.stopPrice())
-                .put("filledQuantity", instrument.lot().text(order.filled()))
-                .put("remainingQuantity", instrument.lot().text(order.remaining()))
-                .put("status", Fields.word(order.status()))
-                .put("creationTime", order.createdMicros())
-                .put("updateTime", order.updatedMicros());
-        putAccount(json, order);
-        if (order.isTriggered()) {
-            json.put("triggered", true);
+                .filledQuantity(instrument.lot().text(order.filled()))
+                .remainingQuantity(instrument.lot().text(order.remaining()))
+                .status(order.status())
+                .creationTime(order.createdMicros())
+                .updateTime(order.updatedMicros())
+                .account(account(order))
+                .triggered(unlessFalse(order.isTriggered()))
+                .suspended(unlessFalse(order.isSuspended()))
+                .clientOrderId(unlessEmpty(order.clientOrderId()));
+        if (order.isTradingKnown()) {
+            json.value(instrument.quote().text(order.value()))
+                    .fee(instrument.quote().text(order.fee()))
+                    .averagePrice(averagePrice(instrument, order.filled(), order.value()));
         }
-        putSuspended(json, order.isSuspended());
-        return putReason(putTrading(putId(json, order.clientOrderId()), order), order.cancelReason());
+        return json.cancelReason(word(order.cancelReason()));
     }
 
-    /** Adds each field with which an order was placed. Those that a replacement can change have the given values. */
-    private static JsonObject putFields(
-            JsonObject json, Order order, NewOrder placed, long price, long quantity, long stopPrice) {
+    /**
+     * Adds each field with which an order was placed, to the order or to its event. The names come from
+     * {@link OrderField}. The fields that a replacement can change have the given values.
+     */
+    private static <T extends ApiDocument> T putFields(
+            T document, Order order, NewOrder placed, long price, long quantity, long stopPrice) {
+        JsonObject json = document.json();
         for (OrderField field : OrderField.OF_CLIENTS) {
             long value = switch (field) {
                 case PRICE -> price;
@@ -72,7 +86,8 @@ public final class OrderDocuments {
         if (placed.connectionId() != 0) {
             json.put("cancelOnDisconnect", true);
         }
-        return json.put("orderType", type(order));
+        json.put("orderType", type(order));
+        return document;
     }
 
     private static void putField(JsonObject json, OrderField field, long value, Order order) {
@@ -92,234 +107,235 @@ public final class OrderDocuments {
     }
 
     /** The result of a dry run. A rejection of the order is a result, and not an error of the call. */
-    public static JsonObject preview(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
+    public static Api.OrderPreview preview(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
         return CommandOutcome.of(answer, 0)
                 .problem(instrument, order.isBuy())
-                .map(problem -> new JsonObject().put("accepted", false).put("problem", Responses.document(problem)))
+                .map(problem -> new Api.OrderPreview()
+                        .accepted(false)
+                        .problem(new Api.Problem(Responses.document(problem))))
                 .orElseGet(() -> wouldAccept(instrument, order.isBuy(), answer));
     }
 
-    private static JsonObject wouldAccept(ListedInstrument instrument, boolean buy, CommittedAnswer answer) {
+    private static Api.OrderPreview wouldAccept(ListedInstrument instrument, boolean buy, CommittedAnswer answer) {
         Step lot = instrument.lot();
-        JsonArray fills = new JsonArray();
+        List<Api.PreviewFill> fills = new ArrayList<>();
         for (FillPreviewedDecoder fill : answer.allOf(FillPreviewedDecoder::new)) {
-            fills.add(new JsonObject()
-                    .put("price", instrument.tickAt(fill.outputNumber()).text(fill.price()))
-                    .put("quantity", lot.text(fill.quantity())));
+            fills.add(new Api.PreviewFill()
+                    .price(instrument.tickAt(fill.outputNumber()).text(fill.price()))
+                    .quantity(lot.text(fill.quantity())));
         }
         OrderPreviewedDecoder result = answer.lastOf(OrderPreviewedDecoder::new);
-        JsonObject json = new JsonObject()
-                .put("accepted", true)
-                .put("quantity", lot.text(result.quantity()))
-                .put("filledQuantity", lot.text(result.filled()))
-                .put("remainingQuantity", lot.text(result.remaining()))
-                .put("cancelledQuantity", lot.text(result.quantity() - result.filled() - result.remaining()))
-                .put("fills", fills);
+        Api.OrderPreview json = new Api.OrderPreview()
+                .accepted(true)
+                .quantity(lot.text(result.quantity()))
+                .filledQuantity(lot.text(result.filled()))
+                .remainingQuantity(lot.text(result.remaining()))
+                .cancelledQuantity(lot.text(result.quantity() - result.filled() - result.remaining()))
+                .fills(fills);
         if (result.collateral() != 0) {
-            json.put("collateral", instrument.quote().text(result.collateral()));
+            json.collateral(instrument.quote().text(result.collateral()));
         }
-        return putTrading(json, instrument, result.filled(), result.value(), result.fee())
-                .put("total", instrument.quote().text(result.value() + (buy ? result.fee() : -result.fee())))
-                .put("held", (buy ? instrument.quote() : instrument.base()).text(result.held()));
+        return json.value(instrument.quote().text(result.value()))
+                .fee(instrument.quote().text(result.fee()))
+                .averagePrice(averagePrice(instrument, result.filled(), result.value()))
+                .total(instrument.quote().text(result.value() + (buy ? result.fee() : -result.fee())))
+                .held((buy ? instrument.quote() : instrument.base()).text(result.held()));
     }
 
     /** An order in the answer to its own command. */
-    public static JsonObject order(CommandOutcome outcome, ListedInstrument instrument, long sequence) {
-        JsonObject json = new JsonObject()
-                .put("id", String.valueOf(outcome.orderId()))
-                .put("symbol", instrument.symbol())
-                .put("creationTime", outcome.timeMicros())
-                .put("quantity", instrument.lot().text(outcome.quantity()))
-                .put("filledQuantity", instrument.lot().text(outcome.filled()))
-                .put("remainingQuantity", instrument.lot().text(outcome.remaining()))
-                .put("status", Fields.word(outcome.status()))
-                .put("sequence", sequence);
-        putTrading(json, instrument, outcome.filled(), outcome.value(), outcome.fee());
-        return putReason(putId(json, outcome.clientOrderId()), outcome.cancelReason());
+    public static Api.OrderAnswer order(CommandOutcome outcome, ListedInstrument instrument, long sequence) {
+        return new Api.OrderAnswer()
+                .id(String.valueOf(outcome.orderId()))
+                .symbol(instrument.symbol())
+                .creationTime(outcome.timeMicros())
+                .quantity(instrument.lot().text(outcome.quantity()))
+                .filledQuantity(instrument.lot().text(outcome.filled()))
+                .remainingQuantity(instrument.lot().text(outcome.remaining()))
+                .status(outcome.status())
+                .sequence(sequence)
+                .value(instrument.quote().text(outcome.value()))
+                .fee(instrument.quote().text(outcome.fee()))
+                .averagePrice(averagePrice(instrument, outcome.filled(), outcome.value()))
+                .clientOrderId(unlessEmpty(outcome.clientOrderId()))
+                .cancelReason(word(outcome.cancelReason()));
     }
 
     /** The answer to a cancellation. */
-    public static JsonObject cancelled(CommandOutcome outcome, ListedInstrument instrument, long sequence) {
-        return putId(
-                new JsonObject()
-                        .put("id", String.valueOf(outcome.orderId()))
-                        .put("status", Fields.word(outcome.status()))
-                        .put("filledQuantity", instrument.lot().text(outcome.filled()))
-                        .put("cancelledQuantity", instrument.lot().text(outcome.cancelled()))
-                        .put("sequence", sequence),
-                outcome.clientOrderId());
+    public static Api.CancelAnswer cancelled(CommandOutcome outcome, ListedInstrument instrument, long sequence) {
+        return new Api.CancelAnswer()
+                .id(String.valueOf(outcome.orderId()))
+                .status(outcome.status())
+                .filledQuantity(instrument.lot().text(outcome.filled()))
+                .cancelledQuantity(instrument.lot().text(outcome.cancelled()))
+                .sequence(sequence)
+                .clientOrderId(unlessEmpty(outcome.clientOrderId()));
     }
 
     /** An order of the read model, in the format of an answer. */
-    public static JsonObject answer(Order order, long sequence) {
-        JsonObject json = new JsonObject()
-                .put("id", String.valueOf(order.id()))
-                .put("symbol", order.instrument().symbol())
-                .put("creationTime", order.createdMicros())
-                .put("quantity", order.instrument().lot().text(order.quantity()))
-                .put("filledQuantity", order.instrument().lot().text(order.filled()))
-                .put("remainingQuantity", order.instrument().lot().text(order.remaining()))
-                .put("status", Fields.word(order.status()))
-                .put("sequence", sequence);
-        return putReason(putTrading(putId(json, order.clientOrderId()), order), order.cancelReason());
+    public static Api.OrderAnswer answer(Order order, long sequence) {
+        ListedInstrument instrument = order.instrument();
+        Api.OrderAnswer json = new Api.OrderAnswer()
+                .id(String.valueOf(order.id()))
+                .symbol(instrument.symbol())
+                .creationTime(order.createdMicros())
+                .quantity(instrument.lot().text(order.quantity()))
+                .filledQuantity(instrument.lot().text(order.filled()))
+                .remainingQuantity(instrument.lot().text(order.remaining()))
+                .status(order.status())
+                .sequence(sequence)
+                .clientOrderId(unlessEmpty(order.clientOrderId()));
+        if (order.isTradingKnown()) {
+            json.value(instrument.quote().text(order.value()))
+                    .fee(instrument.quote().text(order.fee()))
+                    .averagePrice(averagePrice(instrument, order.filled(), order.value()));
+        }
+        return json.cancelReason(word(order.cancelReason()));
     }
 
     /** An event of an order, for WebSocket and REST. */
-    public static JsonObject event(AccountEvent event) {
+    public static Api.AccountEvent event(AccountEvent event) {
         Order order = event.order();
         ListedInstrument instrument = order.instrument();
-        JsonObject json = new JsonObject()
-                .put("sequence", event.sequence())
-                .put("time", event.timeMicros())
-                .put("orderId", String.valueOf(order.id()))
-                .put("symbol", instrument.symbol())
-                .put("side", Fields.word(order.side()));
-        putAccount(json, order);
-        putId(json, order.clientOrderId());
+        Api.AccountEvent json = new Api.AccountEvent()
+                .sequence(event.sequence())
+                .time(event.timeMicros())
+                .orderId(String.valueOf(order.id()))
+                .symbol(instrument.symbol())
+                .side(order.side())
+                .account(account(order))
+                .clientOrderId(unlessEmpty(order.clientOrderId()));
         return switch (event) {
             case AccountEvent.Accepted accepted ->
                 putFields(
-                        putSuspended(json.put("event", "accepted"), accepted.suspended()),
+                        json.event("accepted").suspended(unlessFalse(accepted.suspended())),
                         order,
                         order.placed(),
                         order.placed().price(),
                         order.placed().quantity(),
                         order.placed().triggerPrice());
-            case AccountEvent.Executed executed -> executed(json.put("event", "executed"), executed);
+            case AccountEvent.Executed executed -> executed(json.event("executed"), executed);
             case AccountEvent.Amended amended -> amended(json, amended);
             case AccountEvent.Cancelled cancelled ->
-                json.put("event", "cancelled")
-                        .put("quantity", instrument.lot().text(cancelled.quantity()))
-                        .put("reason", Fields.word(cancelled.reason()));
-            case AccountEvent.Replaced replaced -> replaced(json.put("event", "replaced"), replaced);
-            case AccountEvent.Adjusted adjusted -> adjusted(json.put("event", "replaced"), adjusted);
-            case AccountEvent.Triggered triggered -> json.put("event", "triggered");
+                json.event("cancelled")
+                        .quantity(instrument.lot().text(cancelled.quantity()))
+                        .reason(Fields.word(cancelled.reason()));
+            case AccountEvent.Replaced replaced -> replaced(json.event("replaced"), replaced);
+            case AccountEvent.Adjusted adjusted -> adjusted(json.event("replaced"), adjusted);
+            case AccountEvent.Triggered triggered -> json.event("triggered");
         };
     }
 
-    private static JsonObject amended(JsonObject json, AccountEvent.Amended event) {
+    private static Api.AccountEvent amended(Api.AccountEvent json, AccountEvent.Amended event) {
         ListedInstrument instrument = event.order().instrument();
         TradeAmendment amendment = event.amendment();
-        json.put("event", "trade-" + TradeDocuments.status(amendment))
-                .put("executionId", String.valueOf(amendment.execution()))
-                .put("match", String.valueOf(amendment.match()))
-                .put("tradeTime", event.tradeMicros())
-                .put("revision", amendment.revision())
-                .put("reason", amendment.reason())
-                .put("before", TradeDocuments.putTerms(new JsonObject(), event.before(), instrument, event.tick()));
-        return amendment.cancels() ? json : TradeDocuments.putTerms(json, amendment.terms(), instrument, event.tick());
+        json.event("trade-" + TradeDocuments.status(amendment))
+                .executionId(String.valueOf(amendment.execution()))
+                .match(String.valueOf(amendment.match()))
+                .tradeTime(event.tradeMicros())
+                .revision(amendment.revision())
+                .reason(amendment.reason())
+                .before(TradeDocuments.terms(event.before(), instrument, event.tick()));
+        return amendment.cancels() ? json : json.with(TradeDocuments.terms(amendment.terms(), instrument, event.tick()));
     }
 
-    private static JsonObject replaced(JsonObject json, AccountEvent.Replaced replaced) {
+    private static Api.AccountEvent replaced(Api.AccountEvent json, AccountEvent.Replaced replaced) {
         ListedInstrument instrument = replaced.order().instrument();
-        putPrice(json, "price", replaced.tick(), replaced.price())
-                .put("quantity", instrument.lot().text(replaced.quantity()))
-                .put("remainingQuantity", instrument.lot().text(replaced.remaining()))
-                .put("keptPriority", replaced.keptPriority());
-        putPrice(json, "stopPrice", replaced.tick(), replaced.stopPrice());
+        json.price(price(replaced.tick(), replaced.price()))
+                .quantity(instrument.lot().text(replaced.quantity()))
+                .remainingQuantity(instrument.lot().text(replaced.remaining()))
+                .keptPriority(replaced.keptPriority())
+                .stopPrice(price(replaced.tick(), replaced.stopPrice()));
         Order order = replaced.order();
         long stopPrice = replaced.stopPrice() * (order.tickDivisor() / replaced.tickDivisor());
-        putPrice(json, "stopLimitPrice", order.tick(), order.stopLimitPrice(stopPrice));
+        json.stopLimitPrice(price(order.tick(), order.stopLimitPrice(stopPrice)));
         OrderChange change = replaced.change().refined(order.tickDivisor() / replaced.tickDivisor());
         for (OrderField field : OrderChange.TERMS) {
             if (change.get(field) != 0) {
-                putField(json, field, change.get(field), order);
+                putField(json.json(), field, change.get(field), order);
             }
         }
-        putSuspended(json, replaced.suspended());
-        return replaced.automatic() ? json.put("automatic", true) : json;
+        return json.suspended(unlessFalse(replaced.suspended())).automatic(unlessFalse(replaced.automatic()));
     }
 
     /** It is reported as a replace, so that clients that do not know corporate actions still track the order. */
-    private static JsonObject adjusted(JsonObject json, AccountEvent.Adjusted adjusted) {
+    private static Api.AccountEvent adjusted(Api.AccountEvent json, AccountEvent.Adjusted adjusted) {
         NewOrder terms = adjusted.order().inOwnTicks(adjusted.terms(), adjusted.sequence());
         Step lot = adjusted.order().instrument().lot();
         return putFields(
-                        putSuspended(json, adjusted.suspended()),
+                        json.suspended(unlessFalse(adjusted.suspended())),
                         adjusted.order(),
                         terms,
                         terms.price(),
                         terms.quantity(),
                         adjusted.stopPrice() == 0 ? 0 : terms.triggerPrice())
-                .put("filledQuantity", lot.text(terms.quantity() - adjusted.remaining()))
-                .put("remainingQuantity", lot.text(adjusted.remaining()))
-                .put("keptPriority", true)
-                .put("automatic", true)
-                .put("corporateAction", String.valueOf(adjusted.action()))
-                .put("reason", Fields.word(adjusted.kind()));
+                .filledQuantity(lot.text(terms.quantity() - adjusted.remaining()))
+                .remainingQuantity(lot.text(adjusted.remaining()))
+                .keptPriority(true)
+                .automatic(true)
+                .corporateAction(String.valueOf(adjusted.action()))
+                .reason(Fields.word(adjusted.kind()));
     }
 
     /** An execution in a list of REST, with the terms that it has now. */
-    public static JsonObject execution(AccountEvent.Executed executed, AmendedTrades amended) {
+    public static Api.Execution execution(AccountEvent.Executed executed, AmendedTrades amended) {
         Order order = executed.order();
-        JsonObject json = new JsonObject()
-                .put("id", String.valueOf(executed.id()))
-                .put("orderId", String.valueOf(order.id()))
-                .put("symbol", order.instrument().symbol())
-                .put("side", Fields.word(order.side()))
-                .put("time", executed.timeMicros())
-                .put("sequence", executed.sequence());
-        putAccount(json, order);
-        executed(putId(json, order.clientOrderId()), executed);
-        amended.find(executed.match(), order.side() == Side.BUY)
-                .ifPresent(amendment -> TradeDocuments.putAmendment(
-                        json,
-                        new ExchangeTrade.Terms(
-                                executed.price(), executed.quantity(), executed.value(), executed.fee()),
-                        amendment,
-                        order.instrument(),
-                        executed.tick()));
+        ListedInstrument instrument = order.instrument();
+        Api.Execution json = new Api.Execution()
+                .id(String.valueOf(executed.id()))
+                .orderId(String.valueOf(order.id()))
+                .symbol(instrument.symbol())
+                .side(order.side())
+                .time(executed.timeMicros())
+                .sequence(executed.sequence())
+                .account(account(order))
+                .clientOrderId(unlessEmpty(order.clientOrderId()))
+                .sellShort(unlessFalse(order.placed().sellsShort()))
+                .match(String.valueOf(executed.match()))
+                .orderType(type(order))
+                .price(executed.tick().text(executed.price()))
+                .quantity(instrument.lot().text(executed.quantity()))
+                .remainingQuantity(instrument.lot().text(executed.remaining()))
+                .value(instrument.quote().text(executed.value()))
+                .fee(instrument.quote().text(executed.fee()))
+                .liquidity(executed.liquidity());
+        amended.find(executed.match(), order.side() == Side.BUY).ifPresent(amendment -> {
+            ExchangeTrade.Terms matched =
+                    new ExchangeTrade.Terms(executed.price(), executed.quantity(), executed.value(), executed.fee());
+            ExchangeTrade.Terms now = TradeDocuments.amended(matched, amendment);
+            json.with(TradeDocuments.terms(now, instrument, executed.tick()))
+                    .amendment(TradeDocuments.amendment(matched, amendment, instrument, executed.tick()));
+        });
         return json;
     }
 
-    private static JsonObject executed(JsonObject json, AccountEvent.Executed executed) {
-        ListedInstrument instrument = executed.order().instrument();
-        if (executed.order().placed().sellsShort()) {
-            json.put("sellShort", true);
-        }
-        return json.put("match", String.valueOf(executed.match()))
-                .put("orderType", type(executed.order()))
-                .put("price", executed.tick().text(executed.price()))
-                .put("quantity", instrument.lot().text(executed.quantity()))
-                .put("remainingQuantity", instrument.lot().text(executed.remaining()))
-                .put("value", instrument.quote().text(executed.value()))
-                .put("fee", instrument.quote().text(executed.fee()))
-                .put("liquidity", Fields.word(executed.liquidity()));
+    private static Api.AccountEvent executed(Api.AccountEvent json, AccountEvent.Executed executed) {
+        Order order = executed.order();
+        ListedInstrument instrument = order.instrument();
+        return json.sellShort(unlessFalse(order.placed().sellsShort()))
+                .match(String.valueOf(executed.match()))
+                .orderType(type(order))
+                .price(executed.tick().text(executed.price()))
+                .quantity(instrument.lot().text(executed.quantity()))
+                .remainingQuantity(instrument.lot().text(executed.remaining()))
+                .value(instrument.quote().text(executed.value()))
+                .fee(instrument.quote().text(executed.fee()))
+                .liquidity(executed.liquidity());
     }
 
     /** Only members of firms see orders of several accounts side by side. */
-    private static void putAccount(JsonObject json, Order order) {
-        if (order.account() >= Accounts.FIRST_OF_FIRMS) {
-            json.put("account", order.account());
-        }
+    private static @Nullable Long account(Order order) {
+        return order.account() >= Accounts.FIRST_OF_FIRMS ? Long.valueOf(order.account()) : null;
     }
 
-    private static JsonObject putSuspended(JsonObject json, boolean suspended) {
-        return suspended ? json.put("suspended", true) : json;
+    private static @Nullable String averagePrice(ListedInstrument instrument, long filled, long value) {
+        return filled == 0 ? null : instrument.averagePrice(filled, value);
     }
 
-    private static JsonObject putId(JsonObject json, String clientOrderId) {
-        return clientOrderId.isEmpty() ? json : json.put("clientOrderId", clientOrderId);
+    private static @Nullable String price(Step tick, long ticks) {
+        return ticks == 0 ? null : tick.text(ticks);
     }
 
-    /** Adds nothing if only the executed quantity is known. */
-    private static JsonObject putTrading(JsonObject json, Order order) {
-        return order.isTradingKnown()
-                ? putTrading(json, order.instrument(), order.filled(), order.value(), order.fee())
-                : json;
-    }
-
-    static JsonObject putTrading(JsonObject json, ListedInstrument instrument, long filled, long value, long fee) {
-        json.put("value", instrument.quote().text(value))
-                .put("fee", instrument.quote().text(fee));
-        return filled == 0 ? json : json.put("averagePrice", instrument.averagePrice(filled, value));
-    }
-
-    private static JsonObject putPrice(JsonObject json, String name, Step tick, long ticks) {
-        return ticks == 0 ? json : json.put(name, tick.text(ticks));
-    }
-
-    private static JsonObject putReason(JsonObject json, @Nullable CancelReason reason) {
-        return reason == null ? json : json.put("cancelReason", Fields.word(reason));
+    private static @Nullable String word(@Nullable CancelReason reason) {
+        return reason == null ? null : Fields.word(reason);
     }
 }

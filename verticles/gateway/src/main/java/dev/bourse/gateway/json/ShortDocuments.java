@@ -7,8 +7,9 @@ import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.ShortEvent;
 import dev.bourse.gateway.order.CommittedAnswer;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import dev.bourse.platform.api.Api;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The JSON of short sales and their collateral, in the format of {@link Documents}. */
 public final class ShortDocuments {
@@ -16,50 +17,50 @@ public final class ShortDocuments {
     private ShortDocuments() {}
 
     /** Adds the short sales of an account, if it ever had a limit for them or a debt. */
-    static void put(JsonObject json, Account account, ReadModel model) {
-        JsonArray currencies = new JsonArray();
+    static void put(Api.Account json, Account account, ReadModel model) {
+        List<Api.ShortSales> currencies = new ArrayList<>();
         account.collaterals()
                 .forEach((id, of) -> model.asset(id)
                         .ifPresent(asset -> currencies.add(collateral(
                                 asset, of, of.shortfall(account.balance(asset).available())))));
         if (!currencies.isEmpty()) {
-            json.put("reduceOnly", account.isReduceOnly()).put("shortSales", currencies);
+            json.reduceOnly(account.isReduceOnly()).shortSales(currencies);
         }
     }
 
     /** Makes the event of an output one about short sales. */
-    static JsonObject put(JsonObject json, ShortEvent event, long sequence) {
+    static Api.AccountEvent put(Api.AccountEvent json, ShortEvent event, long sequence) {
         return switch (event) {
             case ShortEvent.Marked marked ->
-                json.put("event", "marked")
-                        .put("symbol", marked.instrument().symbol())
-                        .put("quantity", marked.instrument().lot().text(marked.lots()))
-                        .put("price", marked.instrument().tickAt(sequence).text(marked.price()))
-                        .put("value", marked.instrument().quote().text(marked.value()));
+                json.event("marked")
+                        .symbol(marked.instrument().symbol())
+                        .quantity(marked.instrument().lot().text(marked.lots()))
+                        .price(marked.instrument().tickAt(sequence).text(marked.price()))
+                        .value(marked.instrument().quote().text(marked.value()));
             case ShortEvent.CollateralChanged changed ->
-                json.put("event", "collateral")
-                        .put("reduceOnly", changed.reduceOnly())
-                        .put("shortSales", collateral(changed.asset(), changed.after(), changed.shortfall()));
+                json.event("collateral")
+                        .reduceOnly(changed.reduceOnly())
+                        .shortSales(collateral(changed.asset(), changed.after(), changed.shortfall()));
         };
     }
 
-    private static JsonObject collateral(Asset asset, ExchangeCollateral of, long shortfall) {
-        return new JsonObject()
-                .put("asset", asset.symbol())
-                .put("maxShortValue", asset.text(of.limit()))
-                .put("shortValue", asset.text(of.shortValue()))
-                .put("orderValue", asset.text(of.orderValue()))
-                .put("requiredCollateral", asset.text(of.required()))
-                .put("collateral", asset.text(of.collateral()))
-                .put("shortfall", asset.text(shortfall));
+    private static Api.ShortSales collateral(Asset asset, ExchangeCollateral of, long shortfall) {
+        return new Api.ShortSales()
+                .asset(asset.symbol())
+                .maxShortValue(asset.text(of.limit()))
+                .shortValue(asset.text(of.shortValue()))
+                .orderValue(asset.text(of.orderValue()))
+                .requiredCollateral(asset.text(of.required()))
+                .collateral(asset.text(of.collateral()))
+                .shortfall(asset.text(shortfall));
     }
 
     /** The limit that the exchange has set. */
-    public static JsonObject limit(CommittedAnswer answer, Asset asset) {
+    public static Api.ShortLimitChanged limit(CommittedAnswer answer, Asset asset) {
         ShortLimitSetDecoder set = answer.lastOf(ShortLimitSetDecoder::new);
-        return new JsonObject()
-                .put("asset", asset.symbol())
-                .put("before", new JsonObject().put("maxShortValue", asset.text(set.oldMaxShortValue())))
-                .put("after", new JsonObject().put("maxShortValue", asset.text(set.maxShortValue())));
+        return new Api.ShortLimitChanged()
+                .asset(asset.symbol())
+                .before(new Api.ShortLimitSet().maxShortValue(asset.text(set.oldMaxShortValue())))
+                .after(new Api.ShortLimitSet().maxShortValue(asset.text(set.maxShortValue())));
     }
 }

@@ -82,7 +82,7 @@ public final class Client implements EventSink {
 
     @Override
     public void send(EventCursor.Entry entry) {
-        connection.send(EventDocuments.of(entry).put("type", "event"));
+        connection.send(EventDocuments.of(entry).json().put("type", "event"));
     }
 
     /** Sends the time and the sequence of the last event to a subscribed client. */

@@ -25,11 +25,11 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,8 +86,8 @@ final class OrderCalls {
         return exchange.execute(exchange.commands().cancelAfter(account, seconds))
                 .map(answer -> {
                     CancelTimerSetDecoder timer = answer.lastOf(CancelTimerSetDecoder::new);
-                    JsonObject json = new JsonObject().put("time", timer.timestamp());
-                    return Reply.ok(seconds == 0 ? json : json.put("cancelTime", timer.cancelTime()));
+                    Api.CancelTime json = new Api.CancelTime().time(timer.timestamp());
+                    return Reply.ok(seconds == 0 ? json : json.cancelTime(timer.cancelTime()));
                 });
     }
 
@@ -137,7 +137,7 @@ final class OrderCalls {
                             "The account used the client order id for another order, " + existing.id())
                     .field("clientOrderId");
         }
-        return Reply.ok(OrderDocuments.answer(existing, answer.lastOutput()).put("repeated", true));
+        return Reply.ok(OrderDocuments.answer(existing, answer.lastOutput()).repeated(true));
     }
 
     private Future<Reply> created(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
@@ -211,21 +211,21 @@ final class OrderCalls {
         return exchange.submit(command).map(answer -> {
             CommandOutcome outcome = CommandOutcome.of(answer, 0);
             throwIfRejected(outcome);
-            return Reply.ok(new JsonObject()
-                    .put("cancelledOrders", outcome.ordersCancelled())
-                    .put("sequence", answer.lastOutput()));
+            return Reply.ok(new Api.Cancelled()
+                    .cancelledOrders(outcome.ordersCancelled())
+                    .sequence(answer.lastOutput()));
         });
     }
 
     /** The order in the read model, once the model has all outputs of the answer. */
-    private Future<JsonObject> fromModel(long orderId, CommittedAnswer answer) {
+    private Future<Api.OrderAnswer> fromModel(long orderId, CommittedAnswer answer) {
         return exchange.reached(answer.lastOutput())
                 .map(reached -> exchange.model()
                         .order(orderId)
                         .map(order -> OrderDocuments.answer(order, answer.lastOutput()))
-                        .orElseGet(() -> new JsonObject()
-                                .put("id", String.valueOf(orderId))
-                                .put("sequence", answer.lastOutput())));
+                        .orElseGet(() -> new Api.OrderAnswer()
+                                .id(String.valueOf(orderId))
+                                .sequence(answer.lastOutput())));
     }
 
     private static void throwIfRejected(

@@ -6,9 +6,10 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Position;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Valuation;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import dev.bourse.platform.api.Api;
 import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -16,60 +17,62 @@ import java.util.TreeMap;
 final class PositionDocuments {
     private PositionDocuments() {}
 
-    static JsonObject of(Account account, ReadModel model) {
+    static Api.Positions of(Account account, ReadModel model) {
         Map<Integer, Valuation> sums = new TreeMap<>();
         account.balances().keySet().stream().filter(model::isQuoteAsset).forEach(id -> sums.put(id, Valuation.ZERO));
-        JsonArray positions = new JsonArray();
+        List<Api.Position> positions = new ArrayList<>();
         account.positions().forEach((id, position) -> {
             ListedInstrument instrument = model.instrument(id).orElseThrow();
             Valuation valuation = position.valuation();
             positions.add(position(instrument, position, valuation));
             sums.merge(instrument.quote().id(), valuation, Valuation::plus);
         });
-        JsonArray totals = new JsonArray();
+        List<Api.PositionTotal> totals = new ArrayList<>();
         sums.forEach((id, sum) -> totals.add(total(account, model.asset(id).orElseThrow(), sum)));
-        return new JsonObject()
-                .put("positions", positions)
-                .put("totals", totals)
-                .put("since", account.since())
-                .put("sequence", model.applied());
+        return new Api.Positions()
+                .positions(positions)
+                .totals(totals)
+                .since(account.since())
+                .sequence(model.applied());
     }
 
-    private static JsonObject position(ListedInstrument instrument, Position position, Valuation valuation) {
-        JsonObject json = new JsonObject()
-                .put("symbol", instrument.symbol())
-                .put("quantity", instrument.lot().text(position.lots()))
-                .put("boughtQuantity", instrument.lot().text(position.bought()))
-                .put("boughtValue", instrument.quote().text(position.boughtValue()))
-                .put("soldQuantity", instrument.lot().text(position.sold()))
-                .put("soldValue", instrument.quote().text(position.soldValue()))
-                .put("openBuyQuantity", instrument.lot().text(position.openBuy()))
-                .put("openSellQuantity", instrument.lot().text(position.openSell()))
-                .put("fees", instrument.quote().text(position.fees()))
-                .put("dividends", instrument.quote().text(position.dividends()));
+    private static Api.Position position(ListedInstrument instrument, Position position, Valuation valuation) {
+        Api.Position json = new Api.Position()
+                .symbol(instrument.symbol())
+                .quantity(instrument.lot().text(position.lots()))
+                .boughtQuantity(instrument.lot().text(position.bought()))
+                .boughtValue(instrument.quote().text(position.boughtValue()))
+                .soldQuantity(instrument.lot().text(position.sold()))
+                .soldValue(instrument.quote().text(position.soldValue()))
+                .openBuyQuantity(instrument.lot().text(position.openBuy()))
+                .openSellQuantity(instrument.lot().text(position.openSell()))
+                .fees(instrument.quote().text(position.fees()))
+                .dividends(instrument.quote().text(position.dividends()));
         if (instrument.hasDecimalPrices() && instrument.lastPrice() != 0) {
-            json.put("markPrice", instrument.tick().text(instrument.lastPrice()));
+            json.markPrice(instrument.tick().text(instrument.lastPrice()));
             if (position.lots() != 0) {
-                json.put("averagePrice", instrument.averagePrice(position.lots(), valuation.cost()));
+                json.averagePrice(instrument.averagePrice(position.lots(), valuation.cost()));
             }
         }
-        return json.mergeIn(valuation(instrument.quote(), valuation));
+        Asset asset = instrument.quote();
+        return json.asset(asset.symbol())
+                .cost(asset.text(valuation.cost()))
+                .value(asset.text(valuation.value()))
+                .realisedProfit(asset.text(valuation.realisedProfit()))
+                .unrealisedProfit(asset.text(valuation.unrealisedProfit()))
+                .dayProfit(asset.text(valuation.dayProfit()));
     }
 
-    private static JsonObject total(Account account, Asset asset, Valuation sum) {
+    private static Api.PositionTotal total(Account account, Asset asset, Valuation sum) {
         long cash = account.balance(asset).total();
-        return valuation(asset, sum)
-                .put("cash", asset.text(cash))
-                .put("equity", asset.text(sum.value().add(BigInteger.valueOf(cash))));
-    }
-
-    private static JsonObject valuation(Asset asset, Valuation valuation) {
-        return new JsonObject()
-                .put("asset", asset.symbol())
-                .put("cost", asset.text(valuation.cost()))
-                .put("value", asset.text(valuation.value()))
-                .put("realisedProfit", asset.text(valuation.realisedProfit()))
-                .put("unrealisedProfit", asset.text(valuation.unrealisedProfit()))
-                .put("dayProfit", asset.text(valuation.dayProfit()));
+        return new Api.PositionTotal()
+                .asset(asset.symbol())
+                .cost(asset.text(sum.cost()))
+                .value(asset.text(sum.value()))
+                .realisedProfit(asset.text(sum.realisedProfit()))
+                .unrealisedProfit(asset.text(sum.unrealisedProfit()))
+                .dayProfit(asset.text(sum.dayProfit()))
+                .cash(asset.text(cash))
+                .equity(asset.text(sum.value().add(BigInteger.valueOf(cash))));
     }
 }

@@ -15,10 +15,10 @@ import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 
@@ -77,7 +77,7 @@ final class ReadCalls {
         Iterator<Order> orders = filter == OrderFilter.OPEN
                 ? account.openOrders(after).iterator()
                 : account.orders(after).iterator();
-        JsonArray found = new JsonArray();
+        List<Api.Order> found = new ArrayList<>();
         long last = 0;
         int checked = 0;
         while (orders.hasNext() && found.size() < limit && checked++ < MAX_CHECKED) {
@@ -89,10 +89,10 @@ final class ReadCalls {
                 found.add(OrderDocuments.order(order));
             }
         }
-        JsonObject page = new JsonObject()
-                .put("orders", found)
-                .put("sequence", exchange.model().applied());
-        return Reply.ok(orders.hasNext() ? page.put("next", String.valueOf(last)) : page);
+        Api.Orders page = new Api.Orders()
+                .orders(found)
+                .sequence(exchange.model().applied());
+        return Reply.ok(orders.hasNext() ? page.next(String.valueOf(last)) : page);
     }
 
     private Reply executions(Request request) {
@@ -109,7 +109,7 @@ final class ReadCalls {
         int limit = parameters.pageLimit();
         EventRing<AccountEvent> ring = account.events();
         int position = ring.firstAfter(parameters.whole("after", 0, Long.MAX_VALUE, 0));
-        JsonArray found = new JsonArray();
+        List<Api.Execution> found = new ArrayList<>();
         long last = 0;
         for (int checked = 0;
                 position < ring.size() && found.size() < limit && checked < MAX_CHECKED;
@@ -120,11 +120,11 @@ final class ReadCalls {
                 found.add(OrderDocuments.execution(executed, exchange.model().amended()));
             }
         }
-        JsonObject page = new JsonObject()
-                .put("executions", found)
-                .put("forgotten", account.forgotten())
-                .put("sequence", exchange.model().applied());
-        return Reply.ok(position < ring.size() ? page.put("next", String.valueOf(last)) : page);
+        Api.Executions page = new Api.Executions()
+                .executions(found)
+                .forgotten(account.forgotten())
+                .sequence(exchange.model().applied());
+        return Reply.ok(position < ring.size() ? page.next(String.valueOf(last)) : page);
     }
 
     /** The events that a WebSocket client would get. */
@@ -139,18 +139,18 @@ final class ReadCalls {
         return events.above(account, after, EventStreams.timeline(parameters), balances)
                 .map(reached -> {
                     EventCursor cursor = new EventCursor(account, after, balances);
-                    JsonArray found = new JsonArray();
+                    List<Api.AccountEvent> found = new ArrayList<>();
                     long last = 0;
                     while (cursor.hasNext() && found.size() < limit) {
                         EventCursor.Entry entry = cursor.next();
                         last = entry.sequence();
                         found.add(EventDocuments.of(entry));
                     }
-                    JsonObject page = new JsonObject()
-                            .put("events", found)
-                            .put("forgotten", account.forgotten(balances))
-                            .put("sequence", exchange.model().applied());
-                    return Reply.ok(cursor.hasNext() ? page.put("next", String.valueOf(last)) : page);
+                    Api.AccountEvents page = new Api.AccountEvents()
+                            .events(found)
+                            .forgotten(account.forgotten(balances))
+                            .sequence(exchange.model().applied());
+                    return Reply.ok(cursor.hasNext() ? page.next(String.valueOf(last)) : page);
                 });
     }
 

@@ -1,6 +1,8 @@
 package dev.bourse.marketdata.rest;
 
 import dev.bourse.marketdata.market.InstrumentSnapshot;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.api.ApiDocument;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Operations;
@@ -10,7 +12,6 @@ import dev.bourse.platform.http.Requests;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.function.Function;
@@ -48,7 +49,7 @@ public final class MarketDataApi {
         return new Query(new ApiRequest(Requests.parameters(context))).extraRequests();
     }
 
-    private Operations.Handler answering(Function<Query, Future<JsonObject>> answers) {
+    private Operations.Handler answering(Function<Query, Future<ApiDocument>> answers) {
         return request -> {
             history.outage().ifPresent(problem -> {
                 throw problem;
@@ -59,25 +60,25 @@ public final class MarketDataApi {
         };
     }
 
-    private Future<JsonObject> instruments(Query query) {
+    private Future<ApiDocument> instruments(Query query) {
         List<InstrumentSnapshot> found =
                 lookup.search(query.request().text("search").orElse(null));
-        return Future.succeededFuture(Pages.byPosition(
+        return Future.succeededFuture(new Api.InstrumentPage(Pages.byPosition(
                 "instruments",
                 found.size(),
                 query.whole("after", 0),
                 query.number("limit", 100),
-                at -> MarketDataDocuments.instrument(found.get(at))));
+                at -> MarketDataDocuments.instrument(found.get(at)))));
     }
 
-    private Future<JsonObject> book(Query query, int depth) {
+    private Future<ApiDocument> book(Query query, int depth) {
         InstrumentSnapshot snapshot = lookup.instrument(query.symbol());
         return query.isHistorical()
                 ? history.books(snapshot.definition(), query, depth)
                 : Future.succeededFuture(MarketDataDocuments.book(snapshot, depth));
     }
 
-    private Future<JsonObject> orders(Query query) {
+    private Future<ApiDocument> orders(Query query) {
         InstrumentSnapshot snapshot = lookup.instrument(query.symbol());
         if (query.isHistorical()) {
             throw Problem.of(
@@ -89,15 +90,15 @@ public final class MarketDataApi {
         return history.orders(snapshot.definition(), query.depth());
     }
 
-    private Future<JsonObject> candles(Query query) {
+    private Future<ApiDocument> candles(Query query) {
         return history.candles(lookup.instrument(query.symbol()).definition(), query);
     }
 
-    private Future<JsonObject> volumeProfile(Query query) {
+    private Future<ApiDocument> volumeProfile(Query query) {
         return history.volumeProfile(lookup.instrument(query.symbol()).definition());
     }
 
-    private Future<JsonObject> trades(Query query) {
+    private Future<ApiDocument> trades(Query query) {
         return history.trades(lookup.instrument(query.symbol()).definition(), query);
     }
 }

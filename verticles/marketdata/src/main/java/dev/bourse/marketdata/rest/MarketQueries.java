@@ -15,6 +15,8 @@ import dev.bourse.marketdata.reader.MarketReader;
 import dev.bourse.marketdata.trade.Prices;
 import dev.bourse.marketdata.trade.Trade;
 import dev.bourse.marketdata.trade.TradeRing;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.api.ApiDocument;
 import dev.bourse.platform.bus.TradeCandle;
 import dev.bourse.platform.bus.TradeCandleRequest;
 import dev.bourse.platform.http.Pages;
@@ -27,7 +29,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -104,7 +105,7 @@ public final class MarketQueries {
 
     private record Orders(long number, long time, List<RestingOrder> orders) {}
 
-    Future<JsonObject> books(InstrumentDefinition of, Query query, int depth) {
+    Future<ApiDocument> books(InstrumentDefinition of, Query query, int depth) {
         int limit = query.books();
         return queryMarket(market -> {
                     BookHistory history = market(market, of).history();
@@ -122,7 +123,7 @@ public final class MarketQueries {
                 });
     }
 
-    Future<JsonObject> orders(InstrumentDefinition of, int depth) {
+    Future<ApiDocument> orders(InstrumentDefinition of, int depth) {
         return queryMarket(market -> {
                     InstrumentMarket instrument = market(market, of);
                     List<RestingOrder> orders = new ArrayList<>();
@@ -138,22 +139,22 @@ public final class MarketQueries {
                     return new Orders(instrument.number(), instrument.time(), orders);
                 })
                 .map(found -> {
-                    JsonArray bids = new JsonArray();
-                    JsonArray asks = new JsonArray();
+                    List<Api.BookOrder> bids = new ArrayList<>();
+                    List<Api.BookOrder> asks = new ArrayList<>();
                     for (RestingOrder order : found.orders) {
                         (order.buy ? bids : asks)
                                 .add(MarketDataDocuments.order(of, order.id, order.price, order.displayed));
                     }
-                    return new JsonObject()
-                            .put("symbol", of.symbol())
-                            .put("sequence", found.number)
-                            .put("time", found.time)
-                            .put("bids", bids)
-                            .put("asks", asks);
+                    return new Api.OrderBookL3()
+                            .symbol(of.symbol())
+                            .sequence(found.number)
+                            .time(found.time)
+                            .bids(bids)
+                            .asks(asks);
                 });
     }
 
-    Future<JsonObject> trades(InstrumentDefinition of, Query query) {
+    Future<ApiDocument> trades(InstrumentDefinition of, Query query) {
         int limit = query.number("limit", 100);
         long after = query.whole("after", -1);
         return queryMarket(market -> {
@@ -168,22 +169,22 @@ public final class MarketQueries {
                     return new Trades(found, complete);
                 })
                 .map(found -> {
-                    JsonArray trades = new JsonArray();
+                    List<Api.Trade> trades = new ArrayList<>();
                     found.trades.forEach(trade -> trades.add(MarketDataDocuments.trade(of, trade)));
-                    JsonObject page = new JsonObject()
-                            .put("symbol", of.symbol())
-                            .put("complete", found.complete)
-                            .put("trades", trades);
-                    return after < 0 ? page : Pages.byKey(page, "trades", "id", limit);
+                    Api.Trades page = new Api.Trades()
+                            .symbol(of.symbol())
+                            .complete(found.complete)
+                            .trades(trades);
+                    return after < 0 ? page : page.next(Pages.next(trades, limit, Api.Trade::id));
                 });
     }
 
-    Future<JsonObject> volumeProfile(InstrumentDefinition of) {
+    Future<ApiDocument> volumeProfile(InstrumentDefinition of) {
         return queryMarket(market -> market(market, of).profile().copy())
                 .map(profile -> MarketDataDocuments.volumeProfile(of, profile));
     }
 
-    Future<JsonObject> candles(InstrumentDefinition of, Query query) {
+    Future<ApiDocument> candles(InstrumentDefinition of, Query query) {
         Period period = Period.ofSeconds(query.number("resolution", 60)).orElseThrow();
         int limit = query.number("limit", 500);
         return queryMarket(market -> {
@@ -221,14 +222,14 @@ public final class MarketQueries {
                 })
                 .map(series -> {
                     List<Candle> candles = series.candles;
-                    JsonArray array = new JsonArray();
+                    List<Api.Candle> array = new ArrayList<>();
                     candles.subList(Math.max(0, candles.size() - limit), candles.size())
                             .forEach(candle -> array.add(MarketDataDocuments.candle(of, candle)));
-                    return new JsonObject()
-                            .put("symbol", of.symbol())
-                            .put("resolution", period.seconds())
-                            .put("complete", series.complete)
-                            .put("candles", array);
+                    return new Api.Candles()
+                            .symbol(of.symbol())
+                            .resolution(period.seconds())
+                            .complete(series.complete)
+                            .candles(array);
                 });
     }
 

@@ -1,5 +1,6 @@
 package dev.bourse.web.chat;
 
+import dev.bourse.platform.api.Api;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -41,7 +42,8 @@ record ChatMessage(Room room, long sequence, long time, Content content) {
     }
 
     String encode() {
-        return toJson().put("id", content.id())
+        return toJson().json()
+                .put("id", content.id())
                 .put("room", room.id())
                 .put("name", room.name())
                 .put("members", new JsonArray(room.members()))
@@ -49,12 +51,12 @@ record ChatMessage(Room room, long sequence, long time, Content content) {
     }
 
     /** The document of the REST API. */
-    JsonObject toJson() {
-        return new JsonObject()
-                .put("sequence", sequence)
-                .put("time", time)
-                .put("user", content.user())
-                .put("kind", content.kind().name().toLowerCase(Locale.ROOT))
-                .put("text", content.text());
+    Api.ChatMessage toJson() {
+        return new Api.ChatMessage()
+                .sequence(sequence)
+                .time(time)
+                .user(content.user())
+                .kind(content.kind())
+                .text(content.text());
     }
 }

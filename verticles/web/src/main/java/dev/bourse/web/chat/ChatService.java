@@ -3,6 +3,8 @@ package dev.bourse.web.chat;
 import dev.bourse.platform.access.AccessToken;
 import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.access.VerifyingKey;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.api.ApiDocument;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ApiRequest;
@@ -23,8 +25,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
@@ -115,29 +115,23 @@ public final class ChatService {
                 .put("removeChatMember", signedIn(writes, this::remove));
     }
 
-    private Future<JsonObject> rooms(AccessToken caller, ApiRequest request) {
+    private Future<ApiDocument> rooms(AccessToken caller, ApiRequest request) {
         String user = caller.user();
         // An unverified user must not become a member, because the name can expire and go to somebody else.
         Future<?> entering = caller.verified() ? chat.enter(user) : Future.succeededFuture();
         return entering.compose(
                         entered -> changeOf(user, request.text("version").orElse("")))
-                .map(changed -> JsonObject.of(
-                        "version",
-                        version(user),
-                        "rooms",
-                        new JsonArray(chat.roomsOf(user).stream()
+                .map(changed -> new Api.ChatRooms().version(version(user)).rooms(chat.roomsOf(user).stream()
                                 .map(ChatService::toJson)
-                                .toList())));
+                                .toList()));
     }
 
-    private Future<JsonObject> messages(AccessToken caller, ApiRequest request) {
+    private Future<ApiDocument> messages(AccessToken caller, ApiRequest request) {
         return chat.read(request.required("room"), caller.user(), request.whole("after", 0))
-                .map(found -> JsonObject.of(
-                        "messages",
-                        new JsonArray(found.stream().map(ChatMessage::toJson).toList())));
+                .map(found -> new Api.ChatMessages().messages(found.stream().map(ChatMessage::toJson).toList()));
     }
 
-    private Future<JsonObject> create(AccessToken caller, ApiRequest request) {
+    private Future<ApiDocument> create(AccessToken caller, ApiRequest request) {
         if (!caller.verified()) {
             throw Problem.of(
                     ErrorCode.NOT_ALLOWED,
@@ -147,23 +141,23 @@ public final class ChatService {
                 .map(ChatService::toJson);
     }
 
-    private Future<JsonObject> send(AccessToken caller, ApiRequest request) {
+    private Future<ApiDocument> send(AccessToken caller, ApiRequest request) {
         if (!caller.verified()) {
             textsOfUnverified.admit("all", clock.monotonicNanos(), request.quota());
         }
         var text = new ChatMessage.Content(
                 caller.user(), ChatMessage.Kind.TEXT, field(request, "id"), field(request, "text"));
         return chat.send(request.required("room"), text)
-                .map(ChatMessage::toJson)
+                .<ApiDocument>map(ChatMessage::toJson)
                 .onSuccess(stored -> sent.increment());
     }
 
-    private Future<JsonObject> add(AccessToken caller, ApiRequest request) {
+    private Future<ApiDocument> add(AccessToken caller, ApiRequest request) {
         return chat.add(request.required("room"), request.required("user"), caller.user())
                 .map(ChatService::toJson);
     }
 
-    private Future<JsonObject> remove(AccessToken caller, ApiRequest request) {
+    private Future<ApiDocument> remove(AccessToken caller, ApiRequest request) {
         return chat.remove(request.required("room"), request.required("user"), caller.user())
                 .map(ChatService::toJson);
     }
@@ -201,7 +195,7 @@ public final class ChatService {
     }
 
     private Operations.Handler signedIn(
-            TokenBuckets<String> rates, BiFunction<AccessToken, ApiRequest, Future<JsonObject>> answer) {
+            TokenBuckets<String> rates, BiFunction<AccessToken, ApiRequest, Future<ApiDocument>> answer) {
         return request -> followSessions()
                 .compose(known -> {
                     AccessToken caller = BearerTokens.require(sessions, request.authorization(), clock.millis());
@@ -236,16 +230,12 @@ public final class ChatService {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
-    private static JsonObject toJson(RoomQueue queue) {
+    private static Api.ChatRoom toJson(RoomQueue queue) {
         Room room = queue.room();
-        return JsonObject.of(
-                "id",
-                room.id(),
-                "name",
-                room.name(),
-                "members",
-                new JsonArray(room.members()),
-                "sequence",
-                queue.sequence());
+        return new Api.ChatRoom()
+                .id(room.id())
+                .name(room.name())
+                .members(room.members())
+                .sequence(queue.sequence());
     }
 }

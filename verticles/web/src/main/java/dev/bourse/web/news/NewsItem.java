@@ -1,8 +1,8 @@
 package dev.bourse.web.news;
 
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.cluster.registry.SharedTexts;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
@@ -42,21 +42,21 @@ public record NewsItem(
     }
 
     /** The document of the REST API. */
-    public JsonObject toJson() {
-        JsonObject json = new JsonObject()
-                .put("vendor", vendor)
-                .put("id", id)
-                .put("time", time)
-                .put("symbols", new JsonArray(symbols))
-                .put("headline", headline);
-        summary.ifPresent(text -> json.put("summary", text));
-        url.ifPresent(text -> json.put("url", text));
-        return json.put("simulated", simulated);
+    public Api.NewsItem toJson() {
+        return new Api.NewsItem()
+                .vendor(vendor)
+                .id(id)
+                .time(time)
+                .symbols(symbols)
+                .headline(headline)
+                .summary(summary.orElse(null))
+                .url(url.orElse(null))
+                .simulated(simulated);
     }
 
     /** Stores this item unless its vendor has used the id. Returns the item that has the id. */
     public Future<NewsItem> storeIn(SharedTexts news) {
-        return news.putIfAbsent(key(), toJson().encode()).map(stored -> of(new JsonObject(stored)));
+        return news.putIfAbsent(key(), toJson().json().encode()).map(stored -> of(new JsonObject(stored)));
     }
 
     /** The name of a vendor has no comma. */

@@ -1,5 +1,6 @@
 package dev.bourse.web.news;
 
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ApiRequest;
@@ -13,7 +14,6 @@ import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -77,8 +77,9 @@ public final class NewsService {
     public Future<JsonObject> list(ApiRequest request) {
         List<NewsItem> items = index.newest(
                 request.text("symbol"), request.whole("endTime", Long.MAX_VALUE), request.number("limit", 100));
-        return Future.succeededFuture(JsonObject.of(
-                "items", new JsonArray(items.stream().map(NewsItem::toJson).toList())));
+        return Future.succeededFuture(new Api.News()
+                .items(items.stream().map(NewsItem::toJson).toList())
+                .json());
     }
 
     /** Answers {@code sendNews} when the item and its backup are stored. */
@@ -97,7 +98,7 @@ public final class NewsService {
                     if (!stored.result().equals(item)) {
                         throw Problem.of(ErrorCode.DUPLICATE_NEWS_ID).field("id");
                     }
-                    return Future.succeededFuture(item.toJson());
+                    return Future.succeededFuture(item.toJson().json());
                 });
     }
 

@@ -6,6 +6,7 @@ import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.simulation.Simulation;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.SignalRequest;
 import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.http.ApiRequest;
@@ -227,7 +228,7 @@ public final class AnalysisApi {
 
     private Future<JsonObject> companies() {
         return Future.succeededFuture(AnalysisDocuments.companies(
-                simulation.get().map(Simulation::companies).orElse(List.of())));
+                simulation.get().map(Simulation::companies).orElse(List.of())).json());
     }
 
     private Future<JsonObject> state(ApiRequest request) {
@@ -236,7 +237,7 @@ public final class AnalysisApi {
         Future<List<Signal>> newest = owners.signals(instrument.id(), Optional.empty(), true, SIGNALS_OF_STATE)
                 .map(batch -> newestOfEachEngine(batch.signals()));
         return state.compose(
-                answer -> newest.map(newestSignals -> StateDocument.of(instrument, answer, newestSignals, index())));
+                answer -> newest.map(newestSignals -> StateDocument.of(instrument, answer, newestSignals, index()).json()));
     }
 
     private @Nullable BigDecimal index() {
@@ -263,7 +264,7 @@ public final class AnalysisApi {
                 .before(instrument, period, needed, end)
                 .compose(found -> vertx.executeBlocking(
                         () -> AnalysisDocuments.candles(
-                                instrument, period, indicators, found.invented(), found.real(), limit),
+                                instrument, period, indicators, found.invented(), found.real(), limit).json(),
                         false));
     }
 
@@ -314,7 +315,7 @@ public final class AnalysisApi {
                         .map(batch -> batch.signals().reversed())
                 : Future.succeededFuture(signals.ring(neutral).newest(limit, wanted::matches));
         return found.compose(newest -> history.signals(wanted, newest))
-                .map(list -> new JsonObject().put("signals", AnalysisDocuments.signals(list)));
+                .map(list -> new Api.Signals().signals(AnalysisDocuments.signals(list)).json());
     }
 
     private static List<Signal> newestOfEachEngine(List<Signal> oldestFirst) {

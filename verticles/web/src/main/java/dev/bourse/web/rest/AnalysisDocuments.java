@@ -7,10 +7,9 @@ import dev.bourse.market.indicator.IndicatorCalculator;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.simulation.Simulation;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.http.SignalDocument;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -20,19 +19,18 @@ import java.util.stream.Stream;
 final class AnalysisDocuments {
     private AnalysisDocuments() {}
 
-    static JsonObject companies(List<Simulation.Company> all) {
-        JsonArray companies = new JsonArray();
-        all.forEach(each ->
-                companies.add(JsonObject.of("symbol", each.symbol(), "name", each.name(), "sector", each.sector())));
-        return JsonObject.of("companies", companies);
-    }
-
-    static JsonObject head(Instrument instrument) {
-        return new JsonObject().put("symbol", instrument.symbol());
+    static Api.Companies companies(List<Simulation.Company> all) {
+        return new Api.Companies()
+                .companies(all.stream()
+                        .map(each -> new Api.CompaniesCompaniesItem()
+                                .symbol(each.symbol())
+                                .name(each.name())
+                                .sector(each.sector()))
+                        .toList());
     }
 
     /** The newest {@code limit} candles. The earlier ones warm up the indicators. */
-    static JsonObject candles(
+    static Api.AnalysisCandles candles(
             Instrument instrument,
             BarSize period,
             List<Indicator> indicators,
@@ -45,14 +43,14 @@ final class AnalysisDocuments {
         bars.subList(0, first).forEach(calculator::add);
         List<Bar> candles = new ArrayList<>(bars.subList(first, bars.size()));
         candles.replaceAll(calculator::annotate);
-        JsonArray encoded = BarJson.encode(candles);
+        List<Api.AnalysisCandle> encoded = candles.stream().map(BarJson::document).toList();
         for (int index = first; index < invented.size(); index++) {
-            encoded.getJsonObject(index - first).put("simulated", true);
+            encoded.get(index - first).simulated(true);
         }
-        return new JsonObject()
-                .put("symbol", instrument.symbol())
-                .put("period", period.toString())
-                .put("candles", encoded);
+        return new Api.AnalysisCandles()
+                .symbol(instrument.symbol())
+                .period(period.toString())
+                .candles(encoded);
     }
 
     /** The analysis counts milliseconds. */
@@ -60,9 +58,7 @@ final class AnalysisDocuments {
         return millis * 1_000;
     }
 
-    static JsonArray signals(Collection<Signal> signals) {
-        JsonArray array = new JsonArray();
-        signals.forEach(signal -> array.add(SignalDocument.of(signal)));
-        return array;
+    static List<Api.Signal> signals(Collection<Signal> signals) {
+        return signals.stream().map(SignalDocument::of).toList();
     }
 }

@@ -4,6 +4,7 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.SignalRequest;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.web.market.SignalOutcome;
@@ -11,8 +12,8 @@ import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.OwnerQueries;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -57,17 +58,17 @@ record SignalOutcomes(Vertx vertx, OwnerQueries owners, HistoryQueries history) 
 
     private static JsonObject document(List<Signal> signals, List<Bar> candles, long until) {
         List<Long> times = signals.stream().map(signal -> signal.cause().time()).toList();
-        JsonArray outcomes = new JsonArray();
+        List<Api.SignalOutcomesOutcomesItem> outcomes = new ArrayList<>();
         for (int minutes : MINUTES) {
             SignalOutcome outcome = SignalOutcome.of(minutes, times, candles, until);
-            JsonObject json = new JsonObject()
-                    .put("seconds", minutes * 60)
-                    .put("cases", outcome.changes().size())
-                    .put("rises", outcome.count(1))
-                    .put("falls", outcome.count(-1));
-            outcome.median().ifPresent(median -> json.put("median", median.doubleValue()));
+            Api.SignalOutcomesOutcomesItem json = new Api.SignalOutcomesOutcomesItem()
+                    .seconds(minutes * 60L)
+                    .cases(outcome.changes().size())
+                    .rises(outcome.count(1))
+                    .falls(outcome.count(-1));
+            outcome.median().ifPresent(median -> json.median(median.doubleValue()));
             outcomes.add(json);
         }
-        return JsonObject.of("outcomes", outcomes);
+        return new Api.SignalOutcomes().outcomes(outcomes).json();
     }
 }

@@ -1,5 +1,7 @@
 package dev.bourse.web.rest;
 
+import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
+
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
@@ -8,6 +10,8 @@ import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.api.ApiDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -40,54 +44,49 @@ final class StateDocument {
      * The document of an instrument's state, with the newest signal of each engine. The price of the index is null
      * before its first tick.
      */
-    static JsonObject of(Instrument instrument, JsonObject answer, List<Signal> signals, @Nullable BigDecimal index) {
+    static Api.State of(Instrument instrument, JsonObject answer, List<Signal> signals, @Nullable BigDecimal index) {
         return new StateDocument(instrument, answer).write(signals, index);
     }
 
-    private JsonObject write(List<Signal> signals, @Nullable BigDecimal index) {
-        JsonObject document = AnalysisDocuments.head(instrument);
-        put(document, "time", micros(fields.getLong(StateField.TIME.name())));
-        document.put("session", session());
-        putFilled(document, "quote", quote());
-        putFilled(document, "lastTrade", lastTrade());
-        document.put("averages", averages());
-        put(document, "indicators", answer.getJsonObject("indicators"));
-        putFilled(document, "index", comparedWith(index));
-        return document.put("ticks", ticks()).put("signals", AnalysisDocuments.signals(signals));
+    private Api.State write(List<Signal> signals, @Nullable BigDecimal index) {
+        return new Api.State()
+                .symbol(instrument.symbol())
+                .time(micros(fields.getLong(StateField.TIME.name())))
+                .session(session())
+                .quote(unlessBlank(quote()))
+                .lastTrade(unlessBlank(lastTrade()))
+                .averages(averages())
+                .indicators(answer.getJsonObject("indicators"))
+                .index(comparedWith(index))
+                .ticks(ticks())
+                .signals(AnalysisDocuments.signals(signals));
     }
 
     /** The index starts each session at 1000. */
-    private JsonObject comparedWith(@Nullable BigDecimal index) {
+    private Api.@Nullable StateIndex comparedWith(@Nullable BigDecimal index) {
         BigDecimal base = changeBase();
         BigDecimal last = value(StateField.LAST);
         if (index == null || base == null || last == null || base.signum() <= 0) {
-            return new JsonObject();
+            return null;
         }
         BigDecimal market = index.movePointLeft(3);
-        return JsonObject.of(
-                "return",
-                market.subtract(BigDecimal.ONE).doubleValue(),
-                "relative",
-                last.divide(base, MathContext.DECIMAL64).subtract(market).doubleValue());
+        return new Api.StateIndex().return_(market.subtract(BigDecimal.ONE).doubleValue()).relative(last.divide(base, MathContext.DECIMAL64).subtract(market).doubleValue());
     }
 
-    private JsonObject session() {
-        JsonObject session = new JsonObject();
-        put(session, "start", micros(answer.getLong("sessionStart")));
-        put(session, "previousClose", text(StateField.PREVIOUS_CLOSE));
-        put(session, "open", text(StateField.SESSION_OPEN));
-        put(session, "high", text(StateField.SESSION_HIGH));
-        put(session, "low", text(StateField.SESSION_LOW));
-        put(session, "last", text(StateField.LAST));
+    private Api.StateSession session() {
         BigDecimal base = changeBase();
         BigDecimal last = value(StateField.LAST);
-        if (base != null && last != null) {
-            session.put("change", last.subtract(base).toPlainString());
-        }
-        put(session, "volume", text(StateField.SESSION_VOLUME));
-        put(session, "vwap", text(StateField.SESSION_VWAP));
-        put(session, "trades", fields.getLong(StateField.SESSION_TRADES.name()));
-        return session;
+        return new Api.StateSession()
+                .start(micros(answer.getLong("sessionStart")))
+                .previousClose(value(StateField.PREVIOUS_CLOSE))
+                .open(value(StateField.SESSION_OPEN))
+                .high(value(StateField.SESSION_HIGH))
+                .low(value(StateField.SESSION_LOW))
+                .last(last)
+                .change(base == null || last == null ? null : last.subtract(base))
+                .volume(value(StateField.SESSION_VOLUME))
+                .vwap(value(StateField.SESSION_VWAP))
+                .trades(fields.getLong(StateField.SESSION_TRADES.name()));
     }
 
     private @Nullable BigDecimal changeBase() {
@@ -95,8 +94,8 @@ final class StateDocument {
         return close == null ? value(StateField.SESSION_OPEN) : close;
     }
 
-    private JsonArray averages() {
-        JsonArray averages = new JsonArray();
+    private List<Api.StateAveragesItem> averages() {
+        List<Api.StateAveragesItem> averages = new ArrayList<>();
         average(averages, "simple", "1m", StateField.AVERAGE_1M);
         average(averages, "simple", "5m", StateField.AVERAGE_5M);
         average(averages, "simple", "15m", StateField.AVERAGE_15M);
@@ -107,15 +106,15 @@ final class StateDocument {
         return averages;
     }
 
-    private void average(JsonArray averages, String kind, String period, StateField field) {
-        String value = text(field);
+    private void average(List<Api.StateAveragesItem> averages, String kind, String period, StateField field) {
+        BigDecimal value = value(field);
         if (value != null) {
             averages.add(
-                    new JsonObject().put("kind", kind).put("period", period).put("price", value));
+                    new Api.StateAveragesItem().kind(kind).period(period).price(value));
         }
     }
 
-    private JsonArray ticks() {
+    private List<Api.StateTicksItem> ticks() {
         JsonArray given = answer.getJsonArray("ticks", new JsonArray());
         List<JsonArray> newestFirst = new ArrayList<>(given.size());
         for (int i = 0; i < given.size(); i++) {
@@ -125,57 +124,43 @@ final class StateDocument {
                 .thenComparingLong(tick -> tick.getLong(0))
                 .reversed());
         Scale scale = StateDecimals.scale(instrument, decimals);
-        JsonArray ticks = new JsonArray();
+        List<Api.StateTicksItem> ticks = new ArrayList<>();
         for (JsonArray tick : newestFirst.subList(0, Math.min(MAX_TICKS, newestFirst.size()))) {
-            JsonObject trade = new JsonObject()
-                    .put("time", AnalysisDocuments.micros(tick.getLong(1)))
-                    .put("price", Decimals.format(tick.getLong(2), scale.price()))
-                    .put("quantity", Decimals.format(tick.getLong(3), scale.size()));
-            String aggressor = TickFlags.aggressor(tick.getInteger(4));
-            ticks.add(aggressor.isEmpty() ? trade : trade.put("aggressor", aggressor));
+            Api.StateTicksItem trade = new Api.StateTicksItem()
+                    .time(AnalysisDocuments.micros(tick.getLong(1)))
+                    .price(Decimals.format(tick.getLong(2), scale.price()))
+                    .quantity(Decimals.format(tick.getLong(3), scale.size()));
+            ticks.add(trade.aggressor(unlessEmpty(TickFlags.aggressor(tick.getInteger(4)))));
         }
         return ticks;
     }
 
-    private JsonObject quote() {
-        JsonObject quote = new JsonObject();
-        put(quote, "bid", text(StateField.BID));
-        put(quote, "bidQuantity", text(StateField.BID_SIZE));
-        put(quote, "ask", text(StateField.ASK));
-        put(quote, "askQuantity", text(StateField.ASK_SIZE));
-        put(quote, "mid", text(StateField.MID));
-        put(quote, "spread", text(StateField.SPREAD));
-        return quote;
+    private Api.StateQuote quote() {
+        return new Api.StateQuote()
+                .bid(value(StateField.BID))
+                .bidQuantity(value(StateField.BID_SIZE))
+                .ask(value(StateField.ASK))
+                .askQuantity(value(StateField.ASK_SIZE))
+                .mid(value(StateField.MID))
+                .spread(value(StateField.SPREAD));
     }
 
-    private JsonObject lastTrade() {
-        JsonObject trade = new JsonObject();
-        put(trade, "bid", text(StateField.LAST_BID));
-        put(trade, "ask", text(StateField.LAST_ASK));
+    private Api.StateLastTrade lastTrade() {
+        Api.StateLastTrade trade =
+                new Api.StateLastTrade().bid(value(StateField.LAST_BID)).ask(value(StateField.LAST_ASK));
         Long side = fields.getLong(StateField.LAST_SIDE.name());
-        return side == null ? trade : trade.put("aggressor", side > 0 ? "buy" : "sell");
+        return side == null ? trade : trade.aggressor(side > 0 ? "buy" : "sell");
     }
 
     private @Nullable BigDecimal value(StateField field) {
         return StateColumns.unit(field).value(instrument, decimals, fields.getLong(field.name(), StateField.ABSENT));
     }
 
-    private @Nullable String text(StateField field) {
-        BigDecimal value = value(field);
-        return value == null ? null : value.toPlainString();
-    }
-
     private static @Nullable Long micros(@Nullable Long millis) {
         return millis == null ? null : AnalysisDocuments.micros(millis);
     }
 
-    private static void putFilled(JsonObject target, String name, JsonObject part) {
-        put(target, name, part.isEmpty() ? null : part);
-    }
-
-    private static void put(JsonObject target, String name, @Nullable Object value) {
-        if (value != null) {
-            target.put(name, value);
-        }
+    private static <T extends ApiDocument> @Nullable T unlessBlank(T part) {
+        return part.json().isEmpty() ? null : part;
     }
 }

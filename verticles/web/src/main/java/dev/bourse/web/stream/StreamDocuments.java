@@ -29,6 +29,6 @@ final class StreamDocuments {
 
     String signal(long number, Signal signal) {
         return signals.computeIfAbsent(
-                number, absent -> SignalDocument.of(signal).encode());
+                number, absent -> SignalDocument.of(signal).json().encode());
     }
 }

@@ -24,6 +24,7 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.PartialUpdate;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.TokenBuckets;
@@ -31,7 +32,6 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -197,21 +197,19 @@ final class AccountCalls {
     }
 
     /** Only a rejection shows its reason, since the trader must know what to send instead. */
-    private JsonObject verification(Account account) {
+    private Api.Verification verification(Account account) {
         Optional<User> owner = users.ofAccount(account.id());
         Optional<AccountClaim> claim = owner.flatMap(User::claim);
-        JsonObject json = new JsonObject()
-                .put("account", account.id())
-                .put("verification", Fields.word(account.kyc()))
-                .put("since", account.kycMicros())
-                .put("user", owner.map(User::name).orElse(""))
-                .put(
-                        "documents",
-                        Documents.documents(claim.map(AccountClaim::documents).orElse(List.of())));
-        payees.named(json, account.id());
-        checks.id(account).ifPresent(id -> json.put("check", id));
+        Api.Verification json = new Api.Verification()
+                .account(account.id())
+                .verification(account.kyc())
+                .since(account.kycMicros())
+                .user(owner.map(User::name).orElse(""))
+                .documents(Documents.documents(claim.map(AccountClaim::documents).orElse(List.of())));
+        payees.legalName(account.id()).ifPresent(json::legalName);
+        checks.id(account).ifPresent(json::check);
         claim.filter(decided -> decided.decision().equals(Fields.word(Kyc.REJECTED)))
-                .ifPresent(rejected -> json.put("reason", rejected.reason()));
+                .ifPresent(rejected -> json.reason(rejected.reason()));
         return json;
     }
 
@@ -255,12 +253,12 @@ final class AccountCalls {
 
     private Reply accountLimits(Request request) {
         Account account = accounts.read(request.principal(), request.parameters());
-        return Reply.ok(new JsonObject()
-                .put("account", account.id())
-                .put("limits", RuleDocuments.limits(account.operatorLimits().and(account.firmLimits())))
-                .put("operatorLimits", RuleDocuments.limits(account.operatorLimits()))
-                .put("firmLimits", RuleDocuments.limits(account.firmLimits()))
-                .put("sequence", exchange.model().applied()));
+        return Reply.ok(new Api.AccountLimitsInForce()
+                .account(account.id())
+                .limits(RuleDocuments.limits(account.operatorLimits().and(account.firmLimits())))
+                .operatorLimits(RuleDocuments.limits(account.operatorLimits()))
+                .firmLimits(RuleDocuments.limits(account.firmLimits()))
+                .sequence(exchange.model().applied()));
     }
 
     private Future<Reply> setAccountLimits(Request request) {
@@ -280,17 +278,17 @@ final class AccountCalls {
         int firm = request.principal().role() == Role.OPERATOR ? 0 : accounts.home(request.principal());
         return exchange.change(
                 exchange.commands().setLimits(account, firm, limits),
-                answer -> RuleDocuments.accountLimits(answer).put("account", account));
+                answer -> RuleDocuments.accountLimits(answer).account(account));
     }
 
     private Future<Reply> closeAccount(Request request) {
         int account = managed(request, FirmRight.MANAGE);
         return exchange.change(
                 exchange.commands().close(account),
-                answer -> new JsonObject()
-                        .put("account", account)
-                        .put("before", new JsonObject().put("closed", false))
-                        .put("after", new JsonObject().put("closed", true)));
+                answer -> new Api.AccountClosed()
+                        .account(account)
+                        .before(new Api.Closed().closed(false))
+                        .after(new Api.Closed().closed(true)));
     }
 
     private int managed(Request request, FirmRight right) {

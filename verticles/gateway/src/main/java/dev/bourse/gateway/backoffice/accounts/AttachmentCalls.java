@@ -15,12 +15,12 @@ import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
@@ -50,14 +50,16 @@ final class AttachmentCalls {
     private Reply list(Request request) {
         long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
         int limit = request.parameters().pageLimit();
-        List<JsonObject> found = gateway.accounts()
+        List<Api.Account> found = gateway.accounts()
                 .withoutUser()
                 .filter(account -> account.id() > after)
                 .sorted(Comparator.comparingInt(Account::id))
                 .limit(limit)
                 .map(account -> Documents.account(account, exchange.model()))
                 .toList();
-        return Reply.ok(Pages.byKey(JsonObject.of("accounts", new JsonArray(found)), "accounts", "account", limit));
+        return Reply.ok(new Api.UnattachedAccounts()
+                .accounts(found)
+                .next(Pages.next(found, limit, Api.Account::account)));
     }
 
     /** The database allows one user for each account, so the second of two concurrent calls fails. */

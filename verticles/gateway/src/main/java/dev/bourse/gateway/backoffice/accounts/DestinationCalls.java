@@ -14,12 +14,11 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
@@ -56,9 +55,7 @@ final class DestinationCalls {
                         .readSingle(request.principal(), request.parameters())
                         .id();
         return store.ofAccount(account)
-                .map(all -> Reply.ok(JsonObject.of(
-                        "destinations",
-                        new JsonArray(all.stream().map(Payees::document).toList()))));
+                .map(all -> Reply.ok(new Api.Destinations().destinations(all.stream().map(Payees::document).toList())));
     }
 
     /** The same destination again is no error, so the call can be repeated. */
@@ -87,7 +84,7 @@ final class DestinationCalls {
             if (!known) {
                 throw Payees.unknown(id, "id");
             }
-            return Reply.ok(JsonObject.of("id", String.valueOf(id)));
+            return Reply.ok(new Api.RemovedDestination().id(String.valueOf(id)));
         });
     }
 

@@ -8,12 +8,12 @@ import dev.bourse.gateway.identity.AccountClaim;
 import dev.bourse.gateway.identity.KycDocument;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Base64;
@@ -55,10 +55,10 @@ final class DocumentCalls {
                         .compose(saved -> saved
                                 ? Future.succeededFuture()
                                 : Future.failedFuture(unknown("The documents of the account were replaced meanwhile")))
-                        .map(saved -> Reply.ok(new JsonObject()
-                                .put("fileName", document.fileName())
-                                .put("bytes", file.length)
-                                .put("sha256", sha256))));
+                        .map(saved -> Reply.ok(new Api.FileStored()
+                                .fileName(document.fileName())
+                                .bytes(file.length)
+                                .sha256(sha256))));
     }
 
     /** A full database would stop all withdrawals. Concurrent uploads can exceed the limit by their size. */
@@ -93,12 +93,10 @@ final class DocumentCalls {
         Optional<User> user = users.ofAccount(account);
         KycDocument document = document(user, sha256);
         return store.file(user.orElseThrow().name(), sha256)
-                .map(file -> Reply.ok(new JsonObject()
-                        .put("type", document.type())
-                        .put("fileName", document.fileName())
-                        .put(
-                                "content",
-                                Base64.getEncoder()
+                .map(file -> Reply.ok(new Api.DocumentFile()
+                        .type(document.type())
+                        .fileName(document.fileName())
+                        .content(Base64.getEncoder()
                                         .encodeToString(file.orElseThrow(
                                                 () -> unknown("The trader has not sent the file yet"))))));
     }

@@ -15,9 +15,9 @@ import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.FeeFields;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 
 /** Reads, sets and removes the fee schedules of accounts and firms. */
 final class FeeCalls {
@@ -42,9 +42,9 @@ final class FeeCalls {
 
     private Reply read(Request request) {
         Account account = accounts.read(request.principal(), request.parameters());
-        JsonObject json = JsonObject.of("account", account.id());
-        RuleDocuments.feeSchedule(account, exchange.model()).ifPresent(schedule -> json.put("feeSchedule", schedule));
-        return Reply.ok(json.put("sequence", exchange.model().applied()));
+        Api.AccountFees json = new Api.AccountFees().account(account.id());
+        RuleDocuments.feeSchedule(account, exchange.model()).ifPresent(json::feeSchedule);
+        return Reply.ok(json.sequence(exchange.model().applied()));
     }
 
     private FeeSchedule schedule(Fields body) {

@@ -13,6 +13,8 @@ import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.api.ApiDocument;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -91,7 +93,7 @@ final class IdentityChecks implements OpenRequests {
         String id = request.parameters().text("check", MAX_ID_LENGTH);
         Kyc decision = request.body().choice("decision", ANSWERS);
         return decide(account, decision, Optional.of(id), request)
-                .map(decided -> Reply.ok(JsonObject.of("id", id, "decision", Fields.word(decision))));
+                .map(decided -> Reply.ok(new Api.CheckAnswered().id(id).decision(decision)));
     }
 
     /**
@@ -159,6 +161,6 @@ final class IdentityChecks implements OpenRequests {
                                 .put("id", id)
                                 .put("account", account)
                                 .put("legalName", claim.legalName())
-                                .put("documents", Documents.documents(claim.documents()))))));
+                                .put("documents", ApiDocument.array(Documents.documents(claim.documents())))))));
     }
 }

@@ -1,5 +1,7 @@
 package dev.bourse.gateway.backoffice.accounts;
 
+import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
+
 import dev.bourse.gateway.backoffice.store.DestinationStore;
 import dev.bourse.gateway.backoffice.store.DestinationStore.Destination;
 import dev.bourse.gateway.call.FeatureContext;
@@ -9,10 +11,10 @@ import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Transfer;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -48,16 +50,16 @@ final class Payees {
     }
 
     /** Adds the legal name of an account to a document. */
-    JsonObject named(JsonObject document, int account) {
-        legalName(account).ifPresent(name -> document.put("legalName", name));
-        return document;
+    Api.Account named(Api.Account document, int account) {
+        return document.legalName(legalName(account).orElse(null));
     }
 
     /** The documents of transfers with names and destinations. Without the database, they lack the destinations. */
-    Future<List<JsonObject>> describe(List<Transfer> transfers) {
+    Future<List<Api.Transfer>> describe(List<Transfer> transfers) {
         // The states are read now, so that they match those that a filter has seen.
-        List<JsonObject> documents = transfers.stream()
-                .map(transfer -> named(Documents.transfer(transfer), transfer.account()))
+        List<Api.Transfer> documents = transfers.stream()
+                .map(transfer -> Documents.transfer(transfer)
+                        .legalName(legalName(transfer.account()).orElse(null)))
                 .toList();
         Set<Long> ids = transfers.stream()
                 .map(transfer -> transfer.terms().destinationId())
@@ -68,7 +70,7 @@ final class Payees {
                 Destination destination = found.get(transfers.get(i).terms().destinationId());
                 if (destination != null
                         && destination.account() == transfers.get(i).account()) {
-                    documents.get(i).put("destination", document(destination));
+                    documents.get(i).destination(document(destination));
                 }
             }
             return documents;
@@ -117,14 +119,14 @@ final class Payees {
                 .field(field);
     }
 
-    static JsonObject document(Destination destination) {
-        JsonObject json = new JsonObject()
-                .put("id", String.valueOf(destination.id()))
-                .put("label", destination.label())
-                .put("type", destination.type())
-                .put("address", destination.address())
-                .put("creationTime", destination.createdMicros());
-        return destination.institution().isEmpty() ? json : json.put("institution", destination.institution());
+    static Api.Destination document(Destination destination) {
+        return new Api.Destination()
+                .id(String.valueOf(destination.id()))
+                .label(destination.label())
+                .type(destination.type())
+                .address(destination.address())
+                .creationTime(destination.createdMicros())
+                .institution(unlessEmpty(destination.institution()));
     }
 
     /** A text of one line that another person reads, without the spaces around it. */

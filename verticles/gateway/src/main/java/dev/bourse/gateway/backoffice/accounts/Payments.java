@@ -15,6 +15,7 @@ import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Transfer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
@@ -58,13 +59,13 @@ final class Payments implements OpenRequests {
 
     private Future<Reply> answer(Transfer transfer, Fields body) {
         TransferState next = body.choice("status", ANSWERS);
-        JsonObject answered = JsonObject.of("id", String.valueOf(transfer.id()), "status", Fields.word(next));
+        Api.PaymentAnswered answered = new Api.PaymentAnswered().id(String.valueOf(transfer.id())).status(next);
         return transfers
                 .move(transfer, List.of(next), TransferCalls.reason(body))
                 .compose(reason -> {
                     if (reason == RejectReason.NULL_VAL || reason == RejectReason.TRANSFER_REPEATED) {
                         return Future.succeededFuture(
-                                Reply.ok(answered.put("repeated", reason != RejectReason.NULL_VAL)));
+                                Reply.ok(answered.repeated(reason != RejectReason.NULL_VAL)));
                     }
                     Future<Void> restarted =
                             WAITS.contains(reason) ? webhooks.restart(id(transfer)) : Future.succeededFuture();
@@ -125,7 +126,7 @@ final class Payments implements OpenRequests {
 
     private Future<JsonObject> data(Transfer transfer) {
         return payees.describe(List.of(transfer)).map(described -> {
-            JsonObject data = described.getFirst();
+            JsonObject data = described.getFirst().json();
             if (transfer.terms().type() == TransferType.WITHDRAWAL && !data.containsKey("destination")) {
                 throw new IllegalStateException("the destination of the transfer " + transfer.id() + " cannot be read");
             }

@@ -44,7 +44,7 @@ final class ShortLimitCalls {
                 : "The account has sold " + asset.symbol() + " short, so its limit cannot be in that asset";
         Future<Reply> changed = exchange.change(
                 exchange.commands().setShortLimit(account, asset.id(), units),
-                answer -> ShortDocuments.limit(answer, asset).put("account", account));
+                answer -> ShortDocuments.limit(answer, asset).account(account));
         return changed.recover(failure -> Future.failedFuture(Rejections.explain(
                 failure, ErrorCode.INVALID_SHORT_LIMIT, units > MAX_UNITS ? "maxShortValue" : "asset", rule)));
     }

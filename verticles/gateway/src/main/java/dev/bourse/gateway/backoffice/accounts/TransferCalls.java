@@ -24,12 +24,11 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -187,13 +186,13 @@ final class TransferCalls {
                                         ErrorCode.TRANSFER_REPEATED,
                                         "The same transfer was made before, and is no longer stored here")
                                 .field("reference"));
-                JsonObject done = Documents.transfer(transfer)
-                        .mergeIn(Documents.balance(
+                Api.Transferred done = new Api.Transferred(Documents.transfer(transfer).json())
+                        .with(Documents.balance(
                                 transfer.terms().asset(),
                                 accounts.account(account)
                                         .balance(transfer.terms().asset())))
-                        .put("sequence", answer.lastOutput());
-                return repeated ? Reply.ok(done.put("repeated", true)) : Reply.created(done);
+                        .sequence(answer.lastOutput());
+                return repeated ? Reply.ok(done.repeated(true)) : Reply.created(done);
             });
         });
     }
@@ -220,11 +219,11 @@ final class TransferCalls {
                 found.add(transfer);
             }
         }
-        JsonObject page = new JsonObject().put("sequence", exchange.model().applied());
+        Api.Transfers page = new Api.Transfers().sequence(exchange.model().applied());
         if (newestFirst.hasNext()) {
-            page.put("next", String.valueOf(last));
+            page.next(String.valueOf(last));
         }
-        return payees.describe(found).map(described -> Reply.ok(page.put("transfers", new JsonArray(described))));
+        return payees.describe(found).map(described -> Reply.ok(page.transfers(described)));
     }
 
     private Predicate<Transfer> filter(Fields parameters) {
@@ -301,7 +300,7 @@ final class TransferCalls {
     private Reply approvalLimit(Request request) {
         Asset asset = asset(request.parameters());
         long units = exchange.model().transfers().approvalLimit(asset);
-        return Reply.ok(new JsonObject().put("amount", asset.text(units)));
+        return Reply.ok(new Api.ApprovalLimitSet().amount(asset.text(units)));
     }
 
     private Future<Reply> setApprovalLimit(Request request) {
@@ -310,7 +309,7 @@ final class TransferCalls {
         long units = asset.step().count("amount", amount);
         return exchange.reply(
                 exchange.commands().setApprovalLimit(asset.id(), units),
-                answer -> Reply.ok(RuleDocuments.approvalLimit(answer, asset).put("sequence", answer.lastOutput())));
+                answer -> Reply.ok(RuleDocuments.approvalLimit(answer, asset).sequence(answer.lastOutput())));
     }
 
     /** The transfer in the path of a request. Another gateway may have made it a moment ago. */

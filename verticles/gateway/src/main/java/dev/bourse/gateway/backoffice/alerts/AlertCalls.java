@@ -8,6 +8,7 @@ import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -75,7 +76,7 @@ final class AlertCalls {
         String user = request.principal().user();
         String known = String.valueOf(books.version(user));
         if (request.parameters().text("version", MAX_WORD, "").equals(known)) {
-            return Future.succeededFuture(Reply.ok(JsonObject.of("version", known)));
+            return Future.succeededFuture(Reply.ok(new Api.AlertList().version(known)));
         }
         reads.admit(user, gateway.clock().monotonicNanos());
         return all(user);
@@ -84,7 +85,7 @@ final class AlertCalls {
     private Future<Reply> all(String user) {
         return books.read(user)
                 .map(read -> Reply.ok(AlertJson.document(read.book(), books.limits(user))
-                        .put("version", String.valueOf(read.version()))));
+                        .version(String.valueOf(read.version()))));
     }
 
     private Future<Reply> set(Request request) {
@@ -205,7 +206,7 @@ final class AlertCalls {
                 .compose(address -> books.change(user, book -> book.withWebhook(url, secret)))
                 .map(change ->
                         Reply.ok(AlertJson.document(change.after().webhook().orElseThrow())
-                                .put("secret", secret)));
+                                .secret(secret)));
     }
 
     private Future<Reply> change(Request request, UnaryOperator<AlertBook> rule) {

@@ -1,10 +1,12 @@
 package dev.bourse.gateway.backoffice.alerts;
 
+import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
+
 import dev.bourse.gateway.backoffice.alerts.AlertBook.Outcome;
 import dev.bourse.gateway.backoffice.alerts.AlertBook.Webhook;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.EncryptionKey;
 import dev.bourse.platform.access.Secret;
+import dev.bourse.platform.api.Api;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -28,77 +30,78 @@ final class AlertJson {
         this.random = random;
     }
 
-    static JsonObject document(AlertBook book, AlertBook.Limits limits) {
-        JsonObject json = new JsonObject()
-                .put("alerts", array(book.alerts(), AlertJson::document))
-                .put(
-                        "firings",
-                        array(book.firings(), each -> withDelivery(each).put("seen", each.number() <= book.seen())))
-                .put("maxAlerts", limits.alerts());
-        book.webhook().ifPresent(webhook -> json.put("webhook", document(webhook)));
-        return json;
+    static Api.AlertList document(AlertBook book, AlertBook.Limits limits) {
+        return new Api.AlertList()
+                .alerts(book.alerts().stream().map(AlertJson::document).toList())
+                .firings(book.firings().stream()
+                        .map(each -> withDelivery(each).seen(each.number() <= book.seen()))
+                        .toList())
+                .maxAlerts(limits.alerts())
+                .webhook(book.webhook().map(AlertJson::document).orElse(null));
     }
 
-    static JsonObject document(Alert alert) {
-        JsonObject json =
-                text(new JsonObject().put("id", alert.id()).put("symbol", alert.symbol()), "missing", alert.missing());
+    static Api.Alert document(Alert alert) {
+        Api.Alert json = new Api.Alert().id(alert.id()).symbol(alert.symbol()).missing(unlessEmpty(alert.missing()));
         return switch (alert.condition()) {
             case Alert.OnPrice(Alert.Direction direction, BigDecimal price) ->
-                json.put("type", "price")
-                        .put("direction", Fields.word(direction))
-                        .put("price", price.toPlainString());
+                json.type("price").direction(direction).price(price);
             case Alert.OnSignal(String engine, String signalClass, boolean repeats) ->
-                text(text(json.put("type", "signal"), "engine", engine), "class", signalClass)
-                        .put("repeat", repeats);
+                json.type("signal")
+                        .engine(unlessEmpty(engine))
+                        .class_(unlessEmpty(signalClass))
+                        .repeat(repeats);
         };
     }
 
-    /** The alert as it appears in a webhook. */
-    static JsonObject document(Firing firing) {
+    /** The firing as it appears in a webhook. */
+    static Api.Firing document(Firing firing) {
         Firing.Cause cause = firing.cause();
-        JsonObject json = new JsonObject()
-                .put("id", firing.id())
-                .put("number", firing.number())
-                .put("alert", document(firing.alert()))
-                .put("time", cause.time());
-        text(json, "price", cause.price());
-        return cause.signal().isEmpty() ? json : json.put("signal", new JsonObject(cause.signal()));
+        Api.Firing json = new Api.Firing()
+                .id(firing.id())
+                .number(firing.number())
+                .alert(document(firing.alert()))
+                .time(cause.time())
+                .price(unlessEmpty(cause.price()));
+        return cause.signal().isEmpty() ? json : json.signal(new Api.Signal(new JsonObject(cause.signal())));
     }
 
     /** Without path and query, which many receivers use as their password. */
-    static JsonObject document(Webhook webhook) {
+    static Api.AlertWebhook document(Webhook webhook) {
         URI url = URI.create(webhook.url());
-        JsonObject json = new JsonObject().put("origin", url.getScheme() + "://" + url.getRawAuthority());
-        webhook.last().ifPresent(outcome -> json.put("last", document(outcome)));
+        Api.AlertWebhook json = new Api.AlertWebhook().origin(url.getScheme() + "://" + url.getRawAuthority());
+        webhook.last().ifPresent(outcome -> json.last(document(outcome)));
         return json;
     }
 
-    static JsonObject document(Outcome outcome) {
-        return JsonObject.of(
-                "time", outcome.timeMillis() * 1_000, "delivered", outcome.delivered(), "result", outcome.result());
+    static Api.WebhookOutcome document(Outcome outcome) {
+        return new Api.WebhookOutcome().time(outcome.timeMillis() * 1_000).delivered(outcome.delivered()).result(outcome.result());
     }
 
-    /** The document {@code MarketCondition}, with which the analysis is asked. */
-    static JsonObject condition(Alert alert, long searchTime) {
-        JsonObject json = document(alert)
-                .put("startTime", alert.startTime())
-                .put("searchTime", searchTime)
-                .put("splitTime", alert.splitTime());
-        json.remove("id");
-        json.remove("repeat");
-        json.remove("missing");
-        return json;
+    /** The document with which the analysis is asked. */
+    static Api.MarketCondition condition(Alert alert, long searchTime) {
+        Api.MarketCondition json = new Api.MarketCondition()
+                .symbol(alert.symbol())
+                .startTime(alert.startTime())
+                .searchTime(searchTime)
+                .splitTime(alert.splitTime());
+        return switch (alert.condition()) {
+            case Alert.OnPrice onPrice ->
+                json.type("price").direction(onPrice.direction()).price(onPrice.price().toPlainString());
+            case Alert.OnSignal onSignal ->
+                json.type("signal").engine(unlessEmpty(onSignal.engine())).class_(unlessEmpty(onSignal.signalClass()));
+        };
     }
 
     String write(AlertBook book) {
         JsonObject json = new JsonObject()
-                .put("alerts", array(book.alerts(), AlertJson::stored))
+                .put("alerts", array(book.alerts(), each -> stored(each).json()))
                 .put(
                         "firings",
                         array(
                                 book.firings(),
                                 each -> withDelivery(each)
-                                        .put("alert", stored(each.alert()))
+                                        .alert(stored(each.alert()))
+                                        .json()
                                         .put("due", each.delivery().dueMillis())))
                 .put("seen", book.seen())
                 .put("minute", book.minute().startMillis())
@@ -113,8 +116,8 @@ final class AlertJson {
         Optional<Webhook> webhook =
                 Optional.ofNullable(json.getBinary("webhook")).flatMap(this::decrypt);
         AlertBook book = new AlertBook(
-                list(json.getJsonArray("alerts"), AlertJson::alert),
-                list(json.getJsonArray("firings"), AlertJson::firing),
+                list(json.getJsonArray("alerts"), each -> alert(new Api.Alert(each))),
+                list(json.getJsonArray("firings"), each -> firing(new Api.Firing(each))),
                 json.getLong("seen"),
                 webhook,
                 new AlertBook.Minute(json.getLong("minute"), json.getInteger("requests")));
@@ -124,72 +127,73 @@ final class AlertJson {
     private byte[] encrypt(Webhook webhook) {
         byte[] nonce = new byte[EncryptionKey.NONCE_BYTES];
         random.nextBytes(nonce);
-        JsonObject json = document(webhook).put("url", webhook.url()).put("secret", webhook.secret());
+        JsonObject json = document(webhook).secret(webhook.secret()).json().put("url", webhook.url());
         return key.encrypt(json.toBuffer().getBytes(), LABEL, nonce);
     }
 
     private Optional<Webhook> decrypt(byte[] encrypted) {
         return key.decrypt(encrypted, LABEL)
-                .map(bytes -> Buffer.buffer(bytes).toJsonObject())
-                .map(json -> new Webhook(
-                        json.getString("url"),
-                        json.getString("secret"),
-                        Optional.ofNullable(json.getJsonObject("last"))
-                                .map(last -> new Outcome(
-                                        last.getLong("time") / 1_000,
-                                        last.getBoolean("delivered"),
-                                        last.getString("result")))));
+                .map(bytes -> new Api.AlertWebhook(Buffer.buffer(bytes).toJsonObject()))
+                .map(stored -> new Webhook(
+                        stored.json().getString("url"),
+                        stored.secret().orElseThrow(),
+                        stored.last().map(last -> new Outcome(last.time() / 1_000, last.delivered(), last.result()))));
     }
 
-    private static JsonObject stored(Alert alert) {
-        return document(alert).put("startTime", alert.startTime()).put("splitTime", alert.splitTime());
+    private static Api.Alert stored(Alert alert) {
+        Api.Alert stored = document(alert);
+        stored.json().put("startTime", alert.startTime()).put("splitTime", alert.splitTime());
+        return stored;
     }
 
-    private static JsonObject withDelivery(Firing firing) {
+    private static Api.Firing withDelivery(Firing firing) {
         Firing.Delivery delivery = firing.delivery();
-        JsonObject json = JsonObject.of("status", Fields.word(delivery.status()), "attempts", delivery.attempts());
-        return document(firing).put("delivery", text(json, "result", delivery.result()));
+        return document(firing)
+                .delivery(new Api.FiringDelivery()
+                        .status(delivery.status())
+                        .attempts(delivery.attempts())
+                        .result(unlessEmpty(delivery.result())));
     }
 
-    private static Alert alert(JsonObject json) {
-        Alert.Condition condition = json.containsKey("price")
+    private static Alert alert(Api.Alert stored) {
+        Alert.Condition condition = stored.price().isPresent()
                 ? new Alert.OnPrice(
-                        Alert.Direction.valueOf(json.getString("direction").toUpperCase(Locale.ROOT)),
-                        new BigDecimal(json.getString("price")))
+                        Alert.Direction.valueOf(stored.direction().orElseThrow().toUpperCase(Locale.ROOT)),
+                        stored.price().orElseThrow())
                 : new Alert.OnSignal(
-                        json.getString("engine", ""), json.getString("class", ""), json.getBoolean("repeat"));
+                        stored.engine().orElse(""),
+                        stored.class_().orElse(""),
+                        stored.repeat().orElseThrow());
         return new Alert(
-                json.getString("id"),
-                json.getString("symbol"),
+                stored.id(),
+                stored.symbol(),
                 condition,
-                json.getLong("startTime"),
-                json.getLong("splitTime"),
-                json.getString("missing", ""));
+                stored.json().getLong("startTime"),
+                stored.json().getLong("splitTime"),
+                stored.missing().orElse(""));
     }
 
-    private static Firing firing(JsonObject json) {
-        JsonObject delivery = json.getJsonObject("delivery");
+    private static Firing firing(Api.Firing stored) {
+        Api.FiringDelivery delivery = stored.delivery();
         return new Firing(
-                json.getLong("number"),
-                json.getString("id"),
-                alert(json.getJsonObject("alert")),
-                cause(json),
+                stored.number(),
+                stored.id(),
+                alert(stored.alert()),
+                cause(stored.json()),
                 new Firing.Delivery(
-                        Firing.Status.valueOf(delivery.getString("status").toUpperCase(Locale.ROOT)),
-                        delivery.getInteger("attempts"),
-                        json.getLong("due"),
-                        delivery.getString("result", "")));
+                        Firing.Status.valueOf(delivery.status().toUpperCase(Locale.ROOT)),
+                        (int) delivery.attempts(),
+                        stored.json().getLong("due"),
+                        delivery.result().orElse("")));
     }
 
     /** Reads the fields that a firing has in common with the answer of the analysis. */
     static Firing.Cause cause(JsonObject json) {
-        JsonObject signal = json.getJsonObject("signal");
+        Api.Firing firing = new Api.Firing(json);
         return new Firing.Cause(
-                json.getLong("time"), json.getString("price", ""), signal == null ? "" : signal.encode());
-    }
-
-    private static JsonObject text(JsonObject json, String name, String text) {
-        return text.isEmpty() ? json : json.put(name, text);
+                firing.time(),
+                firing.price().map(BigDecimal::toPlainString).orElse(""),
+                firing.signal().map(signal -> signal.json().encode()).orElse(""));
     }
 
     private static <T> JsonArray array(List<T> items, Function<T, JsonObject> writer) {

@@ -4,6 +4,7 @@ import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.config.store.ChangeResult;
 import dev.bourse.platform.config.store.ChangeResult.Changed;
 import dev.bourse.platform.config.store.ChangeResult.Conflict;
@@ -16,8 +17,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.redis.RedisUnavailableException;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,11 +57,11 @@ final class ConfigurationCalls {
 
     private Future<Reply> read() {
         return service().read().map(current -> {
-            JsonArray values = new JsonArray();
+            List<Api.ConfigurationValue> values = new ArrayList<>();
             current.values()
                     .forEach((key, value) ->
-                            values.add(new JsonObject().put("key", key).put("value", value)));
-            return Reply.ok(new JsonObject().put("version", current.version()).put("values", values));
+                            values.add(new Api.ConfigurationValue().key(key).value(value)));
+            return Reply.ok(new Api.ConfigurationInForce().version(current.version()).values(values));
         });
     }
 
@@ -71,25 +71,25 @@ final class ConfigurationCalls {
         return service()
                 .history(parameters.whole("after", 0, Long.MAX_VALUE, 0), limit)
                 .map(changes -> {
-                    JsonArray all = new JsonArray();
-                    changes.forEach(change -> all.add(document(change)));
-                    return Reply.ok(Pages.byKey(JsonObject.of("changes", all), "changes", "version", limit));
+                    List<Api.ConfigurationHistoryChangesItem> all =
+                            changes.stream().map(ConfigurationCalls::document).toList();
+                    return Reply.ok(new Api.ConfigurationHistory()
+                            .changes(all)
+                            .next(Pages.next(all, limit, Api.ConfigurationHistoryChangesItem::version)));
                 });
     }
 
-    private static JsonObject document(ConfigurationChange change) {
-        JsonArray values = new JsonArray();
-        change.values().forEach(value -> {
-            JsonObject document = new JsonObject().put("key", value.key());
-            value.before().ifPresent(text -> document.put("before", text));
-            value.after().ifPresent(text -> document.put("after", text));
-            values.add(document);
-        });
-        return new JsonObject()
-                .put("version", change.version())
-                .put("time", TimeUnit.MILLISECONDS.toMicros(change.time().toEpochMilli()))
-                .put("author", change.author())
-                .put("values", values);
+    private static Api.ConfigurationHistoryChangesItem document(ConfigurationChange change) {
+        return new Api.ConfigurationHistoryChangesItem()
+                .version(change.version())
+                .time(TimeUnit.MILLISECONDS.toMicros(change.time().toEpochMilli()))
+                .author(change.author())
+                .values(change.values().stream()
+                        .map(value -> new Api.ConfigurationHistoryChangesItemValuesItem()
+                                .key(value.key())
+                                .before(value.before().orElse(null))
+                                .after(value.after().orElse(null)))
+                        .toList());
     }
 
     private Future<Reply> change(Request request) {
@@ -122,9 +122,9 @@ final class ConfigurationCalls {
     private static Reply reply(ChangeResult result) {
         return switch (result) {
             case Changed changed ->
-                Reply.ok(new JsonObject()
-                        .put("version", changed.version())
-                        .put("notes", new JsonArray(List.copyOf(changed.notes()))));
+                Reply.ok(new Api.ConfigurationAnswer()
+                        .version(changed.version())
+                        .notes(List.copyOf(changed.notes())));
             case Refused refused ->
                 throw Problem.of(ErrorCode.INVALID_FIELD, String.join(". ", refused.faults()))
                         .field("values");

@@ -3,6 +3,7 @@ package dev.bourse.gateway.backoffice.console;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -11,8 +12,6 @@ import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.survey.FixSessionReport;
 import dev.bourse.platform.survey.SurveyQuery;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 
@@ -36,13 +35,13 @@ final class FixSessionCalls {
         long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
         return survey.fixSessions(new SurveyQuery.FixSessions(after, limit, /* logOut= */ false))
                 .map(sessions -> {
-                    List<JsonObject> page = sessions.stream()
+                    List<Api.FixSession> page = sessions.stream()
                             .sorted(Comparator.comparingInt(FixSessionReport::id))
                             .limit(limit)
                             .map(FixSessionCalls::document)
                             .toList();
                     return Reply.ok(
-                            Pages.byKey(JsonObject.of("sessions", new JsonArray(page)), "sessions", "id", limit));
+                            new Api.FixSessions().sessions(page).next(Pages.next(page, limit, Api.FixSession::id)));
                 });
     }
 
@@ -57,20 +56,20 @@ final class FixSessionCalls {
                                 .field("id")));
     }
 
-    private static JsonObject document(FixSessionReport session) {
-        return new JsonObject()
-                .put("id", String.valueOf(session.id()))
-                .put("user", session.user())
-                .put("key", session.key())
-                .put("beginString", session.beginString())
-                .put("senderCompId", session.senderCompId())
-                .put("targetCompId", session.targetCompId())
-                .put("dropCopy", session.dropCopy())
-                .put("address", session.address())
-                .put("logonTime", session.logonTime())
-                .put("state", session.state())
-                .put("nextSent", session.nextSent())
-                .put("nextReceived", session.nextReceived())
-                .put("unreadBytes", session.unreadBytes());
+    private static Api.FixSession document(FixSessionReport session) {
+        return new Api.FixSession()
+                .id(String.valueOf(session.id()))
+                .user(session.user())
+                .key(session.key())
+                .beginString(session.beginString())
+                .senderCompId(session.senderCompId())
+                .targetCompId(session.targetCompId())
+                .dropCopy(session.dropCopy())
+                .address(session.address())
+                .logonTime(session.logonTime())
+                .state(session.state())
+                .nextSent(session.nextSent())
+                .nextReceived(session.nextReceived())
+                .unreadBytes(session.unreadBytes());
     }
 }

@@ -14,14 +14,13 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Transfer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -57,19 +56,17 @@ final class OverviewCalls {
     private Future<Reply> overview() {
         return proposals.before(Long.MAX_VALUE, true, MAX_PROPOSALS).transform(open -> {
             ReadModel model = exchange.model();
-            JsonObject json = new JsonObject()
-                    .put("openOrders", model.openOrders().size())
-                    .put(
-                            "traders",
-                            users.all().stream().filter(OverviewCalls::isTrader).count())
-                    .put("firms", model.firms().all().size())
-                    .put("accounts", accounts(model))
-                    .put("verifications", waiting(model.pending().stream().map(Account::kycMicros)))
-                    .put("transfers", transfers(model));
+            Api.Overview json = new Api.Overview()
+                    .openOrders(model.openOrders().size())
+                    .traders(users.all().stream().filter(OverviewCalls::isTrader).count())
+                    .firms(model.firms().all().size())
+                    .accounts(accounts(model))
+                    .verifications(waiting(model.pending().stream().map(Account::kycMicros)))
+                    .transfers(transfers(model));
             if (open.succeeded()) {
-                json.put("proposals", waiting(open.result().stream().map(each -> each.createdMillis() * 1_000)));
+                json.proposals(waiting(open.result().stream().map(each -> each.createdMillis() * 1_000)));
             }
-            return Future.succeededFuture(Reply.ok(json.put("sequence", model.applied())));
+            return Future.succeededFuture(Reply.ok(json.sequence(model.applied())));
         });
     }
 
@@ -77,7 +74,7 @@ final class OverviewCalls {
         return user.role() == Role.TRADER && !user.name().startsWith(Users.INTERNAL_PREFIX);
     }
 
-    private static JsonObject accounts(ReadModel model) {
+    private static Api.AccountCounts accounts(ReadModel model) {
         int open = 0;
         int killed = 0;
         int frozen = 0;
@@ -90,14 +87,14 @@ final class OverviewCalls {
                 reduceOnly += isReduceOnly(account) ? 1 : 0;
             }
         }
-        return JsonObject.of("open", open, "killed", killed, "withdrawalsFrozen", frozen, "reduceOnly", reduceOnly);
+        return new Api.AccountCounts().open(open).killed(killed).withdrawalsFrozen(frozen).reduceOnly(reduceOnly);
     }
 
     private static boolean isReduceOnly(Account account) {
         return !account.collaterals().isEmpty() && account.isReduceOnly();
     }
 
-    private static JsonArray transfers(ReadModel model) {
+    private static List<Api.WaitingTransfers> transfers(ReadModel model) {
         Map<TransferKind, List<Transfer>> byKind = model.transfers()
                 .open()
                 .collect(Collectors.groupingBy(
@@ -105,46 +102,49 @@ final class OverviewCalls {
                                 each.terms().type(), each.state(), each.terms().asset()),
                         LinkedHashMap::new,
                         Collectors.toList()));
-        JsonArray sums = new JsonArray();
+        List<Api.WaitingTransfers> sums = new ArrayList<>();
         byKind.forEach((kind, transfers) -> {
             BigInteger units = transfers.stream()
                     .map(each -> BigInteger.valueOf(each.terms().amount()))
                     .reduce(BigInteger.ZERO, BigInteger::add);
-            sums.add(waiting(transfers.stream().map(Transfer::createdMicros))
-                    .put("type", Fields.word(kind.type()))
-                    .put("status", Fields.word(kind.state()))
-                    .put("asset", kind.asset().symbol())
-                    .put("amount", kind.asset().text(units)));
+            sums.add(new Api.WaitingTransfers()
+                    .with(waiting(transfers.stream().map(Transfer::createdMicros)))
+                    .type(kind.type())
+                    .status(kind.state())
+                    .asset(kind.asset().symbol())
+                    .amount(kind.asset().text(units)));
         });
         return sums;
     }
 
-    private static JsonObject waiting(Stream<Long> sinceMicros) {
+    private static Api.Waiting waiting(Stream<Long> sinceMicros) {
         var times = sinceMicros.mapToLong(Long::longValue).summaryStatistics();
-        JsonObject json = JsonObject.of("count", times.getCount());
-        return times.getCount() == 0 ? json : json.put("oldestTime", times.getMin());
+        Api.Waiting json = new Api.Waiting().count(times.getCount());
+        return times.getCount() == 0 ? json : json.oldestTime(times.getMin());
     }
 
     private Reply restricted(Request request) {
         int limit = request.parameters().pageLimit();
         long after = request.parameters().whole("after", 0, Long.MAX_VALUE, -1);
-        List<JsonObject> page = exchange.model().accounts().stream()
+        List<Api.RestrictedAccount> page = exchange.model().accounts().stream()
                 .filter(account -> account.id() > after && !account.isClosed())
                 .filter(account -> account.isKilled() || account.isFrozen() || isReduceOnly(account))
                 .sorted(Comparator.comparingInt(Account::id))
                 .limit(limit)
                 .map(this::document)
                 .toList();
-        return Reply.ok(Pages.byKey(JsonObject.of("accounts", new JsonArray(page)), "accounts", "account", limit));
+        return Reply.ok(new Api.RestrictedAccounts()
+                .accounts(page)
+                .next(Pages.next(page, limit, Api.RestrictedAccount::account)));
     }
 
-    private JsonObject document(Account account) {
-        return new JsonObject()
-                .put("account", account.id())
-                .put("name", users.ofAccount(account.id()).map(User::name).orElseGet(account::name))
-                .put("isFirm", account.isFirm())
-                .put("killed", account.isKilled())
-                .put("withdrawalsFrozen", account.isFrozen())
-                .put("reduceOnly", isReduceOnly(account));
+    private Api.RestrictedAccount document(Account account) {
+        return new Api.RestrictedAccount()
+                .account(account.id())
+                .name(users.ofAccount(account.id()).map(User::name).orElseGet(account::name))
+                .isFirm(account.isFirm())
+                .killed(account.isKilled())
+                .withdrawalsFrozen(account.isFrozen())
+                .reduceOnly(isReduceOnly(account));
     }
 }

@@ -1,5 +1,7 @@
 package dev.bourse.gateway.backoffice.firms;
 
+import static dev.bourse.platform.api.ApiDocument.unlessFalse;
+
 import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.Side;
@@ -22,12 +24,12 @@ import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
@@ -69,7 +71,7 @@ final class AllocationCalls {
             return new PreparedCommand(
                     command,
                     answer -> result(answer, block, reference, instrument, receiver, side == Side.BUY)
-                            .map(done -> done.containsKey("repeated") ? Reply.ok(done) : Reply.created(done)));
+                            .map(done -> done.repeated().isPresent() ? Reply.ok(done) : Reply.created(done)));
         };
         return CommandBatches.execute(
                 exchange, body.list("allocations", MAX_ITEMS, item -> item), prepare, "allocation");
@@ -109,7 +111,7 @@ final class AllocationCalls {
                 .map(Reply::ok);
     }
 
-    private Future<JsonObject> result(
+    private Future<Api.Allocation> result(
             CommittedAnswer answer,
             int block,
             String reference,
@@ -138,8 +140,7 @@ final class AllocationCalls {
         return exchange.reached(answer.lastOutput()).map(reached -> {
             Allocation stored = firms().allocation(block, reference)
                     .orElseThrow(() -> Rejections.problem(RejectReason.ALLOCATION_REPEATED));
-            JsonObject json = FirmDocuments.allocation(stored, exchange.model());
-            return reason == null ? json : json.put("repeated", true);
+            return FirmDocuments.allocation(stored, exchange.model()).repeated(unlessFalse(reason != null));
         });
     }
 
@@ -185,7 +186,7 @@ final class AllocationCalls {
         Iterator<Allocation> newestFirst = firm == 0
                 ? Collections.emptyIterator()
                 : firms().get(firm).allocationsBefore(last).iterator();
-        JsonArray found = new JsonArray();
+        List<Api.Allocation> found = new ArrayList<>();
         for (int checked = 0; newestFirst.hasNext() && found.size() < limit && checked < MAX_CHECKED; checked++) {
             Allocation allocation = newestFirst.next();
             last = allocation.id();
@@ -195,10 +196,10 @@ final class AllocationCalls {
                 found.add(FirmDocuments.allocation(allocation, exchange.model()));
             }
         }
-        JsonObject page = new JsonObject()
-                .put("allocations", found)
-                .put("sequence", exchange.model().applied());
-        return Reply.ok(newestFirst.hasNext() ? page.put("next", String.valueOf(last)) : page);
+        Api.Allocations page = new Api.Allocations()
+                .allocations(found)
+                .sequence(exchange.model().applied());
+        return Reply.ok(newestFirst.hasNext() ? page.next(String.valueOf(last)) : page);
     }
 
     private FirmDirectory firms() {

@@ -17,13 +17,12 @@ import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -60,9 +59,9 @@ final class FirmCalls {
     }
 
     private Reply firms() {
-        List<JsonObject> firms =
+        List<Api.Firm> firms =
                 exchange.model().firms().all().stream().map(FirmDocuments::firm).toList();
-        return Reply.ok(new JsonObject().put("firms", new JsonArray(firms)));
+        return Reply.ok(new Api.Firms().firms(firms));
     }
 
     private Future<Reply> openAccounts(Request request) {
@@ -79,7 +78,7 @@ final class FirmCalls {
                 exchange.commands().openInFirm(firm, name, block),
                 answer -> exchange.reached(answer.lastOutput()).map(reached -> {
                     Optional<RejectReason> reason = CommandOutcome.of(answer, 0).rejection();
-                    JsonObject account = exchange.model()
+                    Api.FirmAccount account = exchange.model()
                             .firms()
                             .get(firm)
                             .account(name)
@@ -101,9 +100,9 @@ final class FirmCalls {
         Fields parameters = request.parameters();
         Principal principal = request.principal();
         Optional<FirmMembership> member = accounts.membership(principal);
-        JsonObject page = new JsonObject();
+        Api.FirmAccounts page = new Api.FirmAccounts();
         if (member.isEmpty() && principal.role() == Role.TRADER) {
-            return Reply.ok(page.put("accounts", new JsonArray()));
+            return Reply.ok(page.accounts(List.of()));
         }
         Firm firm = exchange.model()
                 .firms()
@@ -111,16 +110,14 @@ final class FirmCalls {
         String search = parameters.text("search", 36, "").toLowerCase(Locale.ROOT);
         int after = (int) parameters.whole("after", 0, Integer.MAX_VALUE, 0);
         int limit = parameters.pageLimit();
-        List<Account> found = firm.accounts().tailMap(after, false).values().stream()
+        List<Api.FirmAccount> found = firm.accounts().tailMap(after, false).values().stream()
                 .filter(account -> accounts.mayRead(principal, account.id()) && matches(account, search))
                 .limit(limit)
+                .map(FirmDocuments::summary)
                 .toList();
-        page.put("firm", firm.id()).put("name", firm.name());
-        member.ifPresent(known -> page.put("role", Fields.word(known.role())));
-        page.put(
-                "accounts",
-                new JsonArray(found.stream().map(FirmDocuments::summary).toList()));
-        return Reply.ok(Pages.byKey(page, "accounts", "account", limit));
+        page.firm(firm.id()).name(firm.name());
+        member.ifPresent(known -> page.role(known.role()));
+        return Reply.ok(page.accounts(found).next(Pages.next(found, limit, Api.FirmAccount::account)));
     }
 
     private static boolean matches(Account account, String search) {

@@ -13,12 +13,11 @@ import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.FirmDocuments;
 import dev.bourse.gateway.model.Firm;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -51,10 +50,10 @@ final class MemberCalls {
     }
 
     private Future<Reply> list(Request request) {
-        List<JsonObject> found = members(accounts.managedFirm(request))
+        List<Api.FirmMember> found = members(accounts.managedFirm(request))
                 .map(MemberCalls::document)
                 .toList();
-        return Future.succeededFuture(Reply.ok(new JsonObject().put("members", new JsonArray(found))));
+        return Future.succeededFuture(Reply.ok(new Api.FirmMembers().members(found)));
     }
 
     private Future<Reply> add(Request request) {
@@ -121,9 +120,9 @@ final class MemberCalls {
         return user.membership().filter(member -> member.firm() == firm.id()).isPresent();
     }
 
-    private static JsonObject document(User user) {
-        return new JsonObject()
-                .put("user", user.name())
-                .mergeIn(FirmDocuments.membership(user.membership().orElseThrow()));
+    private static Api.FirmMember document(User user) {
+        return new Api.FirmMember()
+                .user(user.name())
+                .with(FirmDocuments.membership(user.membership().orElseThrow()));
     }
 }

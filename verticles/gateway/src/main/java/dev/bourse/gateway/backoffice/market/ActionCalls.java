@@ -12,16 +12,16 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -54,8 +54,7 @@ final class ActionCalls {
     private Reply list(Fields parameters) {
         Predicate<CorporateAction> wanted = filter(parameters);
         int limit = parameters.pageLimit();
-        JsonArray found = new JsonArray();
-        JsonObject page = JsonObject.of("actions", found);
+        List<Api.CorporateAction> found = new ArrayList<>();
         int searched = 0;
         for (CorporateAction action :
                 exchange.model().actions().before(parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE))) {
@@ -63,10 +62,10 @@ final class ActionCalls {
                 found.add(document(action));
             }
             if (found.size() == limit || ++searched == MAX_SEARCHED) {
-                return Reply.ok(page.put("next", String.valueOf(action.id())));
+                return Reply.ok(new Api.CorporateActions().actions(found).next(String.valueOf(action.id())));
             }
         }
-        return Reply.ok(page);
+        return Reply.ok(new Api.CorporateActions().actions(found));
     }
 
     /** A split or a dividend belongs to all instruments of its asset. */
@@ -170,28 +169,28 @@ final class ActionCalls {
         }
     }
 
-    private JsonObject document(CorporateAction action) {
+    private Api.CorporateAction document(CorporateAction action) {
         ListedInstrument instrument =
                 exchange.model().instrument(action.instrument()).orElseThrow();
         CorporateAction.Terms terms = action.terms();
-        JsonObject json = new JsonObject()
-                .put("id", String.valueOf(action.id()))
-                .put("symbol", instrument.symbol())
-                .put("type", Fields.word(terms.kind()))
-                .put("exDate", LocalDate.ofEpochDay(action.exDate()).toString())
-                .put("status", Fields.word(action.state()))
-                .put("updateTime", action.timeMicros())
-                .put("sequence", action.sequence());
+        Api.CorporateAction json = new Api.CorporateAction()
+                .id(String.valueOf(action.id()))
+                .symbol(instrument.symbol())
+                .type(terms.kind())
+                .exDate(LocalDate.ofEpochDay(action.exDate()).toString())
+                .status(action.state())
+                .updateTime(action.timeMicros())
+                .sequence(action.sequence());
         if (action.state() == ActionState.FAILED) {
-            json.put("reason", Fields.word(action.failure()));
+            json.reason(Fields.word(action.failure()));
         }
         return switch (terms.kind()) {
-            case SPLIT -> json.put("newShares", terms.newShares()).put("oldShares", terms.oldShares());
+            case SPLIT -> json.newShares(terms.newShares()).oldShares(terms.oldShares());
             case DIVIDEND ->
-                json.put("amount", perShare(terms.amount(), instrument))
-                        .put("asset", instrument.quote().symbol());
+                json.amount(perShare(terms.amount(), instrument))
+                        .asset(instrument.quote().symbol());
             case SYMBOL_CHANGE, NULL_VAL ->
-                json.put("oldSymbol", action.formerSymbol()).put("newSymbol", terms.symbol());
+                json.oldSymbol(action.formerSymbol()).newSymbol(terms.symbol());
         };
     }
 

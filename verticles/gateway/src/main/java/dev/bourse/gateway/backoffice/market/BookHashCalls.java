@@ -4,13 +4,13 @@ import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.identity.Users;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -74,7 +74,7 @@ final class BookHashCalls {
                                         .listed(request.parameters().text("symbol", 16))
                                         .id(),
                                 users.party(request.principal().user(), request.address()))
-                        .map(sequence -> Reply.ok(JsonObject.of("sequence", sequence))));
+                        .map(sequence -> Reply.ok(new Api.BookHashed().sequence(sequence))));
     }
 
     private Future<Long> hash(int instrument, Party party) {

@@ -9,19 +9,20 @@ import dev.bourse.gateway.model.MarketPlan;
 import dev.bourse.gateway.model.MarketPlan.Planned;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.DateTimeException;
 import java.time.LocalDate;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** Returns the planned trading days of the market, and changes a day for an operator. */
 final class CalendarCalls {
@@ -101,31 +102,30 @@ final class CalendarCalls {
         }
     }
 
-    private JsonObject calendar() {
+    private Api.TradingCalendar calendar() {
         MarketPlan plan = exchange.model().plan();
-        Map<LocalDate, JsonObject> days = new TreeMap<>();
-        for (Planned each : plan.planned()) {
-            JsonObject day = days.computeIfAbsent(
-                    each.date(),
-                    date -> new JsonObject().put("date", date.toString()).put("phases", new JsonArray()));
-            if (each.endsDay()) {
-                day.put("end", each.timeMicros());
-            } else {
-                day.getJsonArray("phases")
-                        .add(new JsonObject()
-                                .put("phase", Fields.word(each.phase()))
-                                .put("time", each.timeMicros()));
-            }
-        }
-        return new JsonObject()
-                .put("time", TimeUnit.MILLISECONDS.toMicros(clock.millis()))
-                .put("calendar", plan.calendar())
-                .put(
-                        "date",
-                        plan.planned().isEmpty()
+        Map<LocalDate, List<Planned>> days =
+                plan.planned().stream().collect(Collectors.groupingBy(Planned::date, TreeMap::new, Collectors.toList()));
+        return new Api.TradingCalendar()
+                .time(TimeUnit.MILLISECONDS.toMicros(clock.millis()))
+                .calendar(plan.calendar())
+                .date(plan.planned().isEmpty()
                                 ? plan.date().toString()
                                 : days.keySet().iterator().next().toString())
-                .put("phase", Fields.word(plan.phase()))
-                .put("days", new JsonArray(List.copyOf(days.values())));
+                .phase(plan.phase())
+                .days(days.values().stream().map(CalendarCalls::day).toList());
+    }
+
+    private static Api.CalendarDay day(List<Planned> planned) {
+        Api.CalendarDay day = new Api.CalendarDay().date(planned.getFirst().date().toString());
+        List<Api.CalendarDayPhasesItem> phases = new ArrayList<>();
+        for (Planned each : planned) {
+            if (each.endsDay()) {
+                day.end(each.timeMicros());
+            } else {
+                phases.add(new Api.CalendarDayPhasesItem().phase(each.phase()).time(each.timeMicros()));
+            }
+        }
+        return day.phases(phases);
     }
 }

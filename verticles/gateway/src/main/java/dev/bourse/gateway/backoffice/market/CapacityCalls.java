@@ -11,9 +11,9 @@ import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import org.agrona.collections.Int2IntCounterMap;
 
 /** Reads and changes the capacities of the exchange. */
@@ -31,9 +31,10 @@ final class CapacityCalls {
     private Future<Reply> read() {
         return exchange.caughtUp().compose(current -> known()).map(known -> {
             ReadModel model = exchange.model();
-            return Reply.ok(RuleDocuments.capacities(model.maxima().orElseThrow())
-                    .put("used", used(model))
-                    .put("sequence", model.applied()));
+            return Reply.ok(new Api.CapacitiesInUse()
+                    .with(RuleDocuments.capacities(model.maxima().orElseThrow()))
+                    .used(used(model))
+                    .sequence(model.applied()));
         });
     }
 
@@ -59,7 +60,7 @@ final class CapacityCalls {
         return body.has(field) ? (int) body.whole(field, 1, max) : 0;
     }
 
-    private static JsonObject used(ReadModel model) {
+    private static Api.CapacitiesUsed used(ReadModel model) {
         Int2IntCounterMap ofSides = new Int2IntCounterMap(0);
         int fullestSide = 0;
         for (Order order : model.openOrders()) {
@@ -77,11 +78,11 @@ final class CapacityCalls {
                         + account.positions().size();
             }
         }
-        return new JsonObject()
-                .put("orders", model.openOrders().size())
-                .put("ordersPerSide", fullestSide)
-                .put("ordersPerAccount", fullestAccount)
-                .put("accounts", accounts)
-                .put("holdings", holdings);
+        return new Api.CapacitiesUsed()
+                .orders(model.openOrders().size())
+                .ordersPerSide(fullestSide)
+                .ordersPerAccount(fullestAccount)
+                .accounts(accounts)
+                .holdings(holdings);
     }
 }

@@ -62,7 +62,7 @@ final class InterruptionCalls {
 
     private Reply circuitBreaker() {
         return Reply.ok(RuleDocuments.circuitBreaker(exchange.model())
-                .put("sequence", exchange.model().applied()));
+                .sequence(exchange.model().applied()));
     }
 
     private Future<Reply> setCircuitBreaker(Request request) {

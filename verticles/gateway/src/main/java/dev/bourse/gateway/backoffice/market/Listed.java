@@ -44,15 +44,15 @@ record Listed(JsonObject fixed, Map<Call, JsonObject> rules) {
 
     private static Listed of(Asset asset, ReadModel model) {
         return new Listed(
-                MarketCalls.document(asset),
+                MarketCalls.document(asset).json(),
                 Map.of(
                         Call.SET_APPROVAL_LIMIT,
                         JsonObject.of("amount", asset.text(model.transfers().approvalLimit(asset)))));
     }
 
     private static Listed of(ListedInstrument instrument) {
-        JsonObject document = Documents.instrument(instrument);
-        JsonObject all = RuleDocuments.rules(instrument);
+        JsonObject document = Documents.instrument(instrument).json();
+        JsonObject all = RuleDocuments.rules(instrument).json();
         Map<Call, JsonObject> rules = new EnumMap<>(Call.class);
         rules.put(Call.SET_TICKS, JsonObject.of("tickSize", document.getValue("tickSize")));
         rules.put(Call.SET_FEES, all.getJsonObject("fees"));

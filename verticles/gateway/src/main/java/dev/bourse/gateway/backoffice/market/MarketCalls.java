@@ -15,12 +15,12 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -63,8 +63,8 @@ final class MarketCalls {
         return commands.addAsset((int) body.whole("decimals", 0, 18), NewInstrument.symbol(body, "symbol"));
     }
 
-    static JsonObject document(Asset asset) {
-        return new JsonObject().put("symbol", asset.symbol()).put("decimals", asset.decimals());
+    static Api.Asset document(Asset asset) {
+        return new Api.Asset().symbol(asset.symbol()).decimals(asset.decimals());
     }
 
     private Future<Reply> addInstrument(Request request) {
@@ -107,14 +107,14 @@ final class MarketCalls {
     }
 
     private Reply instruments() {
-        JsonArray instruments = new JsonArray();
+        List<Api.Instrument> instruments = new ArrayList<>();
         exchange.model().instruments().forEach(instrument -> instruments.add(Documents.instrument(instrument)));
-        return Reply.ok(new JsonObject().put("instruments", instruments));
+        return Reply.ok(new Api.Instruments().instruments(instruments));
     }
 
     private Reply assets() {
-        JsonArray assets = new JsonArray();
+        List<Api.Asset> assets = new ArrayList<>();
         exchange.model().assets().forEach(asset -> assets.add(document(asset)));
-        return Reply.ok(new JsonObject().put("assets", assets));
+        return Reply.ok(new Api.Assets().assets(assets));
     }
 }

@@ -93,7 +93,8 @@ public final class MarketCopy {
                         .arg(KEY)
                         .arg(instrument.symbol())
                         .arg(Documents.instrument(instrument)
-                                .mergeIn(RuleDocuments.rules(instrument))
+                                .json()
+                                .mergeIn(RuleDocuments.rules(instrument).json())
                                 .encode()));
             }
         }

@@ -17,9 +17,9 @@ import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.gateway.order.NewTicks;
 import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.PartialUpdate;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 
 /**
  * Reads and changes the limits, fees and price bands of instruments and of the market. A change applies from the next
@@ -51,19 +51,18 @@ final class RuleCalls {
 
     private Reply market() {
         Timelines timelines = exchange.model().timelines();
-        JsonObject json = new JsonObject();
+        Api.Market json = new Api.Market();
         if (!timelines.all().isEmpty()) {
-            json.put("exchange", Timelines.name(timelines.exchange()))
-                    .put("timeline", timelines.current().number())
-                    .put("fork", timelines.current().fork());
+            json.exchange(Timelines.name(timelines.exchange()))
+                    .timeline(timelines.current().number())
+                    .fork(timelines.current().fork());
         }
         if (exchange.model().isHalted()) {
-            json.put(
-                    "haltReason", exchange.model().circuitBreaker().index().halting() ? "circuit-breaker" : "operator");
+            json.haltReason(exchange.model().circuitBreaker().index().halting() ? "circuit-breaker" : "operator");
         }
-        return Reply.ok(json.put("halted", exchange.model().isHalted())
-                .put("withdrawalsFrozen", exchange.model().transfers().isMarketFrozen())
-                .put("sequence", exchange.model().applied()));
+        return Reply.ok(json.halted(exchange.model().isHalted())
+                .withdrawalsFrozen(exchange.model().transfers().isMarketFrozen())
+                .sequence(exchange.model().applied()));
     }
 
     private Future<Reply> haltMarket(Request request) {
@@ -77,7 +76,7 @@ final class RuleCalls {
 
     private Reply rules(Request request) {
         return Reply.ok(RuleDocuments.rules(instrument(request))
-                .put("sequence", exchange.model().applied()));
+                .sequence(exchange.model().applied()));
     }
 
     private Future<Reply> setLimits(Request request) {
@@ -175,9 +174,9 @@ final class RuleCalls {
         ListedInstrument instrument = instrument(request);
         return exchange.change(
                 exchange.commands().cancelInstrument(instrument.id(), OrderReader.sides(request.parameters())),
-                answer -> new JsonObject()
-                        .put("symbol", instrument.symbol())
-                        .put("cancelledOrders", CommandOutcome.of(answer, 0).ordersCancelled()));
+                answer -> new Api.InstrumentCancelled()
+                        .symbol(instrument.symbol())
+                        .cancelledOrders(CommandOutcome.of(answer, 0).ordersCancelled()));
     }
 
     private Future<Reply> delist(Request request) {

@@ -1,5 +1,7 @@
 package dev.bourse.gateway.backoffice.market;
 
+import static dev.bourse.platform.api.ApiDocument.unlessFalse;
+
 import dev.bourse.exchange.protocol.AmendTradeEncoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedDecoder;
@@ -17,11 +19,11 @@ import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 
 /** Shows a trade to operators, and cancels or corrects it. A change names the revision, so it can be repeated. */
 final class TradeCalls {
@@ -79,9 +81,7 @@ final class TradeCalls {
                         throw problem(answer, instrument(trade), revision);
                     }
                     return Reply.ok(
-                            rejection == null
-                                    ? document(trade)
-                                    : document(trade).put("repeated", true));
+                            document(trade).repeated(unlessFalse(rejection != null)));
                 });
     }
 
@@ -123,7 +123,7 @@ final class TradeCalls {
                         .formatted(rejected.accountId(), asset.text(rejected.allowed()), asset.symbol()));
     }
 
-    private JsonObject document(ExchangeTrade trade) {
+    private Api.WholeTrade document(ExchangeTrade trade) {
         return TradeDocuments.trade(trade, exchange.model());
     }
 

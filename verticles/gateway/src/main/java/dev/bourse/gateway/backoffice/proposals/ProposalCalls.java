@@ -1,5 +1,7 @@
 package dev.bourse.gateway.backoffice.proposals;
 
+import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
+
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.backoffice.store.ProposalStore;
@@ -15,6 +17,7 @@ import dev.bourse.gateway.json.Documents;
 import dev.bourse.gateway.json.TradeDocuments;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ExactJson;
 import dev.bourse.platform.http.Pages;
@@ -24,7 +27,6 @@ import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
@@ -137,10 +139,11 @@ final class ProposalCalls {
         return store.before(parameters.whole("after", 0, Long.MAX_VALUE, Long.MAX_VALUE), onlyOpen, limit)
                 .compose(this::withTrades)
                 .map(found -> {
-                    List<JsonObject> documents =
+                    List<Api.Proposal> documents =
                             found.stream().map(this::document).toList();
-                    JsonObject page = new JsonObject().put("proposals", new JsonArray(documents));
-                    return Reply.ok(Pages.byKey(page, "proposals", "id", limit));
+                    return Reply.ok(new Api.Proposals()
+                            .proposals(documents)
+                            .next(Pages.next(documents, limit, Api.Proposal::id)));
                 });
     }
 
@@ -151,7 +154,7 @@ final class ProposalCalls {
                     return store.approve(id, request.principal().user())
                             .compose(body -> body.isEmpty() ? closed(id) : execute(proposal, body.get(), request));
                 })
-                .compose(answer -> find(id).map(done -> Reply.ok(document(done).put("answer", answer.body()))));
+                .compose(answer -> find(id).map(done -> Reply.ok(document(done).answer(answer.body()))));
     }
 
     private void checkApprover(Proposal proposal, String approver) {
@@ -216,25 +219,25 @@ final class ProposalCalls {
         return calls.contract().target(proposal.method(), proposal.path()).orElseThrow();
     }
 
-    private JsonObject document(Proposal proposal) {
-        JsonObject json = new JsonObject()
-                .put("id", String.valueOf(proposal.id()))
-                .put("status", Fields.word(proposal.status()))
-                .put("proposer", proposal.proposer())
-                .put("creationTime", proposal.createdMillis() * 1_000)
-                .put("expireTime", (proposal.createdMillis() + ProposalStore.DAY.toMillis()) * 1_000)
-                .put("call", target(proposal).operation())
-                .put("method", proposal.method())
-                .put("path", proposal.path());
+    private Api.Proposal document(Proposal proposal) {
+        Api.Proposal json = new Api.Proposal()
+                .id(String.valueOf(proposal.id()))
+                .status(proposal.status())
+                .proposer(proposal.proposer())
+                .creationTime(proposal.createdMillis() * 1_000)
+                .expireTime((proposal.createdMillis() + ProposalStore.DAY.toMillis()) * 1_000)
+                .call(target(proposal).operation())
+                .method(proposal.method())
+                .path(proposal.path());
         if (!proposal.shown().isEmpty()) {
-            json.put("body", new JsonObject(proposal.shown()));
+            json.body(new JsonObject(proposal.shown()));
         }
         exchange.model()
                 .transfers()
                 .find(transferId(target(proposal)))
-                .ifPresent(transfer -> json.put("transfer", Documents.transfer(transfer)));
+                .ifPresent(transfer -> json.transfer(Documents.transfer(transfer)));
         trades.known(executionId(target(proposal)))
-                .ifPresent(trade -> json.put("trade", TradeDocuments.trade(trade, exchange.model())));
-        return proposal.decider().isEmpty() ? json : json.put("decider", proposal.decider());
+                .ifPresent(trade -> json.trade(TradeDocuments.trade(trade, exchange.model())));
+        return json.decider(unlessEmpty(proposal.decider()));
     }
 }

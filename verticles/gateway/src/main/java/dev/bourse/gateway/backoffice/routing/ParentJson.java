@@ -1,8 +1,7 @@
 package dev.bourse.gateway.backoffice.routing;
 
 import static dev.bourse.gateway.backoffice.routing.VenueJson.constant;
-import static dev.bourse.gateway.backoffice.routing.VenueJson.decimal;
-import static dev.bourse.gateway.backoffice.routing.VenueJson.putUnlessEmpty;
+import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 
 import dev.bourse.gateway.backoffice.routing.algorithm.Algorithm;
 import dev.bourse.gateway.backoffice.routing.algorithm.ParentInstruction;
@@ -13,7 +12,8 @@ import dev.bourse.gateway.backoffice.routing.algorithm.VolumeCurve;
 import dev.bourse.gateway.backoffice.routing.algorithm.WorkingSlice;
 import dev.bourse.gateway.backoffice.store.ParentStore;
 import dev.bourse.gateway.json.KeyLimitsJson;
-import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.api.ApiDocument;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -29,13 +29,13 @@ final class ParentJson {
     private ParentJson() {}
 
     /** An order for the API. */
-    static JsonObject document(ParentStore.Stored stored) {
+    static Api.ParentOrder document(ParentStore.Stored stored) {
         ParentOrder order = read(stored);
-        JsonObject json = JsonObject.of("id", String.valueOf(stored.id())).mergeIn(visible(order));
+        Api.ParentOrder json = new Api.ParentOrder().id(String.valueOf(stored.id())).with(visible(order));
         if (order.instruction().algorithm() == Algorithm.VWAP) {
-            json.put("flatProfile", order.instruction().curve().equals(VolumeCurve.FLAT));
+            json.flatProfile(order.instruction().curve().equals(VolumeCurve.FLAT));
         }
-        return json.put("working", order.progress().working().isPresent());
+        return json.working(order.progress().working().isPresent());
     }
 
     /** An order for the database. */
@@ -44,6 +44,7 @@ final class ParentJson {
         VolumeCurve curve = instruction.curve();
         ParentOrder.Progress progress = order.progress();
         JsonObject json = visible(order)
+                .json()
                 .put("credential", instruction.owner().credential())
                 .put("sequence", instruction.owner().sequence())
                 .put("lotSize", instruction.lot().toPlainString())
@@ -59,73 +60,79 @@ final class ParentJson {
 
     static ParentOrder read(ParentStore.Stored stored) {
         JsonObject json = new JsonObject(stored.content());
+        Api.ParentOrder visible = new Api.ParentOrder(json);
         return new ParentOrder(
-                readInstruction(json),
+                readInstruction(visible),
                 new ParentTerms(
-                        decimal(json, "quantity"),
-                        VenueJson.limit(json),
-                        json.getLong("endTime"),
-                        json.getLong("intervalSeconds") * SECOND,
-                        json.getInteger("participationBps", 0),
-                        decimal(json, "displayQuantity")),
+                        visible.quantity(),
+                        visible.price(),
+                        visible.endTime(),
+                        visible.intervalSeconds().orElseThrow() * SECOND,
+                        visible.participationBps().orElse(0L).intValue(),
+                        visible.displayQuantity().orElse(BigDecimal.ZERO)),
                 new ParentOrder.Progress(
-                        constant(json, "status", ParentOrder.Status.class),
-                        json.getString("reason", ""),
+                        constant(visible.status(), ParentOrder.Status.class),
+                        visible.reason().orElse(""),
                         VenueJson.readFills(json),
-                        json.getInteger("decisions"),
+                        (int) visible.decisions(),
                         json.getLong("next"),
                         readSchedule(json.getJsonObject("schedule")),
                         Optional.ofNullable(json.getJsonObject("slice")).map(ParentJson::readSlice)));
     }
 
-    private static JsonObject visible(ParentOrder order) {
+    private static Api.ParentOrder visible(ParentOrder order) {
         ParentInstruction instruction = order.instruction();
         ParentTerms terms = order.terms();
         ParentOrder.Progress progress = order.progress();
-        JsonObject json = new JsonObject()
-                .put("account", instruction.owner().account())
-                .put("user", instruction.owner().user())
-                .put("symbol", instruction.symbol())
-                .put("side", instruction.buy() ? "buy" : "sell")
-                .put("algorithm", Fields.word(instruction.algorithm()))
-                .put("paper", instruction.paper())
-                .put("quantity", terms.quantity().toPlainString())
-                .put("startTime", instruction.start())
-                .put("endTime", terms.end())
-                .put("intervalSeconds", terms.interval() / SECOND)
-                .put("status", Fields.word(progress.status()))
-                .put("decisions", progress.decisions());
-        putUnlessEmpty(json, "reason", progress.reason());
-        putUnlessEmpty(json, "clientOrderId", instruction.owner().clientOrderId());
-        terms.limit().ifPresent(limit -> json.put("price", limit.toPlainString()));
+        Api.ParentOrder json = new Api.ParentOrder()
+                .account(instruction.owner().account())
+                .user(instruction.owner().user())
+                .symbol(instruction.symbol())
+                .side(instruction.buy() ? "buy" : "sell")
+                .algorithm(instruction.algorithm())
+                .paper(instruction.paper())
+                .quantity(terms.quantity())
+                .startTime(instruction.start())
+                .endTime(terms.end())
+                .intervalSeconds(terms.interval() / SECOND)
+                .status(progress.status())
+                .decisions(progress.decisions())
+                .reason(unlessEmpty(progress.reason()))
+                .clientOrderId(unlessEmpty(instruction.owner().clientOrderId()))
+                .price(terms.limit().orElse(null));
         if (instruction.algorithm() == Algorithm.POV) {
-            json.put("participationBps", terms.participationBps());
+            json.participationBps(terms.participationBps());
         }
         if (instruction.algorithm() == Algorithm.ICEBERG) {
-            json.put("displayQuantity", terms.displayQuantity().toPlainString());
+            json.displayQuantity(terms.displayQuantity());
         }
-        return json.mergeIn(VenueJson.writeFills(progress.filled()));
+        Api.ChildResult fills = VenueJson.writeFills(progress.filled());
+        return json.filledQuantity(fills.filledQuantity())
+                .value(fills.value())
+                .fee(fills.fee())
+                .averagePrice(fills.averagePrice().orElse(null));
     }
 
-    private static ParentInstruction readInstruction(JsonObject json) {
+    private static ParentInstruction readInstruction(Api.ParentOrder visible) {
+        JsonObject json = visible.json();
         JsonObject curve = json.getJsonObject("curve");
         List<Long> weights = curve.getJsonArray("weights").stream()
                 .map(weight -> ((Number) weight).longValue())
                 .toList();
         return new ParentInstruction(
                 new ParentInstruction.Owner(
-                        json.getInteger("account"),
-                        json.getString("user"),
+                        (int) visible.account(),
+                        visible.user(),
                         json.getString("credential"),
-                        json.getString("clientOrderId", ""),
+                        visible.clientOrderId().orElse(""),
                         json.getLong("sequence"),
                         KeyLimitsJson.of(json)),
-                json.getString("symbol"),
-                json.getString("side").equals("buy"),
-                constant(json, "algorithm", Algorithm.class),
-                json.getBoolean("paper"),
+                visible.symbol(),
+                visible.side().equals("buy"),
+                constant(visible.algorithm(), Algorithm.class),
+                visible.paper(),
                 decimal(json, "lotSize"),
-                json.getLong("startTime"),
+                visible.startTime(),
                 new VolumeCurve(curve.getLong("origin"), curve.getLong("part"), weights));
     }
 
@@ -146,18 +153,26 @@ final class ParentJson {
 
     private static JsonObject writeSlice(WorkingSlice slice) {
         return VenueJson.writeFills(slice.filledBefore())
-                .put("children", VenueJson.writeChildren(slice.children()))
+                .json()
+                .put("children", ApiDocument.array(VenueJson.writeChildren(slice.children())))
                 .put("deadline", slice.deadline())
                 .put("sequence", slice.sequence())
                 .put("withdrawn", slice.withdrawn());
     }
 
     private static WorkingSlice readSlice(JsonObject json) {
+        List<Api.ChildOrder> children = json.getJsonArray("children").stream()
+                .map(child -> new Api.ChildOrder((JsonObject) child))
+                .toList();
         return new WorkingSlice(
-                VenueJson.readChildren(json),
+                VenueJson.readChildren(children),
                 json.getLong("deadline"),
                 json.getLong("sequence"),
                 VenueJson.readFills(json),
                 json.getBoolean("withdrawn"));
+    }
+
+    private static BigDecimal decimal(JsonObject json, String name) {
+        return new BigDecimal(json.getString(name, "0"));
     }
 }

@@ -1,7 +1,5 @@
 package dev.bourse.gateway.backoffice.routing;
 
-import static dev.bourse.gateway.backoffice.routing.VenueJson.array;
-
 import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.access.Call;
@@ -20,6 +18,7 @@ import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.TokenBuckets;
@@ -27,7 +26,6 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -138,7 +136,7 @@ final class RoutingCalls {
         });
         return store.add(draft, maxOpen)
                 .compose(added -> added.repeated()
-                        ? document(added.id()).map(json -> Reply.ok(json.put("repeated", true)))
+                        ? document(added.id()).map(json -> Reply.ok(json.repeated(true)))
                         : runner.stepNow(added.id())
                                 .compose(stepped -> document(added.id()))
                                 .map(Reply::created)
@@ -194,7 +192,7 @@ final class RoutingCalls {
                 caller,
                 FirmRight.CANCEL,
                 accounts.read(caller, request.parameters()).id());
-        return cancelAfter(account, 0).map(count -> Reply.ok(JsonObject.of("cancelledOrders", count)));
+        return cancelAfter(account, 0).map(count -> Reply.ok(new Api.ParentOrdersCancelled().cancelledOrders(count)));
     }
 
     /** Cancels page by page, because a firm can have very many orders. */
@@ -217,8 +215,8 @@ final class RoutingCalls {
                         parameters.text("status", 4, "all").equals("open"),
                         parameters.whole("after", 0, Long.MAX_VALUE, 0),
                         limit)
-                .map(orders -> JsonObject.of("orders", array(orders, ParentJson::document)))
-                .map(page -> Reply.ok(Pages.byKey(page, "orders", "id", limit)));
+                .map(orders -> orders.stream().map(ParentJson::document).toList())
+                .map(page -> Reply.ok(new Api.ParentOrders().orders(page).next(Pages.next(page, limit, Api.ParentOrder::id))));
     }
 
     private Future<Reply> decisions(Request request) {
@@ -226,9 +224,13 @@ final class RoutingCalls {
         int limit = (int) request.parameters().whole("limit", 1, MAX_DECISIONS, 20);
         return find(request, FirmRight.READ)
                 .compose(order -> store.decisions(order.id(), after, limit)
-                        .map(found -> array(found, each -> records.document(order.id(), each))))
+                        .map(found -> found.stream()
+                                .map(each -> records.document(order.id(), each))
+                                .toList()))
                 .map(documents ->
-                        Reply.ok(Pages.byKey(JsonObject.of("decisions", documents), "decisions", "number", limit)));
+                        Reply.ok(new Api.RoutingDecisions()
+                        .decisions(documents)
+                        .next(Pages.next(documents, limit, Api.RoutingDecision::number))));
     }
 
     /** Orders of other accounts look like unknown ones. */
@@ -244,7 +246,7 @@ final class RoutingCalls {
         });
     }
 
-    private Future<JsonObject> document(long id) {
+    private Future<Api.ParentOrder> document(long id) {
         return runner.read(id).map(ParentJson::document);
     }
 

@@ -7,6 +7,7 @@ import dev.bourse.gateway.backoffice.routing.venue.RouteRequest;
 import dev.bourse.gateway.backoffice.routing.venue.RoutingDecision;
 import dev.bourse.gateway.backoffice.routing.venue.VenueQuotes;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
@@ -100,24 +101,24 @@ final class Venues {
     }
 
     private VenueQuotes quotes(RoutingOptions.Market market, JsonArray books) {
-        JsonObject book = books.stream()
-                .map(JsonObject.class::cast)
-                .filter(each -> market.venue().equals(each.getString("venue")) && each.containsKey("time"))
+        Api.VenueBook book = books.stream()
+                .map(each -> new Api.VenueBook((JsonObject) each))
+                .filter(each -> market.venue().equals(each.venue()) && each.time().isPresent())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the feed has no book"));
-        long time = book.getLong("time");
+        long time = book.time().orElseThrow();
         long maxAge = options.maxAge().toNanos() / 1_000;
         VenueQuotes.Access access =
                 connectors.containsKey(market.venue()) ? VenueQuotes.Access.LIVE : VenueQuotes.Access.PAPER_ONLY;
         // A venue that has answered no ping yet must not look fast.
-        long latency = Math.min(maxAge, book.getLong("latencyMicros", maxAge));
+        long latency = Math.min(maxAge, book.latencyMicros().orElse(maxAge));
         return new VenueQuotes(
                 market.venue(),
                 clock.micros() - time > maxAge ? VenueQuotes.Access.STALE : access,
                 time,
                 latency,
                 market.feeBps(),
-                VenueJson.quotes(book, "bids"),
-                VenueJson.quotes(book, "asks"));
+                VenueJson.readQuotes(book.bids()),
+                VenueJson.readQuotes(book.asks()));
     }
 }

@@ -15,6 +15,7 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.TokenBuckets;
@@ -22,7 +23,6 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.util.HashMap;
 import java.util.List;
@@ -161,7 +161,7 @@ final class DemoCalls implements SimulatedAccounts {
                     return newest.withSignIn(IdentityCalls.newName(request.body(), gateway.users()), hash);
                 }))
                 .map(named -> Reply.ok(
-                        JsonObject.of("user", user, "role", Role.TRADER.word(), "demo", true, "signInName", name)));
+                        new Api.User().user(user).role(Role.TRADER.word()).demo(true).signInName(name)));
     }
 
     private static void requireUnnamed(User user) {

@@ -1,5 +1,7 @@
 package dev.bourse.gateway.backoffice.users;
 
+import static dev.bourse.platform.api.ApiDocument.unlessFalse;
+
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.backoffice.store.SessionStore;
 import dev.bourse.gateway.call.Calls;
@@ -13,6 +15,7 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.TokenBuckets;
@@ -105,7 +108,7 @@ final class IdentityCalls {
                 .hashForRegistration("password", password, name)
                 .compose(hash -> changes.create(User.registered(
                         name, clock.millis(), hash, request.address().counted().toString())))
-                .map(added -> Reply.created(new JsonObject().put("user", name).put("role", Role.TRADER.word())));
+                .map(added -> Reply.created(new Api.User().user(name).role(Role.TRADER.word())));
     }
 
     private Future<Reply> logIn(Request request) {
@@ -180,9 +183,9 @@ final class IdentityCalls {
 
     private Future<Reply> endedSessions(Request request) {
         long after = request.parameters().whole("after", 0, Long.MAX_VALUE, 0);
-        return Future.succeededFuture(Reply.ok(new JsonObject()
-                .put("key", sessions.verifying().text())
-                .put("statement", sessions.ended(after, clock.millis()))));
+        return Future.succeededFuture(Reply.ok(new Api.EndedSessions()
+                .key(sessions.verifying().text())
+                .statement(sessions.ended(after, clock.millis()))));
     }
 
     private Future<Reply> changePassword(Request request) {
@@ -260,19 +263,20 @@ final class IdentityCalls {
 
     /** Starts a session of an authenticated user, and returns its tokens. */
     JsonObject begin(String user) {
-        return tokens(user, sessions.begin(user, RandomIds.next(random), clock.millis()));
+        return tokens(user, sessions.begin(user, RandomIds.next(random), clock.millis())).json();
     }
 
-    private JsonObject tokens(String user, Sessions.Tokens tokens) {
+    private Api.Tokens tokens(String user, Sessions.Tokens tokens) {
         User known = users.user(user).orElseThrow();
-        JsonObject document = new JsonObject()
-                .put("user", user)
-                .put("role", known.role().word())
-                .put("accessToken", tokens.accessToken())
-                .put("refreshToken", tokens.refreshToken())
-                .put("tokenType", "Bearer")
-                .put("expiresInSeconds", tokens.expiresInSeconds());
-        UserCalls.describeDemo(known, document);
-        return users.mustEnrol(known) ? document.put("mustEnrol", true) : document;
+        return new Api.Tokens()
+                .user(user)
+                .role(known.role().word())
+                .accessToken(tokens.accessToken())
+                .refreshToken(tokens.refreshToken())
+                .tokenType("Bearer")
+                .expiresInSeconds(tokens.expiresInSeconds())
+                .demo(unlessFalse(known.isDemo()))
+                .signInName(known.credentials().signInName().orElse(null))
+                .mustEnrol(unlessFalse(users.mustEnrol(known)));
     }
 }

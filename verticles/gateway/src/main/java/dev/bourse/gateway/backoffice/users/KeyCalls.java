@@ -1,5 +1,7 @@
 package dev.bourse.gateway.backoffice.users;
 
+import static dev.bourse.platform.api.ApiDocument.unlessZero;
+
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.KeyLimits;
 import dev.bourse.gateway.access.Principal;
@@ -13,13 +15,13 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.json.KeyLimitsJson;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Network;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.util.Arrays;
@@ -79,12 +81,13 @@ final class KeyCalls {
                 body.has("expireTime") ? body.whole("expireTime", 1_000 * now + 1, MAX_EXPIRE_TIME) / 1_000 : 0,
                 limits(body, scopes));
         return changes.change(user.name(), newest -> newest.withKey(key))
-                .map(added -> Reply.created(document(key)
-                        .put("secret", signatures.secretOf(key.id()).text())));
+                .map(added -> Reply.created(new Api.KeyWithSecret()
+                        .with(document(key))
+                        .secret(signatures.secretOf(key.id()).text())));
     }
 
     private Future<Reply> keys(Request request) {
-        return Future.succeededFuture(Reply.ok(new JsonObject().put("keys", keys(own(request.principal())))));
+        return Future.succeededFuture(Reply.ok(new Api.Keys().keys(keys(own(request.principal())))));
     }
 
     private Future<Reply> revokeKey(Request request) {
@@ -101,10 +104,8 @@ final class KeyCalls {
     }
 
     /** The keys of a user, without their secrets. */
-    static JsonArray keys(User user) {
-        JsonArray keys = new JsonArray();
-        user.credentials().keys().forEach(key -> keys.add(document(key)));
-        return keys;
+    static List<Api.Key> keys(User user) {
+        return user.credentials().keys().stream().map(KeyCalls::document).toList();
     }
 
     private User own(Principal principal) {
@@ -168,22 +169,17 @@ final class KeyCalls {
                 .toList();
     }
 
-    private static JsonObject document(Key key) {
-        JsonObject document = new JsonObject()
-                .put("key", key.id())
-                .put("label", key.label())
-                .put("creationTime", key.createdMillis() * 1_000)
-                .put(
-                        "scopes",
-                        new JsonArray(Arrays.stream(Scope.values())
+    private static Api.Key document(Key key) {
+        return new Api.Key()
+                .key(key.id())
+                .label(key.label())
+                .creationTime(key.createdMillis() * 1_000)
+                .scopes(Arrays.stream(Scope.values())
                                 .filter(key.scopes()::contains)
                                 .map(Scope::word)
-                                .toList()))
-                .put(
-                        "addresses",
-                        new JsonArray(
-                                key.networks().stream().map(Network::toString).toList()));
-        KeyLimitsJson.addTo(document, key.limits());
-        return key.expiresMillis() == 0 ? document : document.put("expireTime", key.expiresMillis() * 1_000);
+                                .toList())
+                .addresses(key.networks().stream().map(Network::toString).toList())
+                .limits(KeyLimitsJson.document(key.limits()).orElse(null))
+                .expireTime(unlessZero(key.expiresMillis() * 1_000));
     }
 }

@@ -8,6 +8,7 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -62,9 +63,9 @@ final class PreferenceCalls {
 
     private Future<Reply> names(Request request) {
         return store.versions(admit(request))
-                .map(versions -> Reply.ok(JsonObject.of(
-                        "names", new JsonArray(List.copyOf(versions.keySet())),
-                        "versions", new JsonObject(new LinkedHashMap<String, Object>(versions)))));
+                .map(versions -> Reply.ok(new Api.PreferenceNames()
+                        .names(List.copyOf(versions.keySet()))
+                        .versions(new JsonObject(new LinkedHashMap<String, Object>(versions)))));
     }
 
     private Future<Reply> read(Request request) {
@@ -189,7 +190,7 @@ final class PreferenceCalls {
     }
 
     private static Reply reply(Request request, Document document) {
-        return Reply.ok(named(request).put("content", document.content()).put("version", document.version()));
+        return Reply.ok(named(request).content(document.content()).version(document.version()));
     }
 
     private Future<Reply> delete(Request request) {
@@ -203,8 +204,8 @@ final class PreferenceCalls {
         return user;
     }
 
-    private static JsonObject named(Request request) {
-        return new JsonObject().put("name", name(request));
+    private static Api.Preference named(Request request) {
+        return new Api.Preference().name(name(request));
     }
 
     private static String name(Request request) {

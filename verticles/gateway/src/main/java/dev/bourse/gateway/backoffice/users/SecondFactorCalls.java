@@ -7,13 +7,12 @@ import dev.bourse.gateway.identity.SecondFactorCodes;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.order.Fields;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
@@ -49,18 +48,18 @@ final class SecondFactorCalls {
     private Reply status(Request request) {
         User user = own(request);
         boolean enrolled = user.credentials().secondFactor().isPresent();
-        JsonObject status = new JsonObject().put("enrolled", enrolled).put("required", users.needsSecondFactor(user));
+        Api.SecondFactor status = new Api.SecondFactor().enrolled(enrolled).required(users.needsSecondFactor(user));
         return Reply.ok(
-                enrolled ? status.put("recoveryCodesLeft", factors.factor(user).recoveryCodesLeft()) : status);
+                enrolled ? status.recoveryCodesLeft(factors.factor(user).recoveryCodesLeft()) : status);
     }
 
     private Future<Reply> enrol(Request request) {
         return identity.checkPassword(request).map(user -> {
             SecondFactorCodes.Enrolment enrolment = codes.enrol(user, clock.millis());
-            return Reply.ok(new JsonObject()
-                    .put("secret", enrolment.secret())
-                    .put("uri", enrolment.uri())
-                    .put("enrolmentToken", enrolment.token()));
+            return Reply.ok(new Api.Enrolment()
+                    .secret(enrolment.secret())
+                    .uri(enrolment.uri())
+                    .enrolmentToken(enrolment.token()));
         });
     }
 
@@ -75,7 +74,7 @@ final class SecondFactorCalls {
                         newest -> newest.withSecondFactor(
                                 codes.confirm(newest, token, code, recoveryCodes, clock.millis()),
                                 body.flag("keepKeys")))
-                .map(enrolled -> Reply.created(identity.begin(name).mergeIn(document(recoveryCodes))));
+                .map(enrolled -> Reply.created(new Api.Enrolled(identity.begin(name)).recoveryCodes(recoveryCodes)));
     }
 
     private Future<Reply> remove(Request request) {
@@ -102,7 +101,7 @@ final class SecondFactorCalls {
         return users.user(request.principal().user()).orElseThrow();
     }
 
-    private static JsonObject document(List<String> recoveryCodes) {
-        return new JsonObject().put("recoveryCodes", new JsonArray(recoveryCodes));
+    private static Api.RecoveryCodes document(List<String> recoveryCodes) {
+        return new Api.RecoveryCodes().recoveryCodes(recoveryCodes);
     }
 }

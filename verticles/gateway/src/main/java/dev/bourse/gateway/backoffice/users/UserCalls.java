@@ -1,5 +1,7 @@
 package dev.bourse.gateway.backoffice.users;
 
+import static dev.bourse.platform.api.ApiDocument.unlessFalse;
+
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Request;
@@ -9,13 +11,13 @@ import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Locale;
@@ -71,7 +73,7 @@ final class UserCalls {
         Role role = body.choice("role", ROLES);
         return create(body, (name, hash) -> User.created(name, role, clock.millis(), hash, false))
                 .map(user ->
-                        Reply.created(new JsonObject().put("user", user.name()).put("role", role.word())));
+                        Reply.created(new Api.User().user(user.name()).role(role.word())));
     }
 
     /** Creates a member of a firm with the name and the password in a body. */
@@ -162,7 +164,7 @@ final class UserCalls {
         return passwords
                 .hashNew("newPassword", password, user.name())
                 .compose(hash -> changes.change(user.name(), newest -> newest.withPassword(hash, keepKeys)))
-                .map(changed -> Reply.ok(generated ? new JsonObject().put("password", password) : new JsonObject()));
+                .map(changed -> Reply.ok(new Api.NewPassword().password(generated ? password : null)));
     }
 
     private Future<Reply> resetSecondFactor(Request request) {
@@ -181,7 +183,7 @@ final class UserCalls {
         User user = requestedUser(request);
         int ended = sessions.of(user.name());
         return changes.change(user.name(), User::withoutSessions)
-                .map(changed -> Reply.ok(new JsonObject().put("endedSessions", ended)));
+                .map(changed -> Reply.ok(new Api.SessionsEnded().endedSessions(ended)));
     }
 
     private User requestedUser(Request request) {
@@ -201,30 +203,22 @@ final class UserCalls {
                                 && !InternalUsers.isInternal(other.name()));
     }
 
-    private JsonObject details(User user) {
-        return document(user).put("sessions", sessions.of(user.name())).put("keyList", KeyCalls.keys(user));
+    private Api.User details(User user) {
+        return document(user).sessions(sessions.of(user.name())).keyList(KeyCalls.keys(user));
     }
 
-    private static JsonObject document(User user) {
-        JsonObject json = new JsonObject()
-                .put("user", user.name())
-                .put("role", user.role().word())
-                .put("creationTime", user.createdMillis() * 1_000)
-                .put("enabled", user.enabled())
-                .put("secondFactor", user.credentials().secondFactor().isPresent())
-                .put("keys", user.credentials().keys().size());
-        user.claim().ifPresent(claim -> json.put("account", claim.account()));
-        user.claim().filter(claim -> claim.documents().isEmpty()).ifPresent(claim -> json.put("attached", true));
-        user.membership().ifPresent(member -> json.put("firm", member.firm()));
-        describeDemo(user, json);
-        return json;
-    }
-
-    /** Adds the fields of a demo user to its document or its tokens. */
-    static void describeDemo(User user, JsonObject json) {
-        if (user.isDemo()) {
-            json.put("demo", true);
-        }
-        user.credentials().signInName().ifPresent(name -> json.put("signInName", name));
+    private static Api.User document(User user) {
+        Api.User json = new Api.User()
+                .user(user.name())
+                .role(user.role().word())
+                .creationTime(user.createdMillis() * 1_000)
+                .enabled(user.enabled())
+                .secondFactor(user.credentials().secondFactor().isPresent())
+                .keys(user.credentials().keys().size());
+        user.claim().ifPresent(claim -> json.account(claim.account()));
+        user.claim().filter(claim -> claim.documents().isEmpty()).ifPresent(claim -> json.attached(true));
+        user.membership().ifPresent(member -> json.firm(member.firm()));
+        return json.demo(unlessFalse(user.isDemo()))
+                .signInName(user.credentials().signInName().orElse(null));
     }
 }

@@ -116,7 +116,7 @@ final class AlgorithmMarket {
     }
 
     JsonObject order() {
-        return ParentJson.document(store.order);
+        return ParentJson.document(store.order).json();
     }
 
     /** The status, and its reason if there is one. */
@@ -126,7 +126,7 @@ final class AlgorithmMarket {
 
     List<JsonObject> decisions() {
         return store.decisions.values().stream()
-                .map(each -> records.document(1, each))
+                .map(each -> records.document(1, each).json())
                 .toList();
     }
 
