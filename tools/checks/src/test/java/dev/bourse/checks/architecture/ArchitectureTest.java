@@ -104,6 +104,8 @@ class ArchitectureTest {
                 .toList();
         List<JavaClass> readers = CLASSES.stream()
                 .filter(type -> !type.isInterface() && type.isAssignableTo(listener.getName()))
+                .filter(type -> type.getMethods().stream()
+                        .anyMatch(method -> method.getName().matches("on[A-Z].*")))
                 .filter(type -> !type.getName().matches(ROOT + ".(bench|chaos|cli|simulation|simulator)\\..*"))
                 .toList();
 

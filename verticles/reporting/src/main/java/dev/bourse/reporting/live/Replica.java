@@ -15,7 +15,11 @@ import dev.bourse.exchange.protocol.ListingListener;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderListener;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.OrderTermsChangedDecoder;
+import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
@@ -47,7 +51,7 @@ import org.jspecify.annotations.Nullable;
  * A replica of the exchange's accounts and instruments, built from its outputs, for queries over all accounts. Outputs
  * must arrive in the order of their numbers. Used by one thread.
  */
-public final class Replica implements ExchangeModel, ListingListener, TradeListener, BalanceListener {
+public final class Replica implements ExchangeModel, ListingListener, OrderListener, TradeListener, BalanceListener {
     /** The exchange's own account, which receives the fees. */
     private static final int EXCHANGE = 0;
 
@@ -226,6 +230,18 @@ public final class Replica implements ExchangeModel, ListingListener, TradeListe
                 event.orderId(),
                 new OpenOrder(event.accountId(), event.instrumentId(), event.side() == Side.BUY, event.quantity()));
     }
+
+    /** The options do not change the open quantity of an order. */
+    @Override
+    public void onOrderOptionsSet(OrderOptionsSetDecoder event) {}
+
+    /** The next output has the open quantity. */
+    @Override
+    public void onOrderTermsChanged(OrderTermsChangedDecoder event) {}
+
+    /** A stop order was open before it triggered. */
+    @Override
+    public void onOrderTriggered(OrderTriggeredDecoder event) {}
 
     @Override
     public void onOrderReplaced(OrderReplacedDecoder event) {
