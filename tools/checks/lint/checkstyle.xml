@@ -31,7 +31,7 @@
   <module name="RegexpOnFilename">
     <property name="id" value="UncommonFileName"/>
     <property name="fileNamePattern"
-      value="^(Sending|Waiting)\.java$|(Takeover|Thaw|Desk|Visitors|Judge|Knock|Wakefulness|Majority|Roster).*\.java$"/>
+      value="^(Sending|Waiting)\.java$|(Takeover|Thaw|Desk|Visitors|Judge|Knock|Wakefulness|Majority|Roster|Door|Healer).*\.java$"/>
     <message key="regexp.filename.match" value="The file name is not a common term. Use one such as failover, service, pause, quorum or members."/>
   </module>
   <module name="RegexpOnFilename">

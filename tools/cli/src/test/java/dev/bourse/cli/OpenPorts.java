@@ -140,7 +140,7 @@ record OpenPorts(Process process, Path folder, int exchangePort, int fixPort, in
     void assertStrangersKeepNoUserOut(MarketApi user) throws IOException {
         Set<Integer> ports = listening("tcp");
         ports.remove(clusterPort());
-        List<Strangers> doors = ports.stream().map(Strangers::new).toList();
+        List<Strangers> strangersByPort = ports.stream().map(Strangers::new).toList();
         try {
             // The first query starts a process, which can take longer than web waits if the machine is busy.
             String query = "{'sql':'SELECT 1'}";
@@ -149,8 +149,8 @@ record OpenPorts(Process process, Path folder, int exchangePort, int fixPort, in
             await().pollInterval(Polling.SLOW)
                     .until(() -> user.send("GET", "reports/trades", "").statusCode(), equalTo(200));
 
-            doors.forEach(
-                    door -> door.open(ConnectionGuard.Limits.SHARE + 100, Strangers.unfinished("POST /v1/session")));
+            strangersByPort.forEach(
+                    strangers -> strangers.open(ConnectionGuard.Limits.SHARE + 100, Strangers.unfinished("POST /v1/session")));
             // The strangers have web's address too, and evict its idle connections to the groups. A call that takes one
             // in that moment fails. So each port accepts all of them first, and then web learns what was closed.
             ports.stream().filter(port -> port != fixPort).forEach(OpenPorts::awaitAnAnswer);
@@ -167,7 +167,7 @@ record OpenPorts(Process process, Path folder, int exchangePort, int fixPort, in
                     .allSatisfy(answer ->
                             assertThat(answer.statusCode()).as(answer.body()).isBetween(200, 201));
         } finally {
-            doors.forEach(Strangers::close);
+            strangersByPort.forEach(Strangers::close);
         }
     }
 
@@ -205,7 +205,7 @@ record OpenPorts(Process process, Path folder, int exchangePort, int fixPort, in
         try (ExchangeConnection reader = ExchangeConnection.remote(
                         new ExchangeAddress(ports, secrets, HOST),
                         ProcessRole.READER,
-                        "doors-" + ProcessHandle.current().pid(),
+                        "open-ports-" + ProcessHandle.current().pid(),
                         Duration.ofSeconds(5),
                         error -> {});
                 OutputReader outputs = new OutputReader(reader.aeron(), reader.outputs(), 1, 20_000)) {

@@ -313,27 +313,27 @@ class FixSessionsIT {
 
     @Test
     void aUserWhoIsLoggedOutForAFloodGetsNoNewBurstInAnotherSession() throws IOException {
-        FixGroup door = venue.startAnother(Map.of("gateway.caller-rate", "10"));
+        FixGroup acceptor = venue.startAnother(Map.of("gateway.caller-rate", "10"));
         try (FixWire second = new FixWire(buyer, new SessionID("FIX.4.4", "SECOND", "BOURSE"))) {
-            wire.logOn(door.port(), "");
+            wire.logOn(acceptor.port(), "");
             assertThat(floodUntilLogout(wire)).isGreaterThan(5_000);
 
-            second.logOn(door.port(), "");
+            second.logOn(acceptor.port(), "");
 
             assertThat(floodUntilLogout(second)).isLessThan(5_000);
         } finally {
-            door.stop().await();
+            acceptor.stop().await();
         }
     }
 
     @Test
     void aFloodOfConnectionsLogonsAndOrdersStopsNeitherACancelNorAnotherUser() throws IOException {
-        FixGroup door = venue.startAnother(Map.of(
+        FixGroup acceptor = venue.startAnother(Map.of(
                 "gateway.caller-rate", "10", "gateway.address-rate", "1", "gateway.max-connections-of-address", "5"));
         Member other = venue.trader();
-        try (Strangers strangers = new Strangers(door.port());
+        try (Strangers strangers = new Strangers(acceptor.port());
                 FixWire neighbour = new FixWire(other)) {
-            wire.logOn(door.port(), "");
+            wire.logOn(acceptor.port(), "");
             for (int attempt = 0; attempt < 5; attempt++) {
                 FixBody logon = FixText.body("35=A|98=0|108=30|553=nobody|554=wrong");
                 Strangers.untilClosed(strangers.open(new FixFrames(new SessionID("FIX.4.4", "CLIENT", "BOURSE"))
@@ -352,12 +352,12 @@ class FixSessionsIT {
             assertThat(answers).anyMatch(answer -> answer.contains("58=too-many-requests"));
             FixText.assertHas(answers.getLast(), "531=7");
 
-            neighbour.logOn(door.port(), "");
+            neighbour.logOn(acceptor.port(), "");
             neighbour.send(buy("a")).expect("150=0");
             neighbour.send("35=H|11=a|54=1|55=" + symbol).expect("150=I");
             neighbour.send("35=F|11=b|41=a|54=1|38=10|55=" + symbol + TIME).expect("150=4");
         } finally {
-            door.stop().await();
+            acceptor.stop().await();
         }
     }
 

@@ -330,7 +330,7 @@ public final class GatewayGroup implements Group {
         telemetry.gauge(
                 "gateway.model.seeded",
                 "times that the model was initialized from the state of the exchange",
-                link::seeds);
+                link::timesSeeded);
         closeLink = () -> {
             link.close();
             return link.ended();

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Somebody takes all that it can of a door, while Ann uses all doors without an error. Both have the same address. The
+ * A client uses up all it can of one API, while Ann uses all APIs without an error. Both have the same address. The
  * clock stands still during a test, so no limit refills and no timeout frees anything.
  */
 @Timeout(120)
@@ -97,7 +97,7 @@ class NoisyNeighbourIT {
     }
 
     @BeforeEach
-    void findTheDoor() {
+    void createStrangers() {
         strangers = new Strangers(gateway.port());
     }
 
@@ -112,7 +112,7 @@ class NoisyNeighbourIT {
         untilLimited(() -> logIn("nobody" + names++));
         untilLimited(() -> gateway.call("GET", "/v1/orders", "forged", null));
 
-        annUsesAllDoors();
+        annUsesAllApis();
     }
 
     @Test
@@ -129,7 +129,7 @@ class NoisyNeighbourIT {
         strangers.open(3 * SHARE, Strangers.unfinished("POST /v1/session"));
         Strangers.untilClosed(oldest);
 
-        annUsesAllDoors();
+        annUsesAllApis();
     }
 
     @Test
@@ -146,7 +146,7 @@ class NoisyNeighbourIT {
 
             trade(socket);
             trade(member);
-            annUsesAllDoors();
+            annUsesAllApis();
         }
     }
 
@@ -162,7 +162,7 @@ class NoisyNeighbourIT {
         assertThat(sockets.getFirst().closed.get()).startsWith("1013");
         members.getFirst().end();
 
-        annUsesAllDoors();
+        annUsesAllApis();
         sockets.forEach(SocketClient::close);
         for (BinaryMember member : members) {
             member.close();
@@ -170,7 +170,7 @@ class NoisyNeighbourIT {
     }
 
     @Test
-    void aUserWhoHasUsedUpItsRateCanStillCancelAtEachDoor() throws Exception {
+    void aUserWhoHasUsedUpItsRateCanStillCancelThroughEachApi() throws Exception {
         try (SocketClient socket = new SocketClient(gateway).logIn(eve);
                 BinaryMember member = logOn(key(eve))) {
             untilLimited(() -> gateway.call("POST", "/v1/order", eve, order("buy", "1", "1")));
@@ -193,7 +193,7 @@ class NoisyNeighbourIT {
             member.client.cancelAll(all -> {});
             assertThat(member.answer()).isEqualTo("confirmed");
         }
-        annUsesAllDoors();
+        annUsesAllApis();
     }
 
     @Test
@@ -217,7 +217,7 @@ class NoisyNeighbourIT {
                         credentials("elsewhere").encode()));
 
         expect(200, send(applicant, "scan"));
-        annUsesAllDoors();
+        annUsesAllApis();
     }
 
     @Test
@@ -318,7 +318,7 @@ class NoisyNeighbourIT {
         }
 
         expect(200, gateway.call("DELETE", "/v1/session", writer, null));
-        annUsesAllDoors();
+        annUsesAllApis();
     }
 
     @Test
@@ -327,7 +327,7 @@ class NoisyNeighbourIT {
                 .isEqualTo(421);
     }
 
-    private static void annUsesAllDoors() throws Exception {
+    private static void annUsesAllApis() throws Exception {
         expect(201, logIn("ann"));
         refreshToken = expect(
                         200,

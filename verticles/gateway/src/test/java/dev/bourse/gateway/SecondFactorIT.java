@@ -136,7 +136,7 @@ class SecondFactorIT {
     }
 
     @Test
-    void eachCallThatMovesMoneyOutOrGivesAccessAsksForACodeAtEachDoor() throws Exception {
+    void eachCallThatMovesMoneyOutOrGivesAccessAsksForACodeInEachApi() throws Exception {
         String trader = new Authenticator(gateway, trader("asked"), PASSWORD).token;
         List<String> marked = List.of(
                 "changePassword",

@@ -88,8 +88,8 @@ final class FixBroker {
                 connection.close();
             }
             connection = world.oneOf(gateways)
-                    .door()
-                    .map(door -> new FixConnectionModel(world, door, this))
+                    .fixAcceptor()
+                    .map(acceptor -> new FixConnectionModel(world, acceptor, this))
                     .orElse(null);
             if (connection != null) {
                 connection.logOn(world.chance(0.2) ? 1 : expected);

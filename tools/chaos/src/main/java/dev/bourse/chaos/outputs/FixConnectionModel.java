@@ -39,7 +39,7 @@ final class FixConnectionModel implements DurableSession.Peer, OrderClient {
     private static final FixFrames FRAMES = new FixFrames(new SessionID("FIX.4.4", "BOURSE", "BROKER"));
 
     private final World world;
-    private final Door door;
+    private final Acceptor acceptor;
     private final FixBroker broker;
     private final ArrayDeque<Queued> outbox = new ArrayDeque<>();
     private @Nullable DurableSession session;
@@ -51,32 +51,32 @@ final class FixConnectionModel implements DurableSession.Peer, OrderClient {
     private record Queued(long entry, String text) {}
 
     /** What the sessions of a process share. */
-    record Door(SimulatedProcess process, SessionLog log, DurableSession.Host host) {
-        static Door open(SimulatedProcess process, ExchangeLink link) {
+    record Acceptor(SimulatedProcess process, SessionLog log, DurableSession.Host host) {
+        static Acceptor open(SimulatedProcess process, ExchangeLink link) {
             OutputFeed outputs = new OutputFeed(link);
             SessionLog log = new SessionLog(link, Duration.ofDays(7), process.clock(), NoTelemetry.telemetry());
             process.vertx().setPeriodic(100, tick -> {
                 outputs.passTime();
                 log.passTime();
             });
-            return new Door(
+            return new Acceptor(
                     process, log, new DurableSession.Host(link, outputs, Duration.ofSeconds(5), process.clock()));
         }
     }
 
-    FixConnectionModel(World world, Door door, FixBroker broker) {
+    FixConnectionModel(World world, Acceptor acceptor, FixBroker broker) {
         this.world = world;
-        this.door = door;
+        this.acceptor = acceptor;
         this.broker = broker;
     }
 
     void logOn(int from) {
         resendFrom = from;
-        onContext(() -> door.log()
+        onContext(() -> acceptor.log()
                 .claim(user(), "session", 1)
                 .onFailure(refused -> ended = true)
                 .onSuccess(claim -> {
-                    session = new DurableSession(door.host(), claim, this, this, /* dropCopy= */ false);
+                    session = new DurableSession(acceptor.host(), claim, this, this, /* dropCopy= */ false);
                     session.recover().onSuccess(recovered -> start());
                 }));
     }
@@ -88,7 +88,7 @@ final class FixConnectionModel implements DurableSession.Peer, OrderClient {
         }
         transmit(new FixBody(MsgType.LOGON));
         session().connect();
-        Vertx vertx = door.process().vertx();
+        Vertx vertx = acceptor.process().vertx();
         long timer = vertx.setPeriodic(world.oneOf(List.of(100, 2_000)), tick -> passTime());
         session().released().onComplete(released -> vertx.cancelTimer(timer));
     }
@@ -115,7 +115,7 @@ final class FixConnectionModel implements DurableSession.Peer, OrderClient {
                             .handle(
                                     request.getHeader().getString(MsgType.FIELD),
                                     request,
-                                    door.process().clock().millis());
+                                    acceptor.process().clock().millis());
                 } catch (FieldNotFound missing) {
                     world.fail(missing);
                 }
@@ -130,7 +130,7 @@ final class FixConnectionModel implements DurableSession.Peer, OrderClient {
     }
 
     boolean isOpen() {
-        return !ended && door.process().isAlive();
+        return !ended && acceptor.process().isAlive();
     }
 
     boolean hasDone(int request, long output) {
@@ -177,7 +177,7 @@ final class FixConnectionModel implements DurableSession.Peer, OrderClient {
     }
 
     private void onContext(Runnable task) {
-        door.host().link().context().runOnContext(run -> task.run());
+        acceptor.host().link().context().runOnContext(run -> task.run());
     }
 
     private DurableSession session() {
@@ -257,7 +257,7 @@ final class FixConnectionModel implements DurableSession.Peer, OrderClient {
 
     @Override
     public ReadModel model() {
-        return door.host().link().exchange().model();
+        return acceptor.host().link().exchange().model();
     }
 
     @Override

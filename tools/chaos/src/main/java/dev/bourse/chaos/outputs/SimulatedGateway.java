@@ -27,7 +27,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A gateway behind its doors: the service that all of them call, its read model, and its link to the exchange. It
+ * A gateway without its APIs: the service that all of them call, its read model, and its link to the exchange. It
  * checks what a trader is told against what the exchange has done.
  */
 final class SimulatedGateway extends FollowingGroup {
@@ -40,7 +40,7 @@ final class SimulatedGateway extends FollowingGroup {
 
     private final List<Long> notExecuted = new ArrayList<>();
     private final boolean hasFix;
-    private FixConnectionModel.@Nullable Door door;
+    private FixConnectionModel.@Nullable Acceptor fixAcceptor;
     private @Nullable Up up;
     private long answeredAt = -1;
 
@@ -93,14 +93,14 @@ final class SimulatedGateway extends FollowingGroup {
                         .onSuccess(current ->
                                 service.requireTimelines(service.model().timelines())));
         up = new Up(context, service, link, seen);
-        door = hasFix
-                ? FixConnectionModel.Door.open(process(), new ExchangeLink(context, service, link, source()))
+        fixAcceptor = hasFix
+                ? FixConnectionModel.Acceptor.open(process(), new ExchangeLink(context, service, link, source()))
                 : null;
     }
 
-    /** The door for FIX, if the gateway takes calls. */
-    Optional<FixConnectionModel.Door> door() {
-        return model().map(current -> door);
+    /** The FIX acceptor, if the gateway takes calls. */
+    Optional<FixConnectionModel.Acceptor> fixAcceptor() {
+        return model().map(current -> fixAcceptor);
     }
 
     /** The read model, if the gateway takes calls. */
@@ -113,7 +113,7 @@ final class SimulatedGateway extends FollowingGroup {
         return answeredAt >= time;
     }
 
-    /** Sends commands as a door does, for one entry of the log. */
+    /** Sends commands as an API does, for one entry of the log. */
     void submit(List<byte[]> commands) {
         Up own = up();
         long sentAt = world.now();

@@ -62,17 +62,17 @@ class ArchitectureTest {
     }
 
     /**
-     * A door that wrote the command itself could forget a field. Only generators of load do so, to allocate nothing.
+     * An API that wrote the command itself could forget a field. Only generators of load do so, to allocate nothing.
      */
     @Test
-    void noDoorWritesAnOrderItself() {
+    void noApiEncodesAnOrderItself() {
         ArchRuleDefinition.noClasses()
                 .that()
                 .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".binance..", ROOT + ".standalone..")
                 .should()
                 .accessClassesThat()
                 .haveNameMatching(ROOT + ".exchange.protocol.PlaceOrder(WithOptions)?Encoder")
-                .because("every door fills a NewOrder, which writes the command")
+                .because("every API fills a NewOrder, which writes the command")
                 .check(CLASSES);
     }
 

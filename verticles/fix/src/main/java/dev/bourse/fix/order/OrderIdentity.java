@@ -6,7 +6,7 @@ import dev.bourse.market.snapshot.Since;
  * What never changes in an order, and is known before the exchange accepts it.
  *
  * @param firstClientId the ClOrdID of the NewOrderSingle, which is the client order id in the exchange. The exit order
- *     of a bracket has {@link #EXIT} and its order id, and so has an order of another door in the request that cancels
+ *     of a bracket has {@link #EXIT} and its order id, and so has an order from another API in the request that cancels
  *     it
  */
 record OrderIdentity(

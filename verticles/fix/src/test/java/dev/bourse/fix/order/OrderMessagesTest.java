@@ -156,7 +156,7 @@ class OrderMessagesTest {
     }
 
     @Test
-    void aReplaceThroughAnotherDoorIsARestatement() {
+    void aReplaceThroughAnotherApiIsARestatement() {
         session.receive(BUY);
         session.settle();
 
@@ -166,7 +166,7 @@ class OrderMessagesTest {
     }
 
     @Test
-    void aClOrdIdOfAnotherDoorIsRejectedWithTheStatusOfItsOrder() {
+    void aClOrdIdFromAnotherApiIsRejectedWithTheStatusOfItsOrder() {
         long id = session.buyElsewhere(77);
 
         session.receive(BUY + "|11=77");
@@ -175,7 +175,7 @@ class OrderMessagesTest {
     }
 
     @Test
-    void ordersOfOtherDoorsAreListedAndCancelledButNotReplaced() {
+    void ordersFromOtherApisAreListedAndCancelledButNotReplaced() {
         long first = session.buyElsewhere(77);
         session.buyElsewhere(78);
         session.receive(BUY);
@@ -274,7 +274,7 @@ class OrderMessagesTest {
     }
 
     @Test
-    void eachDuplicateOfAnOrderOfAnotherDoorHasItsState() {
+    void eachDuplicateOfAnOrderFromAnotherApiHasItsState() {
         long id = session.buyElsewhere(77);
 
         for (int i = 0; i < 2; i++) {

@@ -259,7 +259,7 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
         operate(CommandWriter.PLACE);
     }
 
-    /** Account 1 bids 100 for 5 through another door. Returns the id of the order. */
+    /** Account 1 bids 100 for 5 through another API. Returns the id of the order. */
     long buyElsewhere(long clientId) {
         writer.place(0, 1, 1, clientId)
                 .side(Side.BUY)

@@ -204,9 +204,9 @@ public final class SequencerLink implements Exchange, Outputs {
     }
 
     /** How often the model was initialized from the state of the exchange. */
-    public long seeds() {
+    public long timesSeeded() {
         Host begun = host;
-        return begun == null ? 0 : begun.seeds();
+        return begun == null ? 0 : begun.timesSeeded();
     }
 
     /** The number of commands without an answer. */

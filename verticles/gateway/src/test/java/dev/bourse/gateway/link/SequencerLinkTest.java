@@ -71,7 +71,7 @@ class SequencerLinkTest {
     }
 
     @Test
-    void theReserveLeavesMostOfTheQueueToTheOtherDoors() {
+    void theReserveLeavesMostOfTheQueueToTheOtherApis() {
         assertThat(taken(List.of(part, cancel)) * (part.length + cancel.length))
                 .isBetween(QUEUE_BYTES / 16L, QUEUE_BYTES / 4L);
     }

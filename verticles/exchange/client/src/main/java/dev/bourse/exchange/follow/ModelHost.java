@@ -167,8 +167,8 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     }
 
     /** Returns how often the model was started from the state of the exchange. */
-    public final long seeds() {
-        return subscription.worlds();
+    public final long timesSeeded() {
+        return subscription.timesSeeded();
     }
 
     /**

@@ -20,7 +20,7 @@ public record ModelStart(Kind kind, long number, long missed, Consumer<ExchangeM
         /** From a snapshot of the same model. */
         SNAPSHOT,
         /** From the state of the exchange, because older outputs were purged. */
-        WORLD
+        EXCHANGE_STATE
     }
 
     /** Returns the start at output 1. */
@@ -30,7 +30,7 @@ public record ModelStart(Kind kind, long number, long missed, Consumer<ExchangeM
 
     /** Returns a start from a state of the exchange. */
     public static ModelStart from(ExchangeState state, long missed) {
-        return new ModelStart(Kind.WORLD, state.number(), missed, model -> model.seed(state));
+        return new ModelStart(Kind.EXCHANGE_STATE, state.number(), missed, model -> model.seed(state));
     }
 
     /**

@@ -31,7 +31,7 @@ import org.slf4j.event.Level;
  * <p>If a restore has abandoned outputs that the model or its records have, it starts again. It fails if the exchange
  * was replaced in any other way.
  *
- * <p>Used by one thread. {@link #missed}, {@link #awaited}, {@link #worlds} and {@link #state} are thread-safe.
+ * <p>Used by one thread. {@link #missed}, {@link #awaited}, {@link #timesSeeded} and {@link #state} are thread-safe.
  */
 public final class ModelSubscription implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ModelSubscription.class);
@@ -86,7 +86,7 @@ public final class ModelSubscription implements AutoCloseable {
     private final ClientRuntime runtime;
     private final Backoff backoff;
     private final AtomicLong missed = new AtomicLong();
-    private final AtomicLong worlds = new AtomicLong();
+    private final AtomicLong timesSeeded = new AtomicLong();
     private Stage stage = new Empty();
     private Link link = Link.CLOSED;
     private @Nullable FollowedOutputs outputs;
@@ -228,8 +228,8 @@ public final class ModelSubscription implements AutoCloseable {
     }
 
     /** Returns how often the model was started from the state of the exchange, because outputs were purged. */
-    public long worlds() {
-        return worlds.get();
+    public long timesSeeded() {
+        return timesSeeded.get();
     }
 
     /** Returns the connected node or the reason for a lost connection, as a text for people. */
@@ -401,16 +401,16 @@ public final class ModelSubscription implements AutoCloseable {
     private boolean bridge(String why) {
         if (!follower.keepsRecords()) {
             ExchangeState newest = source.exchangeState();
-            beginWithWorld(newest, known > 0 ? Math.max(0, newest.number() - known) : 0);
+            beginWithExchangeState(newest, known > 0 ? Math.max(0, newest.number() - known) : 0);
             return true;
         }
         Optional<ExchangeState> inRecords = stateInRecords();
         long missing = Math.max(known, recorded) + 1;
         if (inRecords.isPresent()) {
-            beginWithWorld(inRecords.get(), 0);
+            beginWithExchangeState(inRecords.get(), 0);
         } else if (follower.acceptsGap(missing)) {
             ExchangeState later = source.stateAfter(missing);
-            beginWithWorld(later, later.number() - missing + 1);
+            beginWithExchangeState(later, later.number() - missing + 1);
         } else {
             purged = null;
             awaited = missing;
@@ -433,14 +433,14 @@ public final class ModelSubscription implements AutoCloseable {
         }
     }
 
-    private void beginWithWorld(ExchangeState exchangeState, long lost) {
+    private void beginWithExchangeState(ExchangeState exchangeState, long lost) {
         if (follower.keepsRecords() && restartIfAbandoned(exchangeState.timelines())) {
             return;
         }
         long number = exchangeState.number();
         begin(ModelStart.from(exchangeState, lost), exchangeState.timelines());
         purged = null;
-        worlds.incrementAndGet();
+        timesSeeded.incrementAndGet();
         missed.addAndGet(lost);
         time = Math.max(time, exchangeState.time());
         LOG.warn("needed outputs were purged, started from the state of the exchange after output {}", number);

@@ -64,7 +64,7 @@ class ModelHostTest {
         await().until(host::number, equalTo(exchange.restore(fork).trade(200).size()));
         await().until(host::number, equalTo(exchange.restore(fork).size()));
 
-        assertThat(host.seeds()).isEqualTo(3);
+        assertThat(host.timesSeeded()).isEqualTo(3);
         assertThat(host.failure()).isEmpty();
     }
 

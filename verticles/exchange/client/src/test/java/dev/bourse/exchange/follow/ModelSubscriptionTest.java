@@ -168,8 +168,8 @@ class ModelSubscriptionTest {
     void startsFromTheExchangesState() {
         source.delete(6);
         try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(10)) {
-            assertThat(reader.starts).containsExactly("FIRST 0 missed 0", "WORLD 6 missed 0");
-            assertThat(reader.subscription.worlds()).isEqualTo(1);
+            assertThat(reader.starts).containsExactly("FIRST 0 missed 0", "EXCHANGE_STATE 6 missed 0");
+            assertThat(reader.subscription.timesSeeded()).isEqualTo(1);
             assertThat(reader.subscription.missed()).isZero();
         }
     }
@@ -182,10 +182,10 @@ class ModelSubscriptionTest {
             reader.snapshot();
             source.append(1, 10).delete(15);
             reader.readTo(20);
-            assertThat(reader.starts).containsExactly("FIRST 0 missed 0", "WORLD 15 missed 5");
+            assertThat(reader.starts).containsExactly("FIRST 0 missed 0", "EXCHANGE_STATE 15 missed 5");
         }
         try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO).readTo(20)) {
-            assertThat(reader.starts).containsExactly("WORLD 15 missed 5");
+            assertThat(reader.starts).containsExactly("EXCHANGE_STATE 15 missed 5");
             assertThat(reader.subscription.missed()).isEqualTo(5);
         }
     }

@@ -88,8 +88,8 @@ class PurgedOutputsTest {
             try (FollowedDigest fresh =
                             new FollowedDigest(source, directory.resolve("other")).readTo(client.lastOutput());
                     FollowedDigest old = new FollowedDigest(source, folder).readTo(client.lastOutput())) {
-                assertThat(fresh.starts).containsExactly("FIRST 0 missed 0", "WORLD " + atState + " missed 0");
-                assertThat(old.starts).containsExactly("WORLD " + atState + " missed " + (atState - atSnapshot));
+                assertThat(fresh.starts).containsExactly("FIRST 0 missed 0", "EXCHANGE_STATE " + atState + " missed 0");
+                assertThat(old.starts).containsExactly("EXCHANGE_STATE " + atState + " missed " + (atState - atSnapshot));
                 assertThat(old.model.hash).isEqualTo(fresh.model.hash);
             }
         }

@@ -40,10 +40,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import quickfix.field.ExecType;
 
 /**
- * Sends every field of an order through every door, and reads it back from the order that the exchange has accepted. A
+ * Sends every field of an order through every protocol, and reads it back from the order that the exchange has accepted. A
  * new {@link OrderField} fails here until {@link #EXAMPLES} has it.
  */
-class EveryDoorIT {
+class EveryProtocolIT {
     /**
      * Each order as the fields of the REST API and as those of FIX. The last price is 100.00, and so is the best ask.
      */
@@ -120,7 +120,7 @@ class EveryDoorIT {
         }
     }
 
-    enum Door {
+    enum Protocol {
         REST,
         REST_BATCH,
         WEB_SOCKET,
@@ -178,10 +178,10 @@ class EveryDoorIT {
 
     @ParameterizedTest
     @EnumSource
-    void theExchangeGetsExactlyTheFieldsThatWereSent(Door door) throws Exception {
-        Member trader = traderOfFirm(door.name());
+    void theExchangeGetsExactlyTheFieldsThatWereSent(Protocol protocol) throws Exception {
+        Member trader = traderOfFirm(protocol.name());
 
-        switch (door) {
+        switch (protocol) {
             case REST -> EXAMPLES.forEach(example -> post(trader, example));
             case REST_BATCH -> postBatch(trader);
             case WEB_SOCKET -> sendOverWebSocket(trader);
