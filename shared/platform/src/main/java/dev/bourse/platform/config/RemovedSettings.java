@@ -50,6 +50,7 @@ public final class RemovedSettings {
             "gateway.snapshot-outputs",
             "history.query-rows",
             "history.snapshot-outputs",
+            "marketdata.journal",
             "marketdata.max-messages",
             "marketdata.max-subscriptions",
             "marketdata.max-unread",
