@@ -74,13 +74,13 @@ public final class HistoryGroup extends ServiceGroup {
         HistoryDatabase database = new HistoryDatabase(history);
         closeOnStop(node, database);
         TradingCalendar calendar = CalendarOptions.from(settings).calendar();
-        CandleQueries candles = new CandleQueries(node.vertx(), database, options.query(), calendar, node.clock());
+        BarQueries bars = new BarQueries(node.vertx(), database, options.query(), calendar, node.clock());
         TradeCandleQueries tradeCandles =
                 new TradeCandleQueries(node, database, options.query(), calendar, recorders::tradesUntil);
 
         RecordedSignalQueries signals = new RecordedSignalQueries(node, database, options.query());
         onStop(() -> Future.join(recorders.stop(), maintenance.stop()));
-        onStop(() -> Future.join(candles.close(), tradeCandles.close(), signals.close()));
+        onStop(() -> Future.join(bars.close(), tradeCandles.close(), signals.close()));
         QueryProcesses ofUsers = new QueryProcesses(vertx, history, options.processes());
         closeOnStop(node, ofUsers);
         ReadLog log = gateway.map(local -> local.reads().apply(vertx))

@@ -4,7 +4,8 @@ import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.history.query.TradeCandles;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.platform.bus.TradeCandle;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.platform.bus.CandleJson;
 import dev.bourse.platform.bus.TradeCandleRequest;
 import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Future;
@@ -28,7 +29,7 @@ final class TradeCandleQueries {
             TradingCalendar calendar,
             LongSupplier recordedUntil) {
         TradeCandles candles = new TradeCandles(database, limits, calendar);
-        RecentAnswers<TradeCandleRequest, List<TradeCandle>> answers = new RecentAnswers<>(node.clock(), List::size);
+        RecentAnswers<TradeCandleRequest, List<Candle>> answers = new RecentAnswers<>(node.clock(), List::size);
         consumer = node.vertx().eventBus().consumer(TradeCandleRequest.ADDRESS, message -> {
             TradeCandleRequest request = TradeCandleRequest.of(message.body());
             if (request.to() > recordedUntil.getAsLong()) {
@@ -37,7 +38,7 @@ final class TradeCandleQueries {
             }
             answers.get(request, () -> node.vertx().executeBlocking(() -> candles.find(request), false))
                     .map(found ->
-                            new JsonArray(found.stream().map(TradeCandle::json).toList()))
+                            new JsonArray(found.stream().map(CandleJson::encode).toList()))
                     .onComplete(message::reply, failure -> message.fail(FAILED, String.valueOf(failure.getMessage())));
         });
     }

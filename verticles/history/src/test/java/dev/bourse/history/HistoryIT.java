@@ -25,15 +25,16 @@ import dev.bourse.history.storage.Journal;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.Period;
+import dev.bourse.market.candle.Candle;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.platform.access.Role;
-import dev.bourse.platform.bus.CandleRequest;
+import dev.bourse.platform.bus.BarRequest;
+import dev.bourse.platform.bus.CandleJson;
 import dev.bourse.platform.bus.Stage;
-import dev.bourse.platform.bus.TradeCandle;
 import dev.bourse.platform.bus.TradeCandleRequest;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.cluster.replay.ReplayLog;
@@ -299,20 +300,20 @@ class HistoryIT {
         assertThat(trades).hasSizeGreaterThan(100);
         String symbol = query("SELECT min(symbol) FROM trades").getFirst();
         JsonObject firstHour = new TradeCandleRequest(symbol, Period.HOUR, 0, 1, 1).json();
-        TradeCandle hour = node().node()
+        Candle hour = node().node()
                 .vertx()
                 .eventBus()
                 .<JsonArray>request(TradeCandleRequest.ADDRESS, firstHour)
-                .map(answer -> TradeCandle.of(answer.body().getJsonArray(0)))
+                .map(answer -> CandleJson.decode(answer.body().getJsonArray(0)))
                 .await();
         assertThat(query("SELECT count(*), sum(quantity_lots) FROM trades WHERE symbol = '" + symbol + "'"))
                 .containsExactly(hour.trades() + "," + hour.volume());
-        JsonObject request = CandleRequest.of(instrument, BarSize.parse("1h"), 1_766_500_000_000L, 10)
+        JsonObject request = BarRequest.of(instrument, BarSize.parse("1h"), 1_766_500_000_000L, 10)
                 .json();
         JsonObject candles = node().node()
                 .vertx()
                 .eventBus()
-                .<JsonObject>request(CandleRequest.ADDRESS, request)
+                .<JsonObject>request(BarRequest.ADDRESS, request)
                 .map(answer -> answer.body())
                 .await();
         assertThat(new JsonArray(candles.getJsonArray("bars").encode()))

@@ -27,7 +27,7 @@ import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.bus.BarJson;
-import dev.bourse.platform.bus.CandleRequest;
+import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
@@ -225,9 +225,9 @@ class HistoryQueryTest {
     private List<String> openHighCloseAndVolume() throws IOException {
         Vertx vertx = Vertx.vertx();
         try {
-            JsonObject answer = new CandleQueries(
+            JsonObject answer = new BarQueries(
                             vertx, database, LIMITS, TradingCalendar.of(TradingCalendar.CONTINUOUS), Clock.SYSTEM)
-                    .candles(new CandleRequest("M&M 'B'", BarSize.MINUTE, CandleRequest.NOW, 10, 6, 0));
+                    .bars(new BarRequest("M&M 'B'", BarSize.MINUTE, BarRequest.NOW, 10, 6, 0));
             return BarJson.decode(answer.getJsonArray("bars")).stream()
                     .map(bar -> {
                         Bar.Prices prices = bar.prices().orElseThrow();

@@ -6,9 +6,11 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.exchange.output.ExchangeReplacedException;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.Prices;
 import dev.bourse.marketdata.rest.MarketDataApi;
 import dev.bourse.platform.access.Role;
-import dev.bourse.platform.bus.TradeCandle;
+import dev.bourse.platform.bus.CandleJson;
 import dev.bourse.platform.bus.TradeCandleRequest;
 import dev.bourse.platform.cluster.TestNode;
 import dev.bourse.platform.config.Settings;
@@ -158,8 +160,7 @@ class MarketDataRolesIT {
                 .<JsonObject>consumer(TradeCandleRequest.ADDRESS, message -> {
                     long start = TradeCandleRequest.of(message.body()).to() - 1_000_000;
                     message.reply(JsonArray.of(
-                            new TradeCandle(start, 9_990, 9_990, 9_990, 9_990, 1, BigInteger.valueOf(9_990), 1)
-                                    .json()));
+                            CandleJson.encode(new Candle(start, Prices.of(9_990), 1, BigInteger.valueOf(9_990), 1))));
                 });
 
         await().until(() -> json(firstTwo).getBoolean("complete"));

@@ -30,7 +30,7 @@ import dev.bourse.web.proxy.SandboxRun;
 import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
 import dev.bourse.web.rest.AnalysisApi;
-import dev.bourse.web.rest.CandleLookup;
+import dev.bourse.web.rest.BarLookup;
 import dev.bourse.web.site.SecurityHandler;
 import dev.bourse.web.site.StaticFileHandler;
 import dev.bourse.web.stream.AnalysisStream;
@@ -304,13 +304,13 @@ public final class WebServer extends VerticleBase {
         return PoolPermits.during(
                 warmUps,
                 Party.of("charts"),
-                () -> new CandleLookup(vertx, owners, history, upstreams.simulation())
+                () -> new BarLookup(vertx, owners, history, upstreams.simulation())
                         .before(
                                 chart.instrument(),
                                 chart.period(),
                                 Chart.BARS + Indicator.WARM_UP_BARS,
-                                CandleLookup.NOW)
-                        .map(CandleLookup.Found::all));
+                                BarLookup.NOW)
+                        .map(BarLookup.Found::all));
     }
 
     private void setInstruments(Universe universe) {

@@ -14,10 +14,10 @@ public interface Simulation {
     List<Company> companies();
 
     /**
-     * Invents up to {@code limit} candles of the time before the simulation began, oldest first.
+     * Invents up to {@code limit} bars of the time before the simulation began, oldest first.
      *
-     * @param next the oldest real candle, which the invented ones join
-     * @param before only candles that start before this time, in microseconds since 1970 UTC
+     * @param next the oldest real bar, which the invented ones join
+     * @param before only bars that start before this time, in microseconds since 1970 UTC
      */
     List<Bar> past(String symbol, BarSize period, Optional<Bar> next, long before, int limit);
 }

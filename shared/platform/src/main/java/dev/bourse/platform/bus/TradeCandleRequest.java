@@ -9,7 +9,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * A request to the history for candles of the exchange's trades. The answer is a JSON array of {@link TradeCandle}s,
+ * A request to the history for candles of the exchange's trades. The answer is a JSON array of {@link CandleJson},
  * oldest first. The request fails if the history has not reached {@code to} yet.
  *
  * @param symbol the instrument

@@ -12,7 +12,7 @@ import dev.bourse.dialect.market.PublicMarket;
 import dev.bourse.dialect.market.SymbolData;
 import dev.bourse.gateway.model.Step;
 import dev.bourse.market.bar.Period;
-import dev.bourse.marketdata.trade.Prices;
+import dev.bourse.market.candle.Prices;
 import dev.bourse.marketdata.trade.Trade;
 import dev.bourse.marketdata.trade.TradeRing;
 import io.vertx.core.json.JsonObject;

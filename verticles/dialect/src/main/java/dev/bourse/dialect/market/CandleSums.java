@@ -1,8 +1,8 @@
 package dev.bourse.dialect.market;
 
-import dev.bourse.marketdata.candle.Candle;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.Prices;
 import dev.bourse.marketdata.candle.CandleRing;
-import dev.bourse.marketdata.trade.Prices;
 import java.math.BigInteger;
 import java.util.List;
 import java.util.OptionalLong;
@@ -48,14 +48,17 @@ public final class CandleSums {
         long lastId = tradeId;
         List<Candle> parts = takeFrom(from);
         long previous = end > 0 ? candles.get(end - 1).prices().close() : 0;
+        Candle sum = parts.stream()
+                .reduce(Candle::then)
+                .orElseGet(() -> new Candle(from, Prices.of(previous), 0, BigInteger.ZERO, 0));
         return new Sum(
                 from,
                 until,
-                parts.stream().map(Candle::prices).reduce(Prices::then).orElse(Prices.of(previous)),
+                sum.prices(),
                 previous,
-                parts.stream().mapToLong(Candle::volume).sum(),
-                parts.stream().map(Candle::turnover).reduce(BigInteger.ZERO, BigInteger::add),
-                lastId - tradeId,
+                sum.volume(),
+                sum.turnover(),
+                sum.trades(),
                 parts.isEmpty() || lastId < 1 ? -1 : lastId);
     }
 

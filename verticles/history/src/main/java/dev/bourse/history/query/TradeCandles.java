@@ -5,7 +5,8 @@ import dev.bourse.history.table.HistorySql;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.platform.bus.TradeCandle;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.platform.bus.CandleJson;
 import dev.bourse.platform.bus.TradeCandleRequest;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
@@ -35,9 +36,9 @@ public final class TradeCandles {
     }
 
     /** The candles of a request, oldest first. */
-    public List<TradeCandle> find(TradeCandleRequest request) throws IOException {
+    public List<Candle> find(TradeCandleRequest request) throws IOException {
         Period period = request.period();
-        NavigableMap<Long, TradeCandle> candles = new TreeMap<>();
+        NavigableMap<Long, Candle> candles = new TreeMap<>();
         long until = period.endOf(calendar, period.startOf(calendar, request.to() - 1));
         // One candle more than the limit shows that the others are complete.
         for (long span = TimeUnit.DAYS.toMicros(1);
@@ -50,7 +51,8 @@ public final class TradeCandles {
                 int era = ((Number) fields.remove(fields.size() - 1)).intValue();
                 List<Split> later =
                         request.splits().subList(era, request.splits().size());
-                candles.merge(start, inNewShares(TradeCandle.of(fields.set(0, start)), later), TradeCandle::after);
+                Candle step = inNewShares(CandleJson.decode(fields.set(0, start)), later);
+                candles.merge(start, step, (newer, older) -> older.then(newer));
                 return candles.size() <= request.limit();
             });
             until = since;
@@ -62,19 +64,10 @@ public final class TradeCandles {
     }
 
     /** Rounds as market data does for the candles that it has in memory. */
-    private static TradeCandle inNewShares(TradeCandle traded, List<Split> splits) {
-        TradeCandle candle = traded;
+    private static Candle inNewShares(Candle traded, List<Split> splits) {
+        Candle candle = traded;
         for (Split split : splits) {
-            Adjustment by = new Adjustment(split.newShares(), split.oldShares(), 0);
-            candle = new TradeCandle(
-                    candle.start(),
-                    by.pastPrice(candle.open()),
-                    by.pastPrice(candle.high()),
-                    by.pastPrice(candle.low()),
-                    by.pastPrice(candle.close()),
-                    by.quantityUp(candle.volume()),
-                    candle.turnover(),
-                    candle.trades());
+            candle = new Adjustment(split.newShares(), split.oldShares(), 0).candle(candle);
         }
         return candle;
     }

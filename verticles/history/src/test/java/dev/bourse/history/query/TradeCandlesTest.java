@@ -9,7 +9,8 @@ import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.bar.Split;
-import dev.bourse.platform.bus.TradeCandle;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.Prices;
 import dev.bourse.platform.bus.TradeCandleRequest;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
@@ -67,11 +68,11 @@ class TradeCandlesTest {
         journal.append(rows.lines(), String.valueOf(number));
     }
 
-    private static List<TradeCandle> find(Period period, long from, long to, int limit) throws IOException {
+    private static List<Candle> find(Period period, long from, long to, int limit) throws IOException {
         return find(new TradeCandleRequest(SYMBOL, period, from, to, limit));
     }
 
-    private static List<TradeCandle> find(TradeCandleRequest request) throws IOException {
+    private static List<Candle> find(TradeCandleRequest request) throws IOException {
         return new TradeCandles(
                         new HistoryDatabase(new HistoryFolder(folder)),
                         new QueryLimits(Duration.ofMinutes(5), 256, 1, 1),
@@ -83,16 +84,8 @@ class TradeCandlesTest {
     void aCandleThatStartsInTheRangeHasAllItsTradesAndAnExactTurnover() throws IOException {
         assertThat(find(Period.HOUR, 0, NOON + 1, 10))
                 .containsExactly(
-                        new TradeCandle(
-                                LAST_WEEK,
-                                HUGE,
-                                HUGE,
-                                HUGE,
-                                HUGE,
-                                HUGE,
-                                BigInteger.valueOf(HUGE).pow(2),
-                                1),
-                        new TradeCandle(NOON, 101, 105, 99, 99, 6, BigInteger.valueOf(608), 3));
+                        new Candle(LAST_WEEK, Prices.of(HUGE), HUGE, BigInteger.valueOf(HUGE).pow(2), 1),
+                        new Candle(NOON, new Prices(101, 105, 99, 99), 6, BigInteger.valueOf(608), 3));
     }
 
     @Test
@@ -100,7 +93,7 @@ class TradeCandlesTest {
         SortedMap<Long, Integer> factors = new TreeMap<>(Map.of(3L, 10, 4L, 2));
 
         assertThat(find(new TradeCandleRequest(SYMBOL, Period.HOUR, NOON, NOON + 1, 10, factors, List.of(), List.of())))
-                .containsExactly(new TradeCandle(NOON, 1_010, 1_010, 99, 99, 6, BigInteger.valueOf(1_727), 3));
+                .containsExactly(new Candle(NOON, new Prices(1_010, 1_010, 99, 99), 6, BigInteger.valueOf(1_727), 3));
     }
 
     @Test
@@ -131,7 +124,7 @@ class TradeCandlesTest {
                                 new QueryLimits(Duration.ofMinutes(5), 256, 1, 1),
                                 CalendarOptions.from(Settings.of(Map.of())).calendar())
                         .find(new TradeCandleRequest(SYMBOL, Period.MINUTE, NOON, NOON + 1, 1)))
-                .containsExactly(new TradeCandle(NOON, 101, 105, 101, 105, 2, BigInteger.valueOf(206), 2));
+                .containsExactly(new Candle(NOON, new Prices(101, 105, 101, 105), 2, BigInteger.valueOf(206), 2));
     }
 
     @Test
@@ -140,13 +133,13 @@ class TradeCandlesTest {
 
         assertThat(find(new TradeCandleRequest(
                         "NEW", Period.HOUR, NOON, NOON + 1, 10, new TreeMap<>(), List.of(SYMBOL), splits)))
-                .containsExactly(new TradeCandle(NOON, 50, 99, 50, 99, 9, BigInteger.valueOf(608), 3));
+                .containsExactly(new Candle(NOON, new Prices(50, 99, 50, 99), 9, BigInteger.valueOf(608), 3));
     }
 
     @Test
     void theLimitKeepsTheNewestCandles() throws IOException {
         assertThat(find(Period.SECOND, 0, NOON + HOUR, 2))
-                .extracting(TradeCandle::start)
+                .extracting(Candle::start)
                 .containsExactly(NOON, NOON + 90 * SECOND);
     }
 

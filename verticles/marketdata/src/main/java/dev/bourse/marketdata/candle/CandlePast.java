@@ -1,6 +1,7 @@
 package dev.bourse.marketdata.candle;
 
 import dev.bourse.market.bar.Period;
+import dev.bourse.market.candle.Candle;
 import java.util.List;
 
 /** The candles that a simulated market invents for the time before its first trade. Safe for all threads. */

@@ -1,17 +1,18 @@
 package dev.bourse.marketdata.candle;
 
 import dev.bourse.exchange.state.Adjustment;
-import dev.bourse.market.arithmetic.WideSum;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.CandleBuilder;
+import dev.bourse.market.candle.Prices;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.trade.AmendedTrade;
-import dev.bourse.marketdata.trade.Prices;
-import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * The newest candles of one instrument and period, in a ring of fixed size that is allocated once. The last candle is
@@ -19,21 +20,11 @@ import java.util.function.Supplier;
  * one with 0 trades. One thread.
  */
 public final class CandleRing {
-    private static final int START = 0;
-    private static final int OPEN = 1;
-    private static final int HIGH = 2;
-    private static final int LOW = 3;
-    private static final int CLOSE = 4;
-    private static final int VOLUME = 5;
-    private static final int TURNOVER_HIGH = 6;
-    private static final int TURNOVER_LOW = 7;
-    private static final int TRADES = 8;
-
     private final Period period;
     private final long[] fields;
     private final int capacity;
     private final TradingCalendar calendar;
-    private final WideSum sum = new WideSum();
+    private final CandleBuilder builder;
     /** Candles started so far. */
     private long started;
 
@@ -53,7 +44,8 @@ public final class CandleRing {
         this.period = period;
         this.capacity = capacity;
         this.calendar = calendar;
-        fields = new long[capacity * Candle.FIELDS];
+        fields = new long[capacity * CandleBuilder.FIELDS];
+        builder = new CandleBuilder(fields);
     }
 
     /** Lets {@link #between} begin with invented candles, until the ring is full or its prices are converted. */
@@ -83,73 +75,38 @@ public final class CandleRing {
     /** Adds a trade. The caller must complete the previous candle first if it is due. */
     public void add(long timeMicros, long price, long quantity) {
         if (inProgress && timeMicros < end) {
-            int at = at(started - 1);
-            if (fields[at + TRADES] == 0) {
-                setPrices(0, Prices.of(price));
-            }
-            fields[at + HIGH] = Math.max(fields[at + HIGH], price);
-            fields[at + LOW] = Math.min(fields[at + LOW], price);
-            fill(at, price, quantity);
+            builder.moveTo(at(started - 1));
         } else {
-            startCandle(timeMicros, price, quantity);
+            long start = period.startOf(calendar, timeMicros);
+            end = period.endOf(calendar, start);
+            inProgress = true;
+            builder.moveTo(at(started++)).begin(start);
         }
-    }
-
-    private void startCandle(long timeMicros, long price, long quantity) {
-        int at = at(started++);
-        long start = period.startOf(calendar, timeMicros);
-        end = period.endOf(calendar, start);
-        inProgress = true;
-        fields[at + START] = start;
-        fields[at + OPEN] = price;
-        fields[at + HIGH] = price;
-        fields[at + LOW] = price;
-        fields[at + VOLUME] = 0;
-        fields[at + TURNOVER_HIGH] = 0;
-        fields[at + TURNOVER_LOW] = 0;
-        fields[at + TRADES] = 0;
-        fill(at, price, quantity);
-    }
-
-    private void fill(int at, long price, long quantity) {
-        fields[at + CLOSE] = price;
-        fields[at + VOLUME] += quantity;
-        fields[at + TRADES]++;
-        sum.set(fields[at + TURNOVER_HIGH], fields[at + TURNOVER_LOW]);
-        sum.addProduct(price, quantity);
-        fields[at + TURNOVER_HIGH] = sum.upperHalf();
-        fields[at + TURNOVER_LOW] = sum.longValue();
+        builder.add(price, quantity);
     }
 
     void refine(long factor) {
-        past = List::of;
-        for (int at = 0; at < fields.length; at += Candle.FIELDS) {
-            for (int price = OPEN; price <= CLOSE; price++) {
-                fields[at + price] *= factor;
-            }
-            sum.set(fields[at + TURNOVER_HIGH], fields[at + TURNOVER_LOW]);
-            BigInteger turnover = sum.value().multiply(BigInteger.valueOf(factor));
-            fields[at + TURNOVER_HIGH] = turnover.shiftRight(Long.SIZE).longValue();
-            fields[at + TURNOVER_LOW] = turnover.longValue();
-        }
+        convert(candle -> candle.refined(factor));
     }
 
-    /** Converts all candles into new shares. Prices are rounded down and volumes up, and the turnover stays. */
+    /** Converts all candles into new shares. */
     void split(Adjustment split) {
+        convert(split::candle);
+    }
+
+    private void convert(UnaryOperator<Candle> conversion) {
         past = List::of;
-        for (int at = 0; at < size() * Candle.FIELDS; at += Candle.FIELDS) {
-            for (int price = at + OPEN; price <= at + CLOSE; price++) {
-                fields[price] = split.pastPrice(fields[price]);
-            }
-            fields[at + VOLUME] = split.quantityUp(fields[at + VOLUME]);
+        for (int position = 0; position < size(); position++) {
+            change(position, conversion);
         }
     }
 
     /** The position of the candle that has a time, or -1. */
     int positionOf(long timeMicros) {
         long start = period.startOf(calendar, timeMicros);
+        CandleBuilder reader = reader();
         for (int position = 0; position < size(); position++) {
-            if (fields[at(started - 1 - position) + START] == start) {
+            if (reader.moveTo(at(started - 1 - position)).start() == start) {
                 return position;
             }
         }
@@ -163,22 +120,15 @@ public final class CandleRing {
 
     /** Changes the sums of a candle. */
     void amend(int position, AmendedTrade amended) {
-        int at = at(started - 1 - position);
-        fields[at + TRADES] -= amended.cancels() ? 1 : 0;
-        fields[at + VOLUME] += amended.quantity() - amended.oldQuantity();
-        sum.set(fields[at + TURNOVER_HIGH], fields[at + TURNOVER_LOW]);
-        sum.addProduct(amended.price(), amended.quantity());
-        sum.addProduct(amended.oldPrice(), -amended.oldQuantity());
-        fields[at + TURNOVER_HIGH] = sum.upperHalf();
-        fields[at + TURNOVER_LOW] = sum.longValue();
+        change(position, amended::sumsAfter);
     }
 
     void setPrices(int position, Prices prices) {
-        int at = at(started - 1 - position);
-        fields[at + OPEN] = prices.open();
-        fields[at + HIGH] = prices.high();
-        fields[at + LOW] = prices.low();
-        fields[at + CLOSE] = prices.close();
+        change(position, candle -> candle.with(prices));
+    }
+
+    private void change(int position, UnaryOperator<Candle> change) {
+        builder.moveTo(at(started - 1 - position)).set(change.apply(newest(position)));
     }
 
     /** The number of candles in the ring. */
@@ -198,14 +148,7 @@ public final class CandleRing {
 
     /** The candle at a position, from 0 for the newest to {@link #size()} - 1. */
     public Candle newest(int position) {
-        int at = at(started - 1 - position);
-        return new Candle(
-                fields[at + START],
-                new Prices(fields[at + OPEN], fields[at + HIGH], fields[at + LOW], fields[at + CLOSE]),
-                fields[at + VOLUME],
-                fields[at + TURNOVER_HIGH],
-                fields[at + TURNOVER_LOW],
-                fields[at + TRADES]);
+        return reader().moveTo(at(started - 1 - position)).build();
     }
 
     /** The newest candle, if there is one. */
@@ -216,15 +159,19 @@ public final class CandleRing {
     /** The candles that start at {@code fromMicros} or later and before {@code toMicros}, oldest first. */
     public List<Candle> between(long fromMicros, long toMicros) {
         List<Candle> found = new ArrayList<>();
-        if (!hasOverwritten() && (started == 0 || fromMicros < fields[START])) {
+        CandleBuilder reader = reader();
+        if (!hasOverwritten() && (started == 0 || fromMicros < reader.start())) {
             past.get().stream()
                     .filter(candle -> candle.start() >= fromMicros && candle.start() < toMicros)
                     .forEach(found::add);
         }
         for (int position = size() - 1; position >= 0; position--) {
-            long start = fields[at(started - 1 - position) + START];
-            if (start >= fromMicros && start < toMicros && newest(position).trades() > 0) {
-                found.add(newest(position));
+            long start = reader.moveTo(at(started - 1 - position)).start();
+            if (start >= fromMicros && start < toMicros) {
+                Candle candle = reader.build();
+                if (candle.trades() > 0) {
+                    found.add(candle);
+                }
             }
         }
         return found;
@@ -237,11 +184,16 @@ public final class CandleRing {
         end = snapshot.number("end", end);
         for (int left = snapshot.count("candles", size()); left > 0; left--) {
             int at = at(started - left);
-            snapshot.numbers("candle", fields, at, at + Candle.FIELDS);
+            snapshot.numbers("candle", fields, at, at + CandleBuilder.FIELDS);
         }
     }
 
+    /** A query changes nothing, not even the position of the builder. */
+    private CandleBuilder reader() {
+        return new CandleBuilder(fields);
+    }
+
     private int at(long number) {
-        return (int) (number % capacity) * Candle.FIELDS;
+        return (int) (number % capacity) * CandleBuilder.FIELDS;
     }
 }

@@ -3,9 +3,10 @@ package dev.bourse.marketdata.candle;
 import dev.bourse.exchange.state.Adjustment;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.Prices;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.trade.AmendedTrade;
-import dev.bourse.marketdata.trade.Prices;
 import dev.bourse.marketdata.trade.Trade;
 import dev.bourse.marketdata.trade.TradeRing;
 import java.util.ArrayList;
@@ -81,7 +82,7 @@ public final class Candles {
                 ring.amend(position, amended);
                 Candle candle = ring.newest(position);
                 Optional<Prices> exact = recompute(ring, candle, trades);
-                ring.setPrices(position, exact.orElse(candle.prices().after(amended)));
+                ring.setPrices(position, exact.orElse(amended.pricesAfter(candle.prices())));
                 Estimate estimate = new Estimate(ring.period(), candle.start());
                 if (exact.isEmpty()
                         && candle.trades() > 0

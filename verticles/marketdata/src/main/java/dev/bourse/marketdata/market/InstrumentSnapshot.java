@@ -2,7 +2,7 @@ package dev.bourse.marketdata.market;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.market.bar.Period;
-import dev.bourse.marketdata.candle.Candle;
+import dev.bourse.market.candle.Candle;
 import dev.bourse.marketdata.trade.DayStatistics.Day;
 import java.util.List;
 import java.util.Map;

@@ -1,7 +1,7 @@
 package dev.bourse.marketdata.rest;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
-import dev.bourse.marketdata.candle.Candle;
+import dev.bourse.market.candle.Candle;
 import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.InstrumentSnapshot;
 import dev.bourse.marketdata.trade.DayStatistics.Day;

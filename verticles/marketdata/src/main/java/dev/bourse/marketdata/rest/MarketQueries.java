@@ -4,7 +4,7 @@ import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.bar.Split;
-import dev.bourse.marketdata.candle.Candle;
+import dev.bourse.market.candle.Candle;
 import dev.bourse.marketdata.candle.CandleRing;
 import dev.bourse.marketdata.candle.Candles;
 import dev.bourse.marketdata.market.BookHistory;
@@ -12,12 +12,11 @@ import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.InstrumentMarket;
 import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.reader.MarketReader;
-import dev.bourse.marketdata.trade.Prices;
 import dev.bourse.marketdata.trade.Trade;
 import dev.bourse.marketdata.trade.TradeRing;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.api.ApiDocument;
-import dev.bourse.platform.bus.TradeCandle;
+import dev.bourse.platform.bus.CandleJson;
 import dev.bourse.platform.bus.TradeCandleRequest;
 import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -274,20 +273,10 @@ public final class MarketQueries {
                         TradeCandleRequest.ADDRESS,
                         request.json(),
                         new DeliveryOptions().setSendTimeout(HISTORY_TIMEOUT_MILLIS))
-                .map(answer -> answer.body().stream().map(fields -> candle(TradeCandle.of((JsonArray) fields))))
+                .map(answer -> answer.body().stream().map(fields -> CandleJson.decode((JsonArray) fields)))
                 .map(older -> new Series(Stream.concat(older, newer.stream()).toList(), true))
                 .onFailure(failure -> LOG.debug("the history has not answered {}", request, failure))
                 .otherwise(new Series(newer, false));
-    }
-
-    private static Candle candle(TradeCandle old) {
-        return new Candle(
-                old.start(),
-                new Prices(old.open(), old.high(), old.low(), old.close()),
-                old.volume(),
-                old.turnover().shiftRight(Long.SIZE).longValue(),
-                old.turnover().longValue(),
-                old.trades());
     }
 
     private static InstrumentMarket market(MarketModel market, InstrumentDefinition of) {

@@ -1,7 +1,7 @@
 package dev.bourse.marketdata.stream;
 
+import dev.bourse.market.candle.Candle;
 import dev.bourse.market.instrument.SymbolPattern;
-import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.market.InstrumentSnapshot;
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.marketdata.publish.TradeBatch;

@@ -2,7 +2,7 @@ package dev.bourse.marketdata.stream;
 
 import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.exchange.matching.LevelHash;
-import dev.bourse.marketdata.candle.Candle;
+import dev.bourse.market.candle.Candle;
 import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.InstrumentSnapshot;
 import dev.bourse.marketdata.market.LevelChanges;

@@ -1,6 +1,11 @@
 package dev.bourse.marketdata.trade;
 
 import dev.bourse.exchange.protocol.TradeAmendedDecoder;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.Prices;
+import java.math.BigInteger;
+import java.util.LongSummaryStatistics;
+import java.util.stream.LongStream;
 
 /**
  * The cancellation or a correction of a trade. Prices are in ticks, quantities in lots, times in microseconds.
@@ -40,6 +45,39 @@ public record AmendedTrade(
     /** Whether the trade is cancelled. */
     public boolean cancels() {
         return quantity == 0;
+    }
+
+    /** The sums of a candle that has the trade, after the amendment. Its prices stay. */
+    public Candle sumsAfter(Candle candle) {
+        BigInteger before = BigInteger.valueOf(oldPrice).multiply(BigInteger.valueOf(oldQuantity));
+        BigInteger after = BigInteger.valueOf(price).multiply(BigInteger.valueOf(quantity));
+        return new Candle(
+                candle.start(),
+                candle.prices(),
+                candle.volume() + quantity - oldQuantity,
+                candle.turnover().add(after).subtract(before),
+                candle.trades() - (cancels() ? 1 : 0));
+    }
+
+    /**
+     * The prices after the amendment, if no other trades are known. They are exact unless they
+     * {@linkplain Prices#dependOn depend on} the old price, which the new one or the nearest of the others replaces.
+     */
+    public Prices pricesAfter(Prices before) {
+        LongSummaryStatistics known = LongStream.concat(
+                        LongStream.of(before.open(), before.high(), before.low(), before.close())
+                                .filter(each -> each != oldPrice),
+                        cancels() ? LongStream.empty() : LongStream.of(price))
+                .summaryStatistics();
+        if (known.getCount() == 0) {
+            return before;
+        }
+        long instead = cancels() ? Math.clamp(oldPrice, known.getMin(), known.getMax()) : price;
+        return new Prices(
+                before.open() == oldPrice ? instead : before.open(),
+                known.getMax(),
+                known.getMin(),
+                before.close() == oldPrice ? instead : before.close());
     }
 
     /** The same with prices in ticks that are finer by a factor. */

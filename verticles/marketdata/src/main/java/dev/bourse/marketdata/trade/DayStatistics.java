@@ -2,6 +2,9 @@ package dev.bourse.marketdata.trade;
 
 import dev.bourse.exchange.state.Adjustment;
 import dev.bourse.market.arithmetic.WideSum;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.CandleBuilder;
+import dev.bourse.market.candle.Prices;
 import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigInteger;
 import java.util.Optional;
@@ -9,14 +12,11 @@ import java.util.function.Function;
 
 /** Exact statistics of the trades since the last end of a trading day. One thread. */
 public final class DayStatistics {
-    private long open;
-    private long high;
-    private long low;
+    /** The trades of the day. The last price takes the place of its close, because it outlasts the day. */
+    private final CandleBuilder today = new CandleBuilder();
+
     private long last;
     private long previousClose;
-    private long volume;
-    private long trades;
-    private final WideSum turnover = new WideSum();
 
     /**
      * The statistics at one moment.
@@ -42,35 +42,24 @@ public final class DayStatistics {
 
     /** Adds a trade. */
     public void trade(long price, long quantity) {
-        open = trades == 0 ? price : open;
-        high = trades == 0 ? price : Math.max(high, price);
-        low = trades == 0 ? price : Math.min(low, price);
+        today.add(price, quantity);
         last = price;
-        volume += quantity;
-        turnover.addProduct(price, quantity);
-        trades++;
     }
 
     /** Counts the prices in ticks that are finer by a factor. */
     public void refine(long factor) {
-        open *= factor;
-        high *= factor;
-        low *= factor;
+        today.set(today.build().refined(factor));
         last *= factor;
         previousClose *= factor;
-        BigInteger finer = turnover.value().multiply(BigInteger.valueOf(factor));
-        turnover.set(finer.shiftRight(Long.SIZE).longValue(), finer.longValue());
     }
 
     /** Converts the statistics after a split or a dividend, so that neither looks like a move of the price. */
     public void adjust(Adjustment adjustment, long newLast) {
         previousClose = previousClose == last ? newLast : adjustment.pastPrice(previousClose);
         last = newLast;
-        if (adjustment.isSplit() && trades > 0) {
-            open = adjustment.pastPrice(open);
-            high = Math.max(last, adjustment.pastPrice(high));
-            low = Math.min(last, adjustment.pastPrice(low));
-            volume = adjustment.quantityUp(volume);
+        if (adjustment.isSplit() && today.build().trades() > 0) {
+            Candle split = adjustment.candle(today.build());
+            today.set(split.with(split.prices().then(Prices.of(last))));
         }
     }
 
@@ -80,21 +69,15 @@ public final class DayStatistics {
      * @param exact finds the prices of the day's remaining trades, if it can
      */
     public void amend(AmendedTrade amended, Function<Day, Optional<Prices>> exact) {
-        trades -= amended.cancels() ? 1 : 0;
-        volume += amended.quantity() - amended.oldQuantity();
-        turnover.addProduct(amended.price(), amended.quantity());
-        turnover.addProduct(amended.oldPrice(), -amended.oldQuantity());
-        Prices prices = trades == 0
-                ? Prices.of(0)
-                : exact.apply(copy()).orElse(new Prices(open, high, low, last).after(amended));
-        setRange(prices);
+        Candle sums = amended.sumsAfter(today.build());
+        today.set(sums);
+        Prices before = new Prices(sums.prices().open(), sums.prices().high(), sums.prices().low(), last);
+        setRange(sums.trades() == 0 ? Prices.of(0) : exact.apply(copy()).orElse(amended.pricesAfter(before)));
     }
 
     /** Replaces the first, the highest and the lowest price. */
     public void setRange(Prices prices) {
-        open = prices.open();
-        high = prices.high();
-        low = prices.low();
+        today.set(today.build().with(prices));
     }
 
     /** Sets the last price and that of the previous day after an amendment. 0 keeps a price. */
@@ -106,25 +89,26 @@ public final class DayStatistics {
     /** Ends the day and resets its statistics. */
     public void endDay() {
         previousClose = last;
-        open = 0;
-        high = 0;
-        low = 0;
-        volume = 0;
-        trades = 0;
-        turnover.set(0, 0);
+        today.begin(0);
     }
 
     /** Saves or loads the statistics. */
     public void transfer(Snapshot snapshot) {
-        open = snapshot.number("open", open);
-        high = snapshot.number("high", high);
-        low = snapshot.number("low", low);
+        Day day = copy();
+        long open = snapshot.number("open", day.open());
+        long high = snapshot.number("high", day.high());
+        long low = snapshot.number("low", day.low());
         last = snapshot.number("last", last);
         previousClose = snapshot.number("previous close", previousClose);
-        volume = snapshot.number("volume", volume);
-        trades = snapshot.number("trades", trades);
+        long volume = snapshot.number("volume", day.volume());
+        long trades = snapshot.number("trades", day.trades());
+        WideSum turnover = new WideSum();
         turnover.set(
-                snapshot.number("turnover", turnover.upperHalf()), snapshot.number("turnover", turnover.longValue()));
+                snapshot.number("turnover", day.turnover().shiftRight(Long.SIZE).longValue()),
+                snapshot.number("turnover", day.turnover().longValue()));
+        if (snapshot.isLoading()) {
+            today.set(new Candle(0, new Prices(open, high, low, last), volume, turnover.value(), trades));
+        }
     }
 
     /** Sets the last price, if nothing else is known. */
@@ -134,6 +118,16 @@ public final class DayStatistics {
 
     /** An immutable copy of the statistics. */
     public Day copy() {
-        return new Day(open, high, low, last, previousClose, volume, turnover.value(), trades);
+        Candle day = today.build();
+        Prices prices = day.prices();
+        return new Day(
+                prices.open(),
+                prices.high(),
+                prices.low(),
+                last,
+                previousClose,
+                day.volume(),
+                day.turnover(),
+                day.trades());
     }
 }

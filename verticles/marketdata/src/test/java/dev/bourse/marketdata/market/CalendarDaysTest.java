@@ -12,7 +12,7 @@ import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.schedule.SchedulePlanner;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.marketdata.candle.Candle;
+import dev.bourse.market.candle.Candle;
 import dev.bourse.marketdata.trade.DayStatistics;
 import java.math.BigInteger;
 import java.time.Instant;

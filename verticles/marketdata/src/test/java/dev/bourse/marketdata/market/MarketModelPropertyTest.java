@@ -9,10 +9,10 @@ import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.market.bar.Period;
-import dev.bourse.marketdata.candle.Candle;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.Prices;
 import dev.bourse.marketdata.candle.CandleRing;
 import dev.bourse.marketdata.trade.DayStatistics.Day;
-import dev.bourse.marketdata.trade.Prices;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -177,8 +177,7 @@ class MarketModelPropertyTest {
                             inside.stream().mapToLong(Match::price).min().orElseThrow(),
                             inside.getLast().price),
                     inside.stream().mapToLong(Match::quantity).sum(),
-                    0,
-                    sum(inside).longValueExact(),
+                    sum(inside),
                     inside.size())));
             return candles;
         }

@@ -2,6 +2,9 @@ package dev.bourse.reporting.model;
 
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.exchange.state.Timelines;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.CandleBuilder;
+import dev.bourse.market.candle.Prices;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -75,7 +78,7 @@ public final class RowBatch {
     private final Set<ReportedOrder> accepted = new LinkedHashSet<>();
     private final Set<ReportedOrder> orders = new LinkedHashSet<>();
     private final Map<AccountAsset, Long> balances = new HashMap<>();
-    private final Map<InstrumentMinute, MinuteCandle> candles = new LinkedHashMap<>();
+    private final Map<InstrumentMinute, CandleBuilder> candles = new LinkedHashMap<>();
     private final Set<Long> days = new TreeSet<>();
     private Optional<Rows> statedBalances = Optional.empty();
     private Optional<Rows> acceptedRows = Optional.empty();
@@ -252,8 +255,13 @@ public final class RowBatch {
     public Rows candles() {
         Rows rows = new Rows(
                 Long.class, Integer.class, Long.class, Long.class, Long.class, Long.class, Long.class, Integer.class);
-        candles.forEach(
-                (of, candle) -> candle.write(rows.put(of.minute * MINUTE).put(of.instrument)));
+        candles.forEach((of, trades) -> {
+            Candle candle = trades.build();
+            Prices prices = candle.prices();
+            rows.put(of.minute * MINUTE).put(of.instrument);
+            rows.put(prices.open()).put(prices.high()).put(prices.low()).put(prices.close());
+            rows.put(candle.volume()).put(Math.toIntExact(candle.trades()));
+        });
         return rows;
     }
 
@@ -304,8 +312,7 @@ public final class RowBatch {
     }
 
     void trade(int instrument, long price, long quantity) {
-        candles.computeIfAbsent(
-                        new InstrumentMinute(instrument, Math.floorDiv(time, MINUTE)), fresh -> new MinuteCandle(price))
+        candles.computeIfAbsent(new InstrumentMinute(instrument, Math.floorDiv(time, MINUTE)), _ -> new CandleBuilder())
                 .add(price, quantity);
     }
 
@@ -316,9 +323,9 @@ public final class RowBatch {
                 .put(instrument)
                 .put(change.divisor())
                 .put(factor);
-        MinuteCandle candle = candles.get(new InstrumentMinute(instrument, Math.floorDiv(change.time(), MINUTE)));
+        CandleBuilder candle = candles.get(new InstrumentMinute(instrument, Math.floorDiv(change.time(), MINUTE)));
         if (candle != null) {
-            candle.refine(factor);
+            candle.set(candle.build().refined(factor));
         }
     }
 

@@ -3,10 +3,10 @@ package dev.bourse.sandbox.market;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.Period;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.Prices;
 import dev.bourse.market.simulation.Simulation;
-import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.candle.CandlePast;
-import dev.bourse.marketdata.trade.Prices;
 import dev.bourse.simulator.FlowInstrument;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -67,8 +67,7 @@ final class InventedCandles implements CandlePast {
                         ticks.applyAsLong(prices.low()),
                         ticks.applyAsLong(prices.close())),
                 count(bar.totals().volume(), of.lot()).longValue(),
-                turnover.shiftRight(Long.SIZE).longValue(),
-                turnover.longValue(),
+                turnover,
                 bar.totals().trades());
     }
 

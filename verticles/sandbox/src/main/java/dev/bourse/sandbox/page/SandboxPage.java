@@ -7,7 +7,7 @@ import dev.bourse.gateway.EmbeddedGateway;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.marketdata.EmbeddedMarketData;
-import dev.bourse.platform.bus.CandleRequest;
+import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.cluster.LocalNode;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.HostPort;
@@ -49,7 +49,7 @@ public final class SandboxPage {
     private final Vertx vertx = DedicatedVertx.startWithoutFiles(NAME, WORKERS);
     private final Node node = LocalNode.of(NAME, vertx, new Partitions(1), Universe.EMPTY, telemetry, Clock.SYSTEM);
     private final SandboxMarket market;
-    private final EarlierCandles candles;
+    private final EarlierBars bars;
     private final RecentOutputs outputs;
     private final WebGroup web;
     private final List<Group> groups;
@@ -58,7 +58,7 @@ public final class SandboxPage {
     /** Nothing runs before {@link #start}. */
     public SandboxPage(SandboxMarket market, EmbeddedGateway gateway, EmbeddedMarketData marketData) {
         this.market = market;
-        candles = new EarlierCandles(marketData, market.limits().calendar());
+        bars = new EarlierBars(marketData, market.limits().calendar());
         outputs = new RecentOutputs(market);
         SandboxRun run = new SandboxRun(UUID.randomUUID().toString(), () -> market.now() * 1_000);
         web = new WebGroup(new OwnUpstreams(gateway, marketData.port(), market.simulation(), run));
@@ -88,7 +88,7 @@ public final class SandboxPage {
         all.putAll(ofMarket);
         Settings settings = Settings.of(all);
         Future<?> deployed = vertx.eventBus()
-                .consumer(CandleRequest.ADDRESS, candles::answer)
+                .consumer(BarRequest.ADDRESS, bars::answer)
                 .completion();
         for (Group group : groups) {
             deployed = deployed.compose(before -> group.deploy(node, settings));

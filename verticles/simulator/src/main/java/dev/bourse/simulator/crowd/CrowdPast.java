@@ -24,13 +24,13 @@ import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * The candles of the ten years before a crowd began. They come from the crowd's model without its book: the walks of
+ * The bars of the ten years before a crowd began. They come from the crowd's model without its book: the walks of
  * market, sector and stock with their volatilities, the pace of the day, and each stock's activity. All periods show
- * the same course, which ends at the opening price. Candles are computed on request. Safe for all threads.
+ * the same course, which ends at the opening price. Bars are computed on request. Safe for all threads.
  */
 public final class CrowdPast {
     private static final Duration REACH = Duration.ofDays(3_653);
-    /** Real candles below a minute are not kept for long. After a longer gap, the invented ones would not join them. */
+    /** Real bars below a minute are not kept for long. After a longer gap, the invented ones would not join them. */
     private static final Duration LONGEST_GAP = Duration.ofMinutes(1);
 
     private static final int SAMPLES = 12;
@@ -49,7 +49,7 @@ public final class CrowdPast {
     private final Map<String, Course> courses = new HashMap<>();
     private final TradingCalendar calendar;
     private final Instant start;
-    /** The starts of the first real candles. They open at the opening price, so the past must pass through it there. */
+    /** The starts of the first real bars. They open at the opening price, so the past must pass through it there. */
     private final NavigableSet<Long> anchors = new TreeSet<>();
     /** The dates by their starts, as far back as they were needed. */
     private final NavigableMap<Long, PastDay> days = new TreeMap<>();
@@ -80,10 +80,10 @@ public final class CrowdPast {
     }
 
     /**
-     * Invents up to {@code limit} candles, oldest first. There are none of other symbols, and no bars of activity.
+     * Invents up to {@code limit} bars, oldest first. There are none of other symbols, and no bars of activity.
      *
-     * @param next the oldest real candle, which the invented ones join
-     * @param before only candles that start before this time, in microseconds since 1970
+     * @param next the oldest real bar, which the invented ones join
+     * @param before only bars that start before this time, in microseconds since 1970
      */
     public List<Bar> bars(String symbol, BarSize period, Optional<Bar> next, long before, int limit) {
         Course course = courses.get(symbol);
@@ -101,7 +101,7 @@ public final class CrowdPast {
         LongUnaryOperator prices = time -> time == end && open.isPresent() ? open.get() : ticksAt(course, time);
         return intervals(period, Math.ceilDiv(Math.min(end, before), 1_000), limit).reversed().stream()
                 .map(interval ->
-                        candle(course, prices, DayShape.micros(interval.start()), DayShape.micros(interval.end())))
+                        bar(course, prices, DayShape.micros(interval.start()), DayShape.micros(interval.end())))
                 .toList();
     }
 
@@ -149,14 +149,14 @@ public final class CrowdPast {
         return Math.max(1, Math.round(course.stock().instrument().referencePrice() * factor));
     }
 
-    private Bar candle(Course course, LongUnaryOperator prices, long from, long to) {
+    private Bar bar(Course course, LongUnaryOperator prices, long from, long to) {
         LongSummaryStatistics ticks = new LongSummaryStatistics();
         for (int sample = 0; sample <= SAMPLES; sample++) {
             ticks.accept(prices.applyAsLong(from + (to - from) * sample / SAMPLES));
         }
         long open = prices.applyAsLong(from);
         long close = prices.applyAsLong(to);
-        // A candle with a clear direction has more volume, most of it in that direction.
+        // A bar with a clear direction has more volume, most of it in that direction.
         double direction = (close - open) / (ticks.getMax() - ticks.getMin() + 1.0);
         double minutes = minutesBefore(from) - minutesBefore(to);
         double scatter = Math.clamp(2 / Math.sqrt(60 * minutes * course.stock().activity()), 0.2, 0.9);

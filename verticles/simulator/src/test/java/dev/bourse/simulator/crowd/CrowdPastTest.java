@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The candles of the time before a crowd began. */
+/** The bars of the time before a crowd began. */
 class CrowdPastTest {
     private static final Instant START = Instant.parse("2026-11-23T14:33:21Z");
     private static final long NOW = Long.MAX_VALUE;
@@ -24,8 +24,8 @@ class CrowdPastTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1s", "1m", "5m", "1h", "1d", "1w", "1mo"})
-    void candlesLeadToTheOpeningPriceWithoutAGap(String period) {
-        List<Bar> bars = candles(period, NOW, 100);
+    void barsLeadToTheOpeningPriceWithoutAGap(String period) {
+        List<Bar> bars = bars(period, NOW, 100);
 
         assertThat(bars).hasSize(100);
         assertThat(bars.getLast().end()).isLessThanOrEqualTo(micros(START));
@@ -39,15 +39,15 @@ class CrowdPastTest {
 
     @Test
     void aDayOpensAndClosesWithItsHours() {
-        Bar day = candles("1d", NOW, 3).getFirst();
-        List<Bar> hours = candles("1h", day.end(), 24);
+        Bar day = bars("1d", NOW, 3).getFirst();
+        List<Bar> hours = bars("1h", day.end(), 24);
 
         assertThat(range(hours.getFirst()).open()).isEqualTo(range(day).open());
         assertThat(range(hours.getLast()).close()).isEqualTo(range(day).close());
     }
 
     @Test
-    void theLastInventedCandleClosesWhereTheFirstRealOneOpens() {
+    void theLastInventedBarClosesWhereTheFirstRealOneOpens() {
         Bar last = beforeRealSecond(START.plusSeconds(4)).getLast();
 
         assertThat(last.end()).isEqualTo(micros(START.plusSeconds(4)));
@@ -55,21 +55,21 @@ class CrowdPastTest {
     }
 
     @Test
-    void nothingIsInventedInPlaceOfRealCandlesThatAreNoLongerKept() {
+    void nothingIsInventedInPlaceOfRealBarsThatAreNoLongerKept() {
         assertThat(beforeRealSecond(START.plusSeconds(3_600))).isEmpty();
     }
 
     @Test
     void nothingIsInventedForOtherInstrumentsOrForBarsOfActivity() {
         assertThat(past.bars("REAL", BarSize.MINUTE, Optional.empty(), NOW, 5)).isEmpty();
-        assertThat(candles("500t", NOW, 5)).isEmpty();
+        assertThat(bars("500t", NOW, 5)).isEmpty();
     }
 
     @Test
-    void aClosedMarketHasNoCandles() {
+    void aClosedMarketHasNoBars() {
         past = new CrowdPast(scenario, 1, TradingCalendar.of(TradingCalendar.US_EQUITIES), START);
 
-        List<Bar> minutes = candles("1m", NOW, 4);
+        List<Bar> minutes = bars("1m", NOW, 4);
 
         assertThat(minutes.get(0).end()).isLessThanOrEqualTo(micros(Instant.parse("2026-11-20T21:00:00Z")));
         assertThat(minutes.get(1).start()).isEqualTo(micros(Instant.parse("2026-11-23T14:30:00Z")));
@@ -79,7 +79,7 @@ class CrowdPastTest {
     void thePastMovesAndTradesAsMuchAsTheCrowd() {
         past = new CrowdPast(scenario, 1, TradingCalendar.of(TradingCalendar.US_EQUITIES), START);
 
-        List<Bar> halfHours = candles("30m", NOW, 13 * 40);
+        List<Bar> halfHours = bars("30m", NOW, 13 * 40);
 
         double variance = halfHours.stream()
                 .map(CrowdPastTest::range)
@@ -95,11 +95,11 @@ class CrowdPastTest {
 
     @Test
     void anotherSeedHasAnotherPast() {
-        List<Bar> first = candles("1d", NOW, 5);
+        List<Bar> first = bars("1d", NOW, 5);
 
         past = new CrowdPast(scenario, 2, TradingCalendar.of(TradingCalendar.CONTINUOUS), START);
 
-        assertThat(candles("1d", NOW, 5)).doesNotContainAnyElementsOf(first);
+        assertThat(bars("1d", NOW, 5)).doesNotContainAnyElementsOf(first);
     }
 
     private static double volume(List<Bar> halfHours, int ofDay) {
@@ -111,7 +111,7 @@ class CrowdPastTest {
 
     private List<Bar> beforeRealSecond(Instant time) {
         BigDecimal price = new BigDecimal("22.35");
-        Bar.Totals any = candles("1s", NOW, 1).getFirst().totals();
+        Bar.Totals any = bars("1s", NOW, 1).getFirst().totals();
         Bar real = new Bar(
                 micros(time),
                 micros(time.plusSeconds(1)),
@@ -120,7 +120,7 @@ class CrowdPastTest {
         return past.bars("AERO01", BarSize.parse("1s"), Optional.of(real), NOW, 5);
     }
 
-    private List<Bar> candles(String period, long before, int limit) {
+    private List<Bar> bars(String period, long before, int limit) {
         return past.bars("AERO01", BarSize.parse(period), Optional.empty(), before, limit);
     }
 

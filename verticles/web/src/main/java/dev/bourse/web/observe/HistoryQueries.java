@@ -6,7 +6,7 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.bus.BarJson;
-import dev.bourse.platform.bus.CandleRequest;
+import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.bus.SignalRequest;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
@@ -23,7 +23,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Adds candles and signals of the history to those that the analysis has. Without a history, or if it does not answer
+ * Adds bars and signals of the history to those that the analysis has. Without a history, or if it does not answer
  * in time, there are no older ones. Call it on the clients' context. The answers arrive on the same context.
  */
 public final class HistoryQueries {
@@ -42,24 +42,24 @@ public final class HistoryQueries {
     }
 
     /**
-     * Returns up to {@code limit} candles. After a restart of the whole cluster, the analysis has only a part of its
-     * oldest candle. Then that candle comes from the history, too.
+     * Returns up to {@code limit} bars. After a restart of the whole cluster, the analysis has only a part of its
+     * oldest bar. Then that bar comes from the history, too.
      *
-     * @param analysed the candles of the analysis, oldest first
-     * @param end only candles that start before this time in microseconds
+     * @param analysed the bars of the analysis, oldest first
+     * @param end only bars that start before this time in microseconds
      */
-    public Future<List<Bar>> candlesBefore(
+    public Future<List<Bar>> barsBefore(
             Instrument instrument, BarSize period, int limit, List<Bar> analysed, long end) {
         List<Bar> newest = analysed.stream().filter(bar -> bar.start() < end).toList();
         int known = newest.size();
         if (known >= limit || !period.isTime()) {
             return Future.succeededFuture(newest);
         }
-        long endMillis = end == Long.MAX_VALUE ? CandleRequest.NOW : Math.ceilDiv(end, 1_000);
+        long endMillis = end == Long.MAX_VALUE ? BarRequest.NOW : Math.ceilDiv(end, 1_000);
         long before = known < 2 ? endMillis : newest.get(1).start() / 1_000;
-        CandleRequest request = CandleRequest.of(instrument, period, before, limit - Math.max(0, known - 1));
+        BarRequest request = BarRequest.of(instrument, period, before, limit - Math.max(0, known - 1));
         return this.<JsonObject, List<Bar>>send(
-                CandleRequest.ADDRESS,
+                BarRequest.ADDRESS,
                 request.json(),
                 answer -> join(BarJson.decode(answer.getJsonArray("bars")), newest),
                 newest);
@@ -106,7 +106,7 @@ public final class HistoryQueries {
                 .toList();
     }
 
-    /** Joins the candles. Of two with the same start, the one with more trades is complete. */
+    /** Joins the bars. Of two with the same start, the one with more trades is complete. */
     static List<Bar> join(List<Bar> older, List<Bar> newer) {
         if (newer.isEmpty()) {
             return older;

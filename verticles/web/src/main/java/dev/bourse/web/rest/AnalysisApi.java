@@ -255,12 +255,12 @@ public final class AnalysisApi {
                 parameter(request, "indicators", Indicator::parseAll).orElse(List.of());
         int limit = request.number("limit", 300);
         int needed = limit + (indicators.isEmpty() ? 0 : Indicator.WARM_UP_BARS);
-        long end = request.whole("endTime", CandleLookup.NOW);
+        long end = request.whole("endTime", BarLookup.NOW);
         Optional<Simulation> inventor = simulation
                 .get()
                 .filter(present ->
                         request.text("simulated").map(Boolean::parseBoolean).orElse(false));
-        return new CandleLookup(vertx, owners, history, inventor)
+        return new BarLookup(vertx, owners, history, inventor)
                 .before(instrument, period, needed, end)
                 .compose(found -> vertx.executeBlocking(
                         () -> AnalysisDocuments.candles(

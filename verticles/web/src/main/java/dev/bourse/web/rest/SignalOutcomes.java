@@ -51,9 +51,9 @@ record SignalOutcomes(Vertx vertx, OwnerQueries owners, HistoryQueries history) 
         int count = (int) Math.min(MAX_CANDLES, Math.ceilDiv(until - oldest, SignalOutcome.MINUTE));
         return count == 0
                 ? Future.succeededFuture(List.of())
-                : new CandleLookup(vertx, owners, history, Optional.empty())
+                : new BarLookup(vertx, owners, history, Optional.empty())
                         .before(instrument, BarSize.MINUTE, count, AnalysisDocuments.micros(until))
-                        .map(CandleLookup.Found::real);
+                        .map(BarLookup.Found::real);
     }
 
     private static JsonObject document(List<Signal> signals, List<Bar> candles, long until) {

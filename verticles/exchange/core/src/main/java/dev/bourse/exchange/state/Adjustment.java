@@ -2,6 +2,7 @@ package dev.bourse.exchange.state;
 
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
+import dev.bourse.market.candle.Candle;
 
 /**
  * How a split or a dividend changes the quantities and prices of an instrument. A result that would exceed
@@ -54,6 +55,16 @@ public record Adjustment(long newShares, long oldShares, long priceCut) {
     /** Converts a price, rounded up. The result may be 0 or less. */
     public long priceUp(long before) {
         return scale(before, oldShares, newShares, newShares - 1) - priceCut;
+    }
+
+    /** Converts a candle into new shares. Its prices are rounded down and its volume up, and the turnover stays. */
+    public Candle candle(Candle before) {
+        return new Candle(
+                before.start(),
+                before.prices().map(this::pastPrice),
+                quantityUp(before.volume()),
+                before.turnover(),
+                before.trades());
     }
 
     private static long scale(long value, long times, long by, long extra) {

@@ -7,18 +7,18 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * A request to the history for candles that the analysis does not have. The answer has the field {@code bars} in the
+ * A request to the history for bars that the analysis does not have. The answer has the field {@code bars} in the
  * form of {@link BarJson}, oldest first.
  *
  * @param symbol the instrument
- * @param period the length of a candle
- * @param before only candles that start before this time in milliseconds, or {@link #NOW}
- * @param limit most candles. The newest are sent
+ * @param period the length of a bar
+ * @param before only bars that start before this time in milliseconds, or {@link #NOW}
+ * @param limit most bars. The newest are sent
  * @param priceDecimals fewest decimals of the prices
  * @param sizeDecimals fewest decimals of the volume
  * @param formerSymbols the symbols under which older ticks are recorded
  */
-public record CandleRequest(
+public record BarRequest(
         String symbol,
         BarSize period,
         long before,
@@ -28,17 +28,17 @@ public record CandleRequest(
         List<String> formerSymbols) {
     /** The address of the history on the event bus. */
     public static final String ADDRESS = "history.candles";
-    /** Selects the newest candles. */
+    /** Selects the newest bars. */
     public static final long NOW = Long.MAX_VALUE;
 
     /** A request for an instrument that has never had another symbol. */
-    public CandleRequest(String symbol, BarSize period, long before, int limit, int priceDecimals, int sizeDecimals) {
+    public BarRequest(String symbol, BarSize period, long before, int limit, int priceDecimals, int sizeDecimals) {
         this(symbol, period, before, limit, priceDecimals, sizeDecimals, List.of());
     }
 
     /** A request for an instrument. */
-    public static CandleRequest of(Instrument instrument, BarSize period, long before, int limit) {
-        return new CandleRequest(
+    public static BarRequest of(Instrument instrument, BarSize period, long before, int limit) {
+        return new BarRequest(
                 instrument.symbol(),
                 period,
                 before,
@@ -49,8 +49,8 @@ public record CandleRequest(
     }
 
     /** Reads the message of {@link #json}. */
-    public static CandleRequest of(JsonObject message) {
-        return new CandleRequest(
+    public static BarRequest of(JsonObject message) {
+        return new BarRequest(
                 message.getString("symbol"),
                 BarSize.parse(message.getString("period")),
                 message.getLong("before"),

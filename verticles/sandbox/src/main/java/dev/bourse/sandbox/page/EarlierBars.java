@@ -4,13 +4,13 @@ import dev.bourse.exchange.book.InstrumentDefinition;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.candle.Candle;
+import dev.bourse.market.candle.Prices;
 import dev.bourse.marketdata.EmbeddedMarketData;
-import dev.bourse.marketdata.candle.Candle;
 import dev.bourse.marketdata.candle.CandleRing;
 import dev.bourse.marketdata.market.InstrumentMarket;
-import dev.bourse.marketdata.trade.Prices;
 import dev.bourse.platform.bus.BarJson;
-import dev.bourse.platform.bus.CandleRequest;
+import dev.bourse.platform.bus.BarRequest;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 /**
  * Answers in place of the history, from market data. So a chart has no gap before the first trade that was analysed.
  */
-record EarlierCandles(EmbeddedMarketData marketData, TradingCalendar calendar) {
+record EarlierBars(EmbeddedMarketData marketData, TradingCalendar calendar) {
     private static final int UNAVAILABLE = 503;
 
     void answer(Message<JsonObject> message) {
-        CandleRequest request = CandleRequest.of(message.body());
+        BarRequest request = BarRequest.of(message.body());
         marketData
                 .ask(model -> model.instrument(request.symbol())
                         .flatMap(instrument -> Period.ofWord(request.period().toString())
@@ -37,7 +37,7 @@ record EarlierCandles(EmbeddedMarketData marketData, TradingCalendar calendar) {
                         failure -> message.fail(UNAVAILABLE, failure.getMessage()));
     }
 
-    private List<Bar> bars(InstrumentMarket instrument, Period period, CandleRequest request) {
+    private List<Bar> bars(InstrumentMarket instrument, Period period, BarRequest request) {
         CandleRing ring = instrument.candles().ring(period);
         return IntStream.range(0, ring.size())
                 .mapToObj(ring::newest)
@@ -48,7 +48,7 @@ record EarlierCandles(EmbeddedMarketData marketData, TradingCalendar calendar) {
                 .reversed();
     }
 
-    private Bar bar(InstrumentDefinition of, Period period, Candle candle, CandleRequest request) {
+    private Bar bar(InstrumentDefinition of, Period period, Candle candle, BarRequest request) {
         LongFunction<BigDecimal> price = ticks -> scaled(of.price(ticks), request.priceDecimals());
         Prices ticks = candle.prices();
         Bar.Prices prices = new Bar.Prices(

@@ -13,30 +13,30 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds candles in the analysis, then in the history, then in the simulation. REST and the charts of frames both use
+ * Finds bars in the analysis, then in the history, then in the simulation. REST and the charts of frames both use
  * it, so that their indicators form one line. Used on the clients' context.
  *
- * @param simulation empty if no candles may be invented
+ * @param simulation empty if no bars may be invented
  */
-public record CandleLookup(Vertx vertx, OwnerQueries owners, HistoryQueries history, Optional<Simulation> simulation) {
-    /** The end that selects the newest candles. */
+public record BarLookup(Vertx vertx, OwnerQueries owners, HistoryQueries history, Optional<Simulation> simulation) {
+    /** The end that selects the newest bars. */
     public static final long NOW = Long.MAX_VALUE;
 
-    /** With an end time, this many of the newest candles of the analysis are searched. */
+    /** With an end time, this many of the newest bars of the analysis are searched. */
     private static final int SEARCHED_BARS = 5_000;
 
-    /** Candles, oldest first. */
+    /** Bars, oldest first. */
     public record Found(List<Bar> invented, List<Bar> real) {
-        /** The invented candles, followed by the real ones. */
+        /** The invented bars, followed by the real ones. */
         public List<Bar> all() {
             return Stream.concat(invented.stream(), real.stream()).toList();
         }
     }
 
-    /** Finds at least {@code count} candles before a time in microseconds, if there are so many. */
+    /** Finds at least {@code count} bars before a time in microseconds, if there are so many. */
     public Future<Found> before(Instrument instrument, BarSize period, int count, long end) {
         return owners.bars(instrument.id(), period, end == NOW ? count : Math.max(count, SEARCHED_BARS))
-                .compose(newest -> history.candlesBefore(instrument, period, count, newest, end))
+                .compose(newest -> history.barsBefore(instrument, period, count, newest, end))
                 .compose(real -> simulation
                         .map(market -> vertx.executeBlocking(
                                 () -> market.past(

@@ -10,7 +10,7 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.bus.BarJson;
-import dev.bourse.platform.bus.CandleRequest;
+import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -28,8 +28,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Answers requests for old candles on the event bus. Workers run the queries. */
-final class CandleQueries {
+/** Answers requests for old bars on the event bus. Workers run the queries. */
+final class BarQueries {
     private static final int FAILED = 500;
     /** Minutes that one request reads, 69 days of a market that never closes. */
     private static final int MAX_MINUTES = 100_000;
@@ -41,7 +41,7 @@ final class CandleQueries {
     private final QueryLimits limits;
     private final TradingCalendar calendar;
     private final MessageConsumer<JsonObject> consumer;
-    private final RecentAnswers<CandleRequest, JsonObject> answers;
+    private final RecentAnswers<BarRequest, JsonObject> answers;
 
     /** The sequence tells the ticks of the same millisecond apart. */
     private record RecordedSplit(long time, long sequence, long newShares, long oldShares) {
@@ -50,14 +50,14 @@ final class CandleQueries {
         }
     }
 
-    CandleQueries(Vertx vertx, HistoryDatabase database, QueryLimits limits, TradingCalendar calendar, Clock clock) {
+    BarQueries(Vertx vertx, HistoryDatabase database, QueryLimits limits, TradingCalendar calendar, Clock clock) {
         this.vertx = vertx;
         this.database = database;
         this.limits = new QueryLimits(limits.time(), limits.megabytes(), limits.threads(), MAX_MINUTES);
         this.calendar = calendar;
         this.answers =
                 new RecentAnswers<>(clock, answer -> answer.getJsonArray("bars").size());
-        this.consumer = vertx.eventBus().consumer(CandleRequest.ADDRESS, this::answer);
+        this.consumer = vertx.eventBus().consumer(BarRequest.ADDRESS, this::answer);
     }
 
     Future<Void> close() {
@@ -65,17 +65,17 @@ final class CandleQueries {
     }
 
     private void answer(Message<JsonObject> message) {
-        CandleRequest request = CandleRequest.of(message.body());
-        answers.get(request, () -> vertx.executeBlocking(() -> candles(request), false))
+        BarRequest request = BarRequest.of(message.body());
+        answers.get(request, () -> vertx.executeBlocking(() -> bars(request), false))
                 .onComplete(message::reply, failure -> message.fail(FAILED, String.valueOf(failure.getMessage())));
     }
 
     /** Blocks. */
-    JsonObject candles(CandleRequest request) throws IOException {
+    JsonObject bars(BarRequest request) throws IOException {
         if (!request.period().isMultipleOf(BarSize.MINUTE)) {
             return new JsonObject().put("bars", new JsonArray());
         }
-        // One candle more is read, to see that the oldest one is complete.
+        // One bar more is read, to see that the oldest one is complete.
         long asked =
                 Math.min(MAX_MINUTES, (request.limit() + 1L) * request.period().nominalMillis() / MINUTE_MILLIS);
         List<Bar> minutes = newestMinutes(HistorySql.BARS, request, asked);
@@ -102,15 +102,15 @@ final class CandleQueries {
         return new JsonObject().put("bars", BarJson.encode(join.newest(request.limit(), completeFrom)));
     }
 
-    private boolean hasTraded(CandleRequest request) throws IOException {
+    private boolean hasTraded(BarRequest request) throws IOException {
         return !rows("SELECT 1 FROM bars" + where(request) + " LIMIT 1").isEmpty();
     }
 
-    private static String where(CandleRequest request) {
+    private static String where(BarRequest request) {
         return " WHERE symbol IN (" + symbolsOldestFirst(request) + ")";
     }
 
-    private static String symbolsOldestFirst(CandleRequest request) {
+    private static String symbolsOldestFirst(BarRequest request) {
         return Stream.concat(request.formerSymbols().stream(), Stream.of(request.symbol()))
                 .map(HistorySql::quoted)
                 .collect(Collectors.joining(", "));
@@ -129,7 +129,7 @@ final class CandleQueries {
      * The bar of a split's minute mixes old and new shares. So it is replaced by a bar for the ticks on each side of
      * the split. Both lists of bars are newest first.
      */
-    private List<Bar> inNewShares(List<Bar> minutes, List<RecordedSplit> splits, String ticks, CandleRequest request)
+    private List<Bar> inNewShares(List<Bar> minutes, List<RecordedSplit> splits, String ticks, BarRequest request)
             throws IOException {
         List<Bar> parts = new ArrayList<>();
         long divided = Long.MIN_VALUE;
@@ -182,11 +182,11 @@ final class CandleQueries {
         return Long.parseLong(String.valueOf(cell));
     }
 
-    private List<Bar> newestMinutes(String bars, CandleRequest request, long count) throws IOException {
+    private List<Bar> newestMinutes(String bars, BarRequest request, long count) throws IOException {
         List<Bar> minutes = new ArrayList<>();
         String sql = "SELECT epoch_us(time), open, high, low, close, volume, buy_volume, sell_volume, turnover, trades"
                 + " FROM " + bars + where(request)
-                + (request.before() == CandleRequest.NOW
+                + (request.before() == BarRequest.NOW
                         ? ""
                         : " AND time < make_timestamp(" + request.before() + " * 1000)")
                 + " ORDER BY time DESC, list_position([" + symbolsOldestFirst(request) + "], symbol) DESC LIMIT "
@@ -195,7 +195,7 @@ final class CandleQueries {
         return minutes;
     }
 
-    private static Bar minute(List<@Nullable Object> row, CandleRequest request) {
+    private static Bar minute(List<@Nullable Object> row, BarRequest request) {
         List<BigDecimal> sizes = decimals(row.subList(5, 8), request.sizeDecimals());
         Optional<Bar.Prices> prices = Optional.of(row.subList(1, 5))
                 .filter(cells -> cells.stream().allMatch(Objects::nonNull))
