@@ -24,6 +24,7 @@ import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
+import dev.bourse.exchange.state.ExchangeTrade;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.files.record.InstrumentDirectory;
@@ -247,12 +248,9 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
     @Override
     public void onVersionSwitched(VersionSwitchedDecoder event) {}
 
-    /** Uses the output of the resting order. In an auction both orders rest, so it uses that of the seller. */
     @Override
     public void onExecuted(ExecutedDecoder event) {
-        boolean isTrade = event.liquidity() == Liquidity.MAKER
-                || (event.liquidity() == Liquidity.AUCTION && event.side() == Side.SELL);
-        if (!isTrade) {
+        if (!ExchangeTrade.isCountedBy(event)) {
             return;
         }
         TradeScale scale = scale(event.instrumentId());

@@ -1,5 +1,6 @@
 package dev.bourse.reporting.live;
 
+import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.protocol.ActionChangedDecoder;
 import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.AllocatedDecoder;
@@ -10,7 +11,6 @@ import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
-import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.ListingListener;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
@@ -34,9 +34,11 @@ import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
+import dev.bourse.exchange.state.ExchangeTrade;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.market.snapshot.SnapshotException;
+import dev.bourse.reporting.rule.TradeSide;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
@@ -52,9 +54,6 @@ import org.jspecify.annotations.Nullable;
  * must arrive in the order of their numbers. Used by one thread.
  */
 public final class Replica implements ExchangeModel, ListingListener, OrderListener, TradeListener, BalanceListener {
-    /** The exchange's own account, which receives the fees. */
-    private static final int EXCHANGE = 0;
-
     private final OutputDecoder decoder = new OutputDecoder(this);
     private final Map<Integer, ReplicaAsset> assets = new LinkedHashMap<>();
     private final Map<Integer, ReplicaInstrument> instruments = new LinkedHashMap<>();
@@ -283,12 +282,9 @@ public final class Replica implements ExchangeModel, ListingListener, OrderListe
     public void onExecuted(ExecutedDecoder event) {
         orders.change(event.orderId(), event.remaining());
         ReplicaInstrument instrument = instrument(event.instrumentId());
-        boolean buy = event.side() == Side.BUY;
-        settle(event.accountId(), instrument, buy, event.quantity(), event.value(), event.fee());
-        account(EXCHANGE).add(instrument.quote.id(), event.fee());
-        boolean countsAsTrade =
-                event.liquidity() == Liquidity.MAKER || (event.liquidity() == Liquidity.AUCTION && !buy);
-        if (countsAsTrade) {
+        settle(TradeSide.of(event));
+        account(Accounts.EXCHANGE).add(instrument.quote.id(), event.fee());
+        if (ExchangeTrade.isCountedBy(event)) {
             instrument.trade(time, event.price(), event.quantity(), event.value());
         }
     }
@@ -303,20 +299,14 @@ public final class Replica implements ExchangeModel, ListingListener, OrderListe
 
     @Override
     public void onAllocated(AllocatedDecoder event) {
-        settle(
-                event.accountId(),
-                instrument(event.instrumentId()),
-                event.side() == Side.BUY,
-                event.quantity(),
-                event.value(),
-                event.fee());
+        settle(TradeSide.of(event));
     }
 
-    private void settle(int id, ReplicaInstrument instrument, boolean buy, long lots, long value, long fee) {
-        AccountPosition account = account(id);
-        long base = Math.multiplyExact(lots, instrument.lotBaseUnits());
-        account.add(instrument.base.id(), buy ? base : -base);
-        account.add(instrument.quote.id(), (buy ? -value : value) - fee);
+    private void settle(TradeSide side) {
+        ReplicaInstrument instrument = instrument(side.instrument());
+        AccountPosition account = account(side.account());
+        account.add(instrument.base.id(), side.baseChange(instrument.lotBaseUnits()));
+        account.add(instrument.quote.id(), side.quoteChange());
     }
 
     AccountPosition account(int id) {

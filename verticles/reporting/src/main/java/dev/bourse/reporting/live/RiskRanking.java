@@ -1,5 +1,6 @@
 package dev.bourse.reporting.live;
 
+import dev.bourse.exchange.account.Accounts;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -15,7 +16,6 @@ import org.agrona.collections.Int2ObjectHashMap;
 final class RiskRanking {
     private static final BigInteger WHOLE_BPS = BigInteger.valueOf(10_000);
     private static final BigInteger ROUND_UP = BigInteger.valueOf(9_999);
-    private static final int EXCHANGE = 0;
 
     /** Lowest risk first, because the lowest one is dropped when the ranking is full. */
     private static final Comparator<RiskRow> LOWEST_FIRST =
@@ -46,7 +46,7 @@ final class RiskRanking {
     List<RiskRow> top(Int2ObjectHashMap<AccountPosition> accounts, int limit) {
         PriorityQueue<RiskRow> top = new PriorityQueue<>(LOWEST_FIRST);
         accounts.forEachInt((id, account) -> {
-            if (id != EXCHANGE) {
+            if (id != Accounts.EXCHANGE) {
                 top.add(row(id, account));
                 if (top.size() > limit) {
                     top.remove();

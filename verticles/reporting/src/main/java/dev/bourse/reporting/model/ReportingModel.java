@@ -14,7 +14,6 @@ import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.JournalListener;
-import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.ListingListener;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
@@ -38,11 +37,13 @@ import dev.bourse.exchange.state.Adjustment;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.ExchangeTrade;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.exchange.state.Timeline;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.reporting.rule.TradeSide;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -397,7 +398,7 @@ public final class ReportingModel
         order.filled += event.quantity();
         order.value = Math.addExact(order.value, event.value());
         addExecution(event, order.buy);
-        if (event.liquidity() == Liquidity.MAKER || (event.liquidity() == Liquidity.AUCTION && !order.buy)) {
+        if (ExchangeTrade.isCountedBy(event)) {
             batch.trade(order.instrument, event.price(), event.quantity());
         }
         if (event.remaining() == 0) {
@@ -425,7 +426,7 @@ public final class ReportingModel
                 .put(event.fee());
         openMatch = second ? 0 : event.matchId();
         openMatchAccount = event.accountId();
-        settle(event.accountId(), event.instrumentId(), buy, event.quantity(), event.value(), event.fee());
+        settle(TradeSide.of(event));
     }
 
     /** An allocation has no order, and its average price is no number of ticks. The fees of its sides add up to 0. */
@@ -445,16 +446,15 @@ public final class ReportingModel
                 .put(event.value())
                 .put(event.fee());
         openMatch = openMatch == 0 ? event.allocationId() : 0;
-        settle(event.accountId(), event.instrumentId(), buy, event.quantity(), event.value(), event.fee());
+        settle(TradeSide.of(event));
     }
 
-    private void settle(int account, int instrumentId, boolean buy, long lots, long value, long fee) {
-        TradedInstrument instrument = instrument(instrumentId);
-        long base = Math.multiplyExact(lots, instrument.lotBaseUnits());
-        batch.own(account, instrument.base(), buy ? base : -base);
-        batch.own(account, instrument.quote(), (buy ? -value : value) - fee);
-        if (fee != 0) {
-            batch.own(Accounts.EXCHANGE, instrument.quote(), fee);
+    private void settle(TradeSide side) {
+        TradedInstrument instrument = instrument(side.instrument());
+        batch.own(side.account(), instrument.base(), side.baseChange(instrument.lotBaseUnits()));
+        batch.own(side.account(), instrument.quote(), side.quoteChange());
+        if (side.fee() != 0) {
+            batch.own(Accounts.EXCHANGE, instrument.quote(), side.fee());
         }
     }
 

@@ -1,6 +1,6 @@
 /**
- * The business rules of the reports that are not SQL: settlement dates. Trading dates and calendars flow in, results
- * flow out.
+ * The business rules of the reports that are not SQL: what a trade does to holdings and positions, and when it settles.
+ * Trades and calendars flow in, results flow out.
  */
 @NullMarked
 package dev.bourse.reporting.rule;

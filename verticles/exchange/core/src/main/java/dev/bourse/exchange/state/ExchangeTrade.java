@@ -3,6 +3,7 @@ package dev.bourse.exchange.state;
 import dev.bourse.exchange.protocol.AmendTradeDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.Side;
 
 /**
  * A trade as it was matched, whatever has happened to it since.
@@ -14,6 +15,15 @@ import dev.bourse.exchange.protocol.Liquidity;
  * @param seller the side that got the money
  */
 public record ExchangeTrade(long match, long time, int instrument, Party buyer, Party seller) {
+
+    /**
+     * Whether an execution is the one of its match's two that counts as the trade: that of the resting order, or that
+     * of the seller in an auction, where both rest.
+     */
+    public static boolean isCountedBy(ExecutedDecoder event) {
+        return event.liquidity() == Liquidity.MAKER
+                || (event.liquidity() == Liquidity.AUCTION && event.side() == Side.SELL);
+    }
 
     /**
      * One side of a trade.
