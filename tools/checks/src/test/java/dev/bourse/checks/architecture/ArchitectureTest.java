@@ -82,7 +82,7 @@ class ArchitectureTest {
         String backOffice = ROOT + ".gateway.backoffice..";
         ArchRuleDefinition.noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".binance..")
+                .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".dialect..", ROOT + ".binance..")
                 .and()
                 .resideOutsideOfPackages(ROOT + ".gateway", backOffice)
                 .should()
