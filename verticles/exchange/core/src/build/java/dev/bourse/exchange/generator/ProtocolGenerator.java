@@ -2,9 +2,9 @@ package dev.bourse.exchange.generator;
 
 import static java.util.stream.Collectors.joining;
 
-import dev.bourse.exchange.generator.Schema.Field;
-import dev.bourse.exchange.generator.Schema.Message;
-import dev.bourse.exchange.generator.Schema.Topic;
+import dev.bourse.exchange.generator.SbeSchema.Field;
+import dev.bourse.exchange.generator.SbeSchema.Message;
+import dev.bourse.exchange.generator.SbeSchema.Topic;
 import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
@@ -26,17 +26,17 @@ public final class ProtocolGenerator {
     private static final String CLEAR =
             "buffer.setMemory(0, MessageHeaderEncoder.ENCODED_LENGTH + $NameEncoder.BLOCK_LENGTH, (byte) 0);";
 
-    private final Schema schema;
+    private final SbeSchema schema;
     private final Path folder;
 
-    private ProtocolGenerator(Schema schema, Path root) {
+    private ProtocolGenerator(SbeSchema schema, Path root) {
         this.schema = schema;
         folder = root.resolve(schema.javaPackage().replace('.', '/'));
     }
 
     /** Takes the schema, and the root folder of the generated sources. */
     public static void main(String[] arguments) throws Exception {
-        new ProtocolGenerator(Schema.read(Path.of(arguments[0])), Path.of(arguments[1])).generate();
+        new ProtocolGenerator(SbeSchema.read(Path.of(arguments[0])), Path.of(arguments[1])).generate();
     }
 
     private void generate() throws IOException {

@@ -5,7 +5,7 @@ import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.Market;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.core.table.Schedule;
-import dev.bourse.exchange.core.table.Symbols;
+import dev.bourse.exchange.core.table.PackedSymbols;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.matching.SelfTradePrevention;
@@ -62,7 +62,7 @@ final class CoreExchangeState implements ExchangeState {
         }
         for (int i = 0; i < state.assets.count(); i++) {
             int id = state.assets.assetId(i);
-            String symbol = Symbols.text(state.assets.symbolFirst(id), state.assets.symbolLast(id));
+            String symbol = PackedSymbols.text(state.assets.symbolFirst(id), state.assets.symbolLast(id));
             visitor.asset(id, symbol, state.assets.decimals(id));
             visitor.approvalLimit(id, state.assets.approvalLimit(id));
         }

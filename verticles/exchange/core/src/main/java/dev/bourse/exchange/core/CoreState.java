@@ -11,7 +11,7 @@ import dev.bourse.exchange.core.admission.OrderCommands;
 import dev.bourse.exchange.core.admission.ReplaceAdmission;
 import dev.bourse.exchange.core.admission.ShortAdmission;
 import dev.bourse.exchange.core.command.AccountCommands;
-import dev.bourse.exchange.core.command.CalendarCommands;
+import dev.bourse.exchange.core.command.ScheduleCommands;
 import dev.bourse.exchange.core.command.CommandReader;
 import dev.bourse.exchange.core.command.Firms;
 import dev.bourse.exchange.core.command.FixSessions;
@@ -98,7 +98,7 @@ final class CoreState extends CoreTables {
     final AccountCommands accountCommands = new AccountCommands(numbering, assets, accounts, balances, accountLimits, capacities, shortPositions);
     final TickCommands tickCommands = new TickCommands(numbering, orders, contingent, money, settlement);
     final MarketCommands marketCommands = new MarketCommands(version, numbering, assets, capacities, instruments, markets, identity, orderIdRetention, store, listings, actions, phases, breaker, tickCommands);
-    final CalendarCommands calendars = new CalendarCommands(numbering, markets, days, timers);
+    final ScheduleCommands calendars = new ScheduleCommands(numbering, markets, days, timers);
     final TimelineCommands timelineCommands = new TimelineCommands(numbering, balances, identity, transfers, orders, settlement);
     final Firms firms = new Firms(numbering, accounts, capacities, identity);
     final FixSessions fixSessions = new FixSessions(numbering);

@@ -3,7 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.core.table.Market;
-import dev.bourse.exchange.core.table.Symbols;
+import dev.bourse.exchange.core.table.PackedSymbols;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
@@ -100,7 +100,7 @@ public final class CoreView {
 
     /** Returns an asset's symbol. */
     public String assetSymbol(int assetId) {
-        return Symbols.text(state.assets.symbolFirst(assetId), state.assets.symbolLast(assetId));
+        return PackedSymbols.text(state.assets.symbolFirst(assetId), state.assets.symbolLast(assetId));
     }
 
     /** Returns an asset's decimals. */

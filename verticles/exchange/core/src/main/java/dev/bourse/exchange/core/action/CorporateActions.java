@@ -7,7 +7,7 @@ import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.Markets;
-import dev.bourse.exchange.core.table.Symbols;
+import dev.bourse.exchange.core.table.PackedSymbols;
 import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.ActionState;
 import dev.bourse.exchange.protocol.CancelActionDecoder;
@@ -174,7 +174,7 @@ public final class CorporateActions {
                 || (kind != ActionKind.SYMBOL_CHANGE && symbol != 0)) {
             return RejectReason.MALFORMED;
         }
-        return kind != ActionKind.SYMBOL_CHANGE || Symbols.isSymbol(command.buffer(), symbolAt)
+        return kind != ActionKind.SYMBOL_CHANGE || PackedSymbols.isSymbol(command.buffer(), symbolAt)
                 ? RejectReason.NULL_VAL
                 : RejectReason.INVALID_SYMBOL;
     }
@@ -210,7 +210,7 @@ public final class CorporateActions {
         if (terms.kind() != ActionKind.SYMBOL_CHANGE) {
             return adjustments.check(instrument, terms);
         }
-        boolean taken = instruments.hasSymbol(Symbols.part(terms.symbol(), 0), Symbols.part(terms.symbol(), 1))
+        boolean taken = instruments.hasSymbol(PackedSymbols.part(terms.symbol(), 0), PackedSymbols.part(terms.symbol(), 1))
                 || reservedSymbols.getOrDefault(terms.symbol(), instrument.id) != instrument.id;
         return taken ? RejectReason.INSTRUMENT_EXISTS : RejectReason.NULL_VAL;
     }
@@ -227,8 +227,8 @@ public final class CorporateActions {
 
     private void rename(CoreInstrument instrument, CorporateAction action) {
         String symbol = action.terms().symbol();
-        long first = Symbols.part(symbol, 0);
-        long last = Symbols.part(symbol, 1);
+        long first = PackedSymbols.part(symbol, 0);
+        long last = PackedSymbols.part(symbol, 1);
         int asset = instrument.baseAssetId;
         boolean renamesAsset = assets.symbolFirst(asset) == instrument.symbolFirst
                 && assets.symbolLast(asset) == instrument.symbolLast

@@ -50,7 +50,7 @@ public final class CommandReader {
     private final TradingDays days;
     private final AccountCommands accountCommands;
     private final MarketCommands marketCommands;
-    private final CalendarCommands calendars;
+    private final ScheduleCommands calendars;
     private final TimelineCommands timelineCommands;
     private final Firms firms;
     private final FixSessions fixSessions;
@@ -80,7 +80,7 @@ public final class CommandReader {
             TradingDays days,
             AccountCommands accountCommands,
             MarketCommands marketCommands,
-            CalendarCommands calendars,
+            ScheduleCommands calendars,
             TimelineCommands timelineCommands,
             Firms firms,
             FixSessions fixSessions,

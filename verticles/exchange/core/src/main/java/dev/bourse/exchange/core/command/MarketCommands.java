@@ -17,7 +17,7 @@ import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.Markets;
 import dev.bourse.exchange.core.table.OptionalLimits;
 import dev.bourse.exchange.core.table.Retention;
-import dev.bourse.exchange.core.table.Symbols;
+import dev.bourse.exchange.core.table.PackedSymbols;
 import dev.bourse.exchange.matching.BookImage;
 import dev.bourse.exchange.matching.MatchingPolicy;
 import dev.bourse.exchange.matching.OrderBook;
@@ -115,11 +115,11 @@ public final class MarketCommands {
         subject.set(0, 0, 0);
         int assetId = command.assetId() == CommandWriter.NEXT_ID ? identity.nextAsset() : command.assetId();
         int symbolAt = command.offset() + AddAssetDecoder.symbolEncodingOffset();
-        if (!Symbols.isSymbol(command.buffer(), symbolAt)) {
+        if (!PackedSymbols.isSymbol(command.buffer(), symbolAt)) {
             return RejectReason.INVALID_SYMBOL;
         }
-        long first = Symbols.part(command.buffer(), symbolAt);
-        long last = Symbols.part(command.buffer(), symbolAt + Long.BYTES);
+        long first = PackedSymbols.part(command.buffer(), symbolAt);
+        long last = PackedSymbols.part(command.buffer(), symbolAt + Long.BYTES);
         RejectReason reason = assets.checkNew(assetId, command.decimals(), first, last);
         if (reason == RejectReason.NULL_VAL && actions.reservesAssetSymbol(command.symbol())) {
             reason = RejectReason.ASSET_EXISTS;
@@ -148,8 +148,8 @@ public final class MarketCommands {
                 command.quoteAssetId(),
                 command.lotBaseUnits(),
                 command.tickQuoteUnits(),
-                Symbols.part(command.buffer(), symbolAt),
-                Symbols.part(command.buffer(), symbolAt + Long.BYTES)));
+                PackedSymbols.part(command.buffer(), symbolAt),
+                PackedSymbols.part(command.buffer(), symbolAt + Long.BYTES)));
         instrument.fees = FeeSchedule.ofBps(command.makerFeeBps(), command.takerFeeBps());
         instrument.setTicks(TickHistory.of(command.tickDivisor()));
         BookImage closed = new BookImage();
@@ -379,7 +379,7 @@ public final class MarketCommands {
         if (reason != RejectReason.NULL_VAL) {
             return reason;
         }
-        if (!Symbols.isSymbol(command.buffer(), command.offset() + AddInstrumentDecoder.symbolEncodingOffset())) {
+        if (!PackedSymbols.isSymbol(command.buffer(), command.offset() + AddInstrumentDecoder.symbolEncodingOffset())) {
             return RejectReason.INVALID_SYMBOL;
         }
         if (command.marketId() < 0 || command.marketId() >= markets.count()) {
@@ -388,7 +388,7 @@ public final class MarketCommands {
         int symbolAt = command.offset() + AddInstrumentDecoder.symbolEncodingOffset();
         if (actions.reservesSymbol(command.symbol())
                 || instruments.hasSymbol(
-                        Symbols.part(command.buffer(), symbolAt), Symbols.part(command.buffer(), symbolAt + Long.BYTES))) {
+                        PackedSymbols.part(command.buffer(), symbolAt), PackedSymbols.part(command.buffer(), symbolAt + Long.BYTES))) {
             return RejectReason.INSTRUMENT_EXISTS;
         }
         if (!assets.exists(command.baseAssetId()) || !assets.exists(command.quoteAssetId())) {

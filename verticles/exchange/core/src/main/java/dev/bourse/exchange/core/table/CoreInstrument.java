@@ -119,7 +119,7 @@ public final class CoreInstrument {
     }
 
     public String symbol() {
-        return Symbols.text(symbolFirst, symbolLast);
+        return PackedSymbols.text(symbolFirst, symbolLast);
     }
 
     public Bounds bounds() {

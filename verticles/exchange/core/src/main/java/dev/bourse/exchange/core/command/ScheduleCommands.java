@@ -21,14 +21,14 @@ import dev.bourse.exchange.protocol.SetCalendarDecoder;
  * Executes commands that schedule the transitions of a market, and those with which an operator changes a trading day.
  * Each method returns the reason for a rejection, or NULL_VAL. Not thread-safe.
  */
-public final class CalendarCommands {
+public final class ScheduleCommands {
     private final Markets markets;
     private final TradingDays days;
     private final Timers timers;
 
     private final MarketOutputs outputs;
 
-    public CalendarCommands(OutputNumbering numbering, Markets markets, TradingDays days, Timers timers) {
+    public ScheduleCommands(OutputNumbering numbering, Markets markets, TradingDays days, Timers timers) {
         this.markets = markets;
         this.days = days;
         this.timers = timers;

@@ -6,8 +6,8 @@ import java.nio.charset.StandardCharsets;
 import org.agrona.DirectBuffer;
 
 /** Converts symbols. A symbol has up to 16 characters, which the tables keep in two longs. */
-public final class Symbols {
-    private Symbols() {}
+public final class PackedSymbols {
+    private PackedSymbols() {}
 
     /** Returns whether a symbol has one or more printable characters, followed by zeros, and is no formula. */
     public static boolean isSymbol(DirectBuffer buffer, int at) {

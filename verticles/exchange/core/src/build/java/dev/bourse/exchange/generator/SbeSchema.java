@@ -15,7 +15,7 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /** What the generator needs to know of {@code core.xml}. */
-record Schema(String javaPackage, List<Topic> topics, List<Message> messages) {
+record SbeSchema(String javaPackage, List<Topic> topics, List<Message> messages) {
     /** The topic of an output that only its sender waits for. It has no listener. */
     static final String NO_TOPIC = "None";
 
@@ -96,7 +96,7 @@ record Schema(String javaPackage, List<Topic> topics, List<Message> messages) {
         }
     }
 
-    static Schema read(Path file) throws IOException, ParserConfigurationException, SAXException {
+    static SbeSchema read(Path file) throws IOException, ParserConfigurationException, SAXException {
         Element root = DocumentBuilderFactory.newDefaultInstance()
                 .newDocumentBuilder()
                 .parse(file.toFile())
@@ -113,7 +113,7 @@ record Schema(String javaPackage, List<Topic> topics, List<Message> messages) {
                                 .map(field -> field(field, types))
                                 .toList()))
                 .toList();
-        Schema schema = new Schema(root.getAttribute("package"), topics, messages);
+        SbeSchema schema = new SbeSchema(root.getAttribute("package"), topics, messages);
         schema.outputs().forEach(schema::requireTopics);
         return schema;
     }
