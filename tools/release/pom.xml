@@ -49,17 +49,29 @@
           <plugin>
             <artifactId>maven-assembly-plugin</artifactId>
             <version>${assembly-plugin.version}</version>
+            <configuration>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
+              <outputDirectory>${project.build.directory}/archive</outputDirectory>
+            </configuration>
             <executions>
               <execution>
+                <id>archive</id>
                 <phase>package</phase>
                 <goals><goal>single</goal></goals>
                 <configuration>
                   <descriptors><descriptor>archive.xml</descriptor></descriptors>
                   <finalName>bourse-${project.version}</finalName>
-                  <appendAssemblyId>false</appendAssemblyId>
-                  <attach>false</attach>
-                  <tarLongFileMode>posix</tarLongFileMode>
-                  <outputDirectory>${project.build.directory}/archive</outputDirectory>
+                </configuration>
+              </execution>
+              <execution>
+                <id>sandbox-archive</id>
+                <phase>package</phase>
+                <goals><goal>single</goal></goals>
+                <configuration>
+                  <descriptors><descriptor>sandbox-archive.xml</descriptor></descriptors>
+                  <finalName>bourse-sandbox-${project.version}</finalName>
                 </configuration>
               </execution>
             </executions>

@@ -64,6 +64,21 @@ final class BillOfMaterials {
                 .toList();
     }
 
+    /** The libraries of a program that has the page and only some of the jars. */
+    List<JsonObject> librariesOf(List<String> jars) throws IOException {
+        List<String> unlisted = jars.stream().filter(jar -> !jars().contains(jar)).toList();
+        if (!unlisted.isEmpty()) {
+            throw new IOException("tools/cli has other versions of " + unlisted + ". Set one version in pom.xml");
+        }
+        return libraries().stream()
+                .filter(library -> isOfThePage(library) || jars.contains(jar(library)))
+                .toList();
+    }
+
+    static boolean isOfThePage(JsonObject library) {
+        return library.getString("purl").startsWith("pkg:npm/");
+    }
+
     /**
      * Adds what only the image has.
      *

@@ -94,7 +94,7 @@ final class Notices {
 
     private String packaged(JsonObject library) throws IOException {
         String name = library.getString("name");
-        if (library.getString("purl").startsWith("pkg:npm/")) {
+        if (BillOfMaterials.isOfThePage(library)) {
             return legalFiles(root.resolve("webroot/node_modules").resolve(name), 1);
         }
         Path file = root.resolve("tools/cli/target/lib").resolve(BillOfMaterials.jar(library));

@@ -14,10 +14,14 @@ import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.jar.Attributes;
+import java.util.jar.JarFile;
 import java.util.stream.Stream;
 
 /** The steps of a release for which Maven has no plugin. It runs in the root of the tree. */
 public final class ReleaseApplication {
+    private static final String NOTICES = "THIRD-PARTY-NOTICES.txt";
+
     private final Path root = Path.of("").toAbsolutePath();
     private final Path release = root.resolve("target/release");
     private final Path archive = root.resolve("tools/release/target/archive");
@@ -31,7 +35,7 @@ public final class ReleaseApplication {
         this.name = "bourse-" + version;
     }
 
-    /** @param arguments {@code begin} before Maven makes the archive or {@code complete} after it, and the version */
+    /** @param arguments {@code begin} before Maven makes the archives, else {@code complete}, and the version */
     public static void main(String[] arguments) throws IOException, InterruptedException, GeneralSecurityException {
         ReleaseApplication application = new ReleaseApplication(arguments[1]);
         if (arguments[0].equals("begin")) {
@@ -44,22 +48,38 @@ public final class ReleaseApplication {
     private void begin() throws IOException {
         Program.runOrThrow("rm", "-rf", release.toString(), archive.toString(), imageWork.toString());
         BillOfMaterials bill = BillOfMaterials.ofLibraries(root);
-        // Maven leaves the libraries of earlier builds in this folder.
-        try (Stream<Path> files = Files.list(root.resolve("tools/cli/target/lib"))) {
+        keepOnly(bill.jars(), root.resolve("tools/cli/target/lib"));
+        Files.writeString(Files.createDirectories(release).resolve(NOTICES), Notices.of(root, bill.libraries()));
+
+        Path sandbox = root.resolve("tools/crashtest/target");
+        List<String> jars = classPath(sandbox.resolve("bourse-crashtest-program.jar"));
+        keepOnly(jars, sandbox.resolve("lib"));
+        Files.writeString(Files.createDirectories(archive).resolve(NOTICES), Notices.of(root, bill.librariesOf(jars)));
+    }
+
+    /** Maven leaves the libraries of earlier builds in the folder. */
+    private static void keepOnly(List<String> jars, Path folder) throws IOException {
+        try (Stream<Path> files = Files.list(folder)) {
             for (Path jar : files.toList()) {
-                if (!bill.jars().contains(jar.getFileName().toString())) {
+                if (!jars.contains(jar.getFileName().toString())) {
                     Files.delete(jar);
                 }
             }
         }
-        Files.writeString(
-                Files.createDirectories(release).resolve("THIRD-PARTY-NOTICES.txt"),
-                Notices.of(root, bill.libraries()));
+    }
+
+    /** The names of the jars in a program's manifest. */
+    private static List<String> classPath(Path program) throws IOException {
+        try (JarFile jar = new JarFile(program.toFile())) {
+            String entries = jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
+            return List.of(entries.replace("lib/", "").split(" "));
+        }
     }
 
     private void complete() throws IOException, InterruptedException, GeneralSecurityException {
         BillOfMaterials bill = BillOfMaterials.ofLibraries(root);
         collect(archive.resolve(name + ".tar.gz"), release);
+        collect(archive.resolve("bourse-sandbox-" + version + ".tar.gz"), release);
         collectFatJars();
         packClients();
         writeImage(bill);

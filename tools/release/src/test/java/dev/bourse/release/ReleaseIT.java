@@ -65,6 +65,7 @@ class ReleaseIT {
     static Path folder;
 
     private static Path archive;
+    private static Path sandboxArchive;
     private static String name;
 
     /** Ten for the exchange, then the page, Redis and PostgreSQL. The system gives none of these to a client. */
@@ -73,17 +74,23 @@ class ReleaseIT {
     private final int port = ports + 10;
 
     @BeforeAll
-    static void unpackTheArchive() throws IOException {
+    static void unpackTheArchives() throws IOException {
         assertThat(RELEASE.resolve("SHA256SUMS"))
                 .withFailMessage("there is no release: ./bourse release makes it")
                 .exists();
         String file = names(RELEASE).stream()
-                .filter(each -> each.endsWith(".tar.gz"))
+                .filter(each -> each.matches("bourse-\\d.*\\.tar\\.gz"))
                 .findFirst()
                 .orElseThrow();
         name = file.replace(".tar.gz", "");
         Files.setPosixFilePermissions(folder, PosixFilePermissions.fromString("rwxr-xr-x"));
         archive = unpack(RELEASE.resolve(file), "with a space").resolve(name);
+        sandboxArchive = unpack(RELEASE.resolve(sandboxName() + ".tar.gz"), "with a space")
+                .resolve(sandboxName());
+    }
+
+    private static String sandboxName() {
+        return name.replace("bourse-", "bourse-sandbox-");
     }
 
     @Test
@@ -109,6 +116,47 @@ class ReleaseIT {
     }
 
     @Test
+    void theSandboxArchiveIsSmallAndHasTheNoticesOfItsLibraries() throws IOException {
+        assertThat(Files.size(RELEASE.resolve(sandboxName() + ".tar.gz")))
+                .isLessThan(Files.size(RELEASE.resolve(name + ".tar.gz")) / 5);
+        assertThat(sandboxArchive.resolve("THIRD-PARTY-NOTICES.txt"))
+                .content()
+                .contains("io.vertx:vertx-core ", "lightweight-charts ")
+                .doesNotContain("duckdb_jdbc");
+    }
+
+    @Test
+    void theSandboxArchiveRunsASandboxAsAnyUser() throws IOException, InterruptedException {
+        List<String> command = as(NOBODY);
+        command.add(sandboxArchive.resolve("bin/bourse").toString());
+
+        runsASandbox(command, Map.of("PATH", "/usr/bin:/bin", "JAVA_HOME", System.getProperty("java.home")));
+    }
+
+    @Test
+    void theSandboxArchiveFindsTheBugOfABot() throws IOException {
+        Path project = Files.createDirectory(folder.resolve("a crash test"));
+        List<String> command = List.of(
+                sandboxArchive.resolve("bin/bourse").toString(),
+                "crashtest",
+                "--paused",
+                "--duration=2m",
+                "--faults=[{\"fault\":\"fill-crosses-cancel\"}]",
+                "--expect=position <= 10",
+                "--",
+                "node",
+                ROOT.resolve("clients/binance/bots/chase.js").toString());
+        Map<String, String> environment =
+                Map.of("PATH", System.getenv("PATH"), "JAVA_HOME", System.getProperty("java.home"));
+
+        Program.Result result = Program.run(process(command, environment).directory(project.toFile()));
+
+        assertThat(result.text()).contains("your cancel crossed a fill");
+        assertThat(result.code()).isEqualTo(1);
+        assertThat(project.resolve("crashtest/report.html")).exists();
+    }
+
+    @Test
     void theImageRunsASandboxAndTakesAnOrderWithTheSettingsOfTheComposeFile() throws Exception {
         Path file = RELEASE.resolve(name + "-image.tar");
         assumeTrue(Files.exists(file), "the release has no image, which needs Debian's packages");
@@ -126,7 +174,10 @@ class ReleaseIT {
 
         Map<String, String> environment = new HashMap<>();
         words(image, "Env").forEach(line -> environment.put(line.split("=", 2)[0], line.split("=", 2)[1]));
-        runsASandbox(words(image, "Entrypoint"), environment);
+        List<String> readOnly = inTheImage();
+        readOnly.addAll(List.of("--remount-ro", "/tmp", "--remount-ro", "/data"));
+        readOnly.addAll(words(image, "Entrypoint"));
+        runsASandbox(readOnly, environment);
         service.getJsonObject("environment").forEach(each -> environment.put(each.getKey(), "" + each.getValue()));
         environment.putAll(settings());
         // The test stays on loopback, where demo accounts are allowed.
@@ -205,7 +256,7 @@ class ReleaseIT {
     }
 
     @Test
-    void pytestFindsTheFixtureInTheWheelAndRunsTheTestsOfTheGuideWithTheArchive() throws IOException {
+    void pytestFindsTheFixtureInTheWheelAndRunsTheTestsOfTheGuideWithTheSandboxArchive() throws IOException {
         Path project = Files.createDirectory(folder.resolve("a bot"));
         Files.writeString(
                 project.resolve("test_bot.py"),
@@ -230,7 +281,7 @@ class ReleaseIT {
                 .findFirst()
                 .orElseThrow();
         Map<String, String> environment = Map.of(
-                "PATH", archive.resolve("bin") + ":/usr/bin:/bin",
+                "PATH", sandboxArchive.resolve("bin") + ":/usr/bin:/bin",
                 "JAVA_HOME", System.getProperty("java.home"),
                 "PYTHONPATH", RELEASE.resolve("clients").resolve(wheel).toString());
 
@@ -241,12 +292,9 @@ class ReleaseIT {
         assertThat(result.text()).contains("3 passed");
     }
 
-    /** With nothing that it could write to. */
-    private void runsASandbox(List<String> entrypoint, Map<String, String> environment)
+    private void runsASandbox(List<String> program, Map<String, String> environment)
             throws IOException, InterruptedException {
-        List<String> command = inTheImage();
-        command.addAll(List.of("--remount-ro", "/tmp", "--remount-ro", "/data"));
-        command.addAll(entrypoint);
+        List<String> command = new ArrayList<>(program);
         command.addAll(List.of("sandbox", "--port=" + port, "--json", "--until-eof"));
         Process sandbox =
                 ChildProcess.withoutLog(process(command, environment).redirectError(ProcessBuilder.Redirect.INHERIT));

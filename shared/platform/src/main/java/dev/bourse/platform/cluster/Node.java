@@ -9,7 +9,9 @@ import dev.bourse.platform.partition.Partitions;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 
 /**
  * The services that a process provides to its groups.
@@ -40,6 +42,15 @@ public record Node(
     /** The Hazelcast member, for what works only in a cluster. */
     public HazelcastInstance hazelcast() {
         return member.orElseThrow(() -> new IllegalStateException(name + " is no member of a cluster"));
+    }
+
+    /** A map of the cluster. Without a cluster, it is a new map in memory. */
+    public <K, V> Map<K, V> sharedMap(String map) {
+        // A lambda would load Hazelcast's classes, which the sandbox's archive lacks.
+        if (member.isEmpty()) {
+            return new ConcurrentHashMap<>();
+        }
+        return hazelcast().getMap(map);
     }
 
     /** The partitions of the instruments, the same on all members. */

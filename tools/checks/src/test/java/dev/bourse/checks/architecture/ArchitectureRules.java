@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.Timer;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The rules of the architecture for any root package. So the tests can also apply them to packages with violations. */
 final class ArchitectureRules {
@@ -61,11 +62,11 @@ final class ArchitectureRules {
             "reporting",
             "history",
             "fix",
-            "binance");
+            "dialect");
 
     /** The groups that send commands to the exchange or read its outputs. They may depend on its client. */
     private static final Set<String> CLIENTS =
-            Set.of("data", "gateway", "marketdata", "reporting", "history", "fix", "binance");
+            Set.of("data", "gateway", "marketdata", "reporting", "history", "fix", "dialect");
 
     /**
      * The packages of the exchange's module core. {@link #EXCHANGE_CLIENT} has those of its client. All others belong
@@ -90,6 +91,22 @@ final class ArchitectureRules {
 
     private static final List<String> EXCHANGE_CLIENT =
             List.of("access", "book", "client", "follow", "journal", "output", "wake");
+
+    /** The types of the exchange that the gateway's read model exposes. */
+    private static final Set<String> DIALECT_VALUES = Set.of(
+            "Bounds", "ExchangeTrade", "FeeSchedule", "NewOrder", "OrderField", "OrderIds", "TickSizes", "TickTable");
+
+    /** The main libraries that {@code tools/crashtest/pom.xml} excludes. */
+    private static final String[] NOT_IN_THE_SANDBOX = {
+        "org.duckdb..",
+        "org.apache.arrow..",
+        "ai.onnxruntime..",
+        "com.hazelcast..",
+        "io.aeron..",
+        "io.vertx.redis..",
+        "io.vertx.sqlclient..",
+        "io.vertx.pgclient.."
+    };
 
     private final String root;
     private final DescribedPredicate<JavaClass> core;
@@ -299,8 +316,8 @@ final class ArchitectureRules {
             // The protocol that it serves.
             allowed.add(root + ".client..");
         }
-        if (group.equals("fix") || group.equals("binance")) {
-            // Each is a further protocol of the gateway, with its users, rights and limits.
+        if (group.equals("fix") || group.equals("dialect")) {
+            // Each adds protocols to the gateway, with its users, rights and limits.
             allowed.add(root + ".gateway..");
             // Its market data comes from the same model as that of the other APIs.
             allowed.addAll(
@@ -318,6 +335,53 @@ final class ArchitectureRules {
                         .or(resideInAnyPackage(allowed.toArray(String[]::new)))
                         .as("are not of another group"))
                 .because("groups communicate by messages");
+    }
+
+    /** Beside the interface, a dialect may only read the values that the interface hands out. */
+    ArchRule dialectUsesOnlyItsInterface(String dialect) {
+        DescribedPredicate<JavaClass> values = DescribedPredicate.describe(
+                "values",
+                type -> DIALECT_VALUES.contains(outermost(type).replaceFirst(".*\\.", ""))
+                        || (type.isEnum() && type.getPackageName().equals(root + ".exchange.protocol")));
+        String[] allowed =
+                packages(dialect + "..", "dialect..", "market..", "platform..", "gateway.model", "marketdata.trade");
+        return classes()
+                .that()
+                .resideInAnyPackage(packages(dialect + ".."))
+                .should()
+                .onlyDependOnClassesThat(not(resideInAPackage(root + ".."))
+                        .or(resideInAnyPackage(allowed))
+                        .or(values)
+                        .as("are of the interface for dialects"))
+                .because("rights, limits and the way of an order exist once, behind that interface");
+    }
+
+    ArchRule nothingDependsOnDialect(String dialect) {
+        return noClasses()
+                .that()
+                .resideOutsideOfPackages(packages(dialect + ".."))
+                .should()
+                .dependOnClassesThat()
+                .resideInAnyPackage(packages(dialect + ".."))
+                .because("a new dialect must change nothing outside its folder");
+    }
+
+    ArchRule sandboxStandsAlone() {
+        List<String> modules = new ArrayList<>(exchange(EXCHANGE_CORE));
+        modules.addAll(exchange(EXCHANGE_CLIENT));
+        DescribedPredicate<JavaClass> node =
+                resideInAPackage(root + ".exchange..").and(not(resideInAnyPackage(modules.toArray(String[]::new))));
+        String[] absent = packages("standalone..", "cli..", "reporting..", "history..", "servers..", "database..");
+        return noClasses()
+                .that()
+                .resideInAnyPackage(packages("sandbox..", "crashtest..", "simulator..", "dialect.."))
+                .should()
+                .dependOnClassesThat(node.or(resideInAnyPackage(absent)).or(resideInAnyPackage(NOT_IN_THE_SANDBOX)))
+                .because("the sandbox's archive lacks them");
+    }
+
+    private String[] packages(String... belowRoot) {
+        return Stream.of(belowRoot).map(name -> root + "." + name).toArray(String[]::new);
     }
 
     ArchRule exchangeCoreDependsOnNeitherClientNorNode() {

@@ -119,6 +119,21 @@ class ArchitectureRulesTest {
         assertThat(offenders(rules.exchangeClientDependsOnNoNode())).containsExactly("NodeUser");
     }
 
+    @Test
+    void aDialectThatBypassesItsInterfaceIsFound() {
+        assertThat(offenders(rules.dialectUsesOnlyItsInterface("state"))).containsExactly("NeighbourUser");
+    }
+
+    @Test
+    void codeThatDependsOnADialectIsFound() {
+        assertThat(offenders(rules.nothingDependsOnDialect("web"))).contains("NeighbourUser");
+    }
+
+    @Test
+    void aSandboxThatNeedsANodeIsFound() {
+        assertThat(offenders(rules.sandboxStandsAlone())).containsExactly("NodeStarter");
+    }
+
     private static boolean isWiring(String name) {
         return !name.equals("core");
     }

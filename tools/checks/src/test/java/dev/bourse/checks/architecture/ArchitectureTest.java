@@ -68,7 +68,7 @@ class ArchitectureTest {
     void noApiEncodesAnOrderItself() {
         ArchRuleDefinition.noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".binance..", ROOT + ".standalone..")
+                .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".dialect..", ROOT + ".standalone..")
                 .should()
                 .accessClassesThat()
                 .haveNameMatching(ROOT + ".exchange.protocol.PlaceOrder(WithOptions)?Encoder")
@@ -82,7 +82,7 @@ class ArchitectureTest {
         String backOffice = ROOT + ".gateway.backoffice..";
         ArchRuleDefinition.noClasses()
                 .that()
-                .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".dialect..", ROOT + ".binance..")
+                .resideInAnyPackage(ROOT + ".gateway..", ROOT + ".fix..", ROOT + ".dialect..")
                 .and()
                 .resideOutsideOfPackages(ROOT + ".gateway", backOffice)
                 .should()
@@ -300,6 +300,22 @@ class ArchitectureTest {
     @MethodSource("existingGroups")
     void aGroupDependsOnSharedOnly(String group) {
         rules.groupDependsOnSharedOnly(group).check(CLASSES);
+    }
+
+    static List<String> dialects() {
+        return Packages.DIALECTS;
+    }
+
+    @ParameterizedTest
+    @MethodSource("dialects")
+    void aDialectMeetsTheRestOnlyInItsInterface(String dialect) {
+        rules.dialectUsesOnlyItsInterface(dialect).check(CLASSES);
+        rules.nothingDependsOnDialect(dialect).check(CLASSES);
+    }
+
+    @Test
+    void theSandboxStandsAlone() {
+        rules.sandboxStandsAlone().check(CLASSES);
     }
 
     private static Set<String> packages() {

@@ -1,5 +1,7 @@
 package dev.bourse.checks.architecture;
 
+import dev.bourse.dialect.Dialect;
+import dev.bourse.dialect.Dialects;
 import java.util.List;
 import java.util.Set;
 
@@ -104,7 +106,6 @@ final class Packages {
             "web.stream",
             "dialect",
             "dialect.market",
-            "binance..",
             "fix",
             "fix.session",
             "fix.store",
@@ -130,6 +131,9 @@ final class Packages {
             "gateway.backoffice.store..",
             "gateway.backoffice.users",
             "gateway.backoffice.webhooks");
+
+    /** The names of the dialects, which are also their packages. All of these are wiring. */
+    static final List<String> DIALECTS = Dialects.ALL.stream().map(Dialect::name).toList();
 
     /** Wiring types in core packages, each with its reason. */
     static final Set<String> WIRING_IN_CORE = Set.of(
@@ -229,7 +233,8 @@ final class Packages {
     private Packages() {}
 
     static boolean isWiring(String name) {
-        return WIRING.stream().anyMatch(wiring -> covers(wiring, name));
+        return WIRING.stream().anyMatch(wiring -> covers(wiring, name))
+                || DIALECTS.stream().anyMatch(dialect -> covers(dialect + "..", name));
     }
 
     /** Whether an entry such as {@code platform.bus} or {@code bench..} includes a package. */

@@ -19,7 +19,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -121,8 +120,8 @@ public final class ExchangeFeed implements Feed {
     @Override
     public Future<Void> start(FeedContext feedContext) {
         context = feedContext;
-        Map<Integer, Integer> assets = listing(feedContext, LISTING.getFirst());
-        Map<Integer, ExchangeListing> listed = listing(feedContext, LISTING.getLast());
+        Map<Integer, Integer> assets = feedContext.node().sharedMap(LISTING.getFirst());
+        Map<Integer, ExchangeListing> listed = feedContext.node().sharedMap(LISTING.getLast());
         OutputCounters outputs = new OutputCounters(new RecordCounters(feedContext.rejections()));
         counters = outputs;
         ExchangeOutputReader reader = new ExchangeOutputReader(
@@ -139,13 +138,6 @@ public final class ExchangeFeed implements Feed {
                         "Exchange outputs deleted before the feed could read them",
                         reader::missed);
         return Future.succeededFuture();
-    }
-
-    private static <V> Map<Integer, V> listing(FeedContext of, String name) {
-        return of.node()
-                .member()
-                .<Map<Integer, V>>map(cluster -> cluster.getMap(name))
-                .orElseGet(ConcurrentHashMap::new);
     }
 
     @Override

@@ -255,7 +255,9 @@ final class FixRelay extends ClientStream {
         public void withhold() {
             if (headers != null) {
                 session.withhold(request.sequence());
-                write(backend, headers.toBackend().frame(new FixBody(MsgType.HEARTBEAT), request.sequence(), clock.millis()));
+                write(
+                        backend,
+                        headers.toBackend().frame(new FixBody(MsgType.HEARTBEAT), request.sequence(), clock.millis()));
             }
         }
 

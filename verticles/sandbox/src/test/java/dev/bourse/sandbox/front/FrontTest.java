@@ -96,7 +96,8 @@ class FrontTest {
                         socket.close((short) 4002, "expired");
                     }));
         } else {
-            request.body().onSuccess(body -> request.response().end(backend + " " + request.uri() + " " + body.length()));
+            request.body()
+                    .onSuccess(body -> request.response().end(backend + " " + request.uri() + " " + body.length()));
         }
     }
 

@@ -95,7 +95,7 @@ public final class Develop {
 
     @Command(
             name = "release",
-            description = "Makes the archive, the container image and the clients' packages in target/release.")
+            description = "Makes the archives, the image and the clients' packages in target/release.")
     static final class Release implements Callable<Integer> {
         @Override
         public Integer call() throws IOException {

@@ -1,0 +1,5 @@
+package dev.bourse.checks.violation.sandbox;
+
+import dev.bourse.checks.violation.exchange.sequencer.NodePart;
+
+record NodeStarter(NodePart node) {}
