@@ -84,7 +84,10 @@ class TreeTest {
     void messagesSayWhatAValueMustBe() throws IOException {
         List<String> found = new ArrayList<>();
         for (Path file : texts()) {
-            found.addAll(TreeFindings.invertedPhrases(relative(file), text(file)));
+            // Generated from the contract, which is checked itself, and stale until the next build.
+            if (!file.endsWith("clients/typescript/src/contract.ts")) {
+                found.addAll(TreeFindings.invertedPhrases(relative(file), text(file)));
+            }
         }
         assertThat(found).isEmpty();
     }

@@ -19,7 +19,7 @@ class OrderMessagesTest {
     @CsvSource(
             delimiter = ';',
             value = {
-                "44=100.001; 103=99|58=invalid-field: Price(44) must be a multiple of 0.01",
+                "44=100.001; 103=99|58=invalid-field: Price(44) must be a multiple of 0.01, but is '100.001'",
                 "55=OTHER; 103=1",
                 "38=0; 103=13",
                 "38=1000000; 103=3",
