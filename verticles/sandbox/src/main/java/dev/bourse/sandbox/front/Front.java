@@ -282,12 +282,8 @@ public final class Front extends VerticleBase {
     }
 
     private void route(RoutingContext routing, String traderOfPort, Connectors connectors) {
-        String path = routing.normalizedPath();
-        WireFormat format =
-                formats.stream().filter(each -> each.serves(path)).findFirst().orElseThrow();
-        Backend backend = format.equals(bourse)
-                ? Backend.ofPath(path)
-                : new Backend(format.rest().api());
+        WireFormat format = formatOf(routing.normalizedPath());
+        Backend backend = backendOf(format, routing.normalizedPath());
         HttpServerRequest request = routing.request().pause();
         attached.future()
                 .compose(present -> present.port(backend).compose(port -> {
@@ -331,6 +327,14 @@ public final class Front extends VerticleBase {
                     return Future.succeededFuture();
                 }))
                 .onFailure(failure -> fail(routing, failure));
+    }
+
+    private WireFormat formatOf(String path) {
+        return formats.stream().filter(each -> each.serves(path)).findFirst().orElseThrow();
+    }
+
+    private Backend backendOf(WireFormat format, String path) {
+        return format.equals(bourse) ? Backend.ofPath(path) : new Backend(format.rest().api());
     }
 
     /** The page must show the real state while a program gets faults, and an upload is not trading. */
