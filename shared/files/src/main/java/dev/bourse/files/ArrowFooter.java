@@ -22,7 +22,7 @@ final class ArrowFooter {
     private static final int MAX_DEPTH = 64;
     private static final int MAX_NAME_BYTES = 1_000;
 
-    /** The library knows no shorter ones, and its own refusal would look like damage. */
+    /** The library supports no smaller size, and its own error would look like a corrupt file. */
     private static final int MIN_DECIMAL_BITS = 128;
 
     private int columns;

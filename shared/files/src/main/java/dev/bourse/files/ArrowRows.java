@@ -96,7 +96,7 @@ final class ArrowRows implements RowSource {
         }
     }
 
-    /** The library shows damage by unchecked exceptions of any kind. */
+    /** For a corrupt file, the library throws unchecked exceptions of any kind. */
     private void read(Task task) throws IOException {
         number = 0;
         unpacked = 0;

@@ -104,7 +104,7 @@ public final class AccountTrader {
                 && accounts.mayTrade(principal, account.id());
     }
 
-    /** Reads the account, once it shows all that the gateway has answered. */
+    /** Reads the account once it reflects every request that the gateway has answered. */
     public <T> Future<T> read(Function<Account, T> query) {
         return exchange.caughtUp().map(caughtUp -> query.apply(account()));
     }
@@ -167,7 +167,7 @@ public final class AccountTrader {
                                 .toList()));
     }
 
-    /** Sends the events of the account from now on, and returns what ends that. Fails as {@link #account} does. */
+    /** Subscribes to the account's events, and returns the action that unsubscribes. Fails as {@link #account} does. */
     public Runnable subscribe(Listener listener) {
         EventStreams.EventStream stream = caller.venue
                 .api

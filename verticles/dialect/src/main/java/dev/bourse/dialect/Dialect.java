@@ -31,6 +31,6 @@ public interface Dialect {
     /** The id by which its clients know an order of the core. */
     String orderId(long coreId);
 
-    /** How the sandbox reads its messages and words its faults. */
+    /** How the sandbox parses this API's messages and formats injected faults. */
     WireFormat wireFormat(Clock clock);
 }

@@ -350,7 +350,11 @@ class ProxyIT {
     void faults(String setting, String wrong) {
         Settings settings = Settings.of(Map.of(setting, wrong));
         new WebGroup().check(settings);
-        assertThat(settings.faults()).singleElement().asString().startsWith(setting + ": '" + wrong + "'");
+        assertThat(settings.faults())
+                .singleElement()
+                .asString()
+                .startsWith(setting + ": must be scheme, host and port")
+                .endsWith("but is '" + wrong + "'");
     }
 
     /** Whether a counter stays the same for a number of checks. */

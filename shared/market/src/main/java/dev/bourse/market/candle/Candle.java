@@ -22,7 +22,7 @@ public record Candle(long start, Prices prices, long volume, BigInteger turnover
                 trades + later.trades);
     }
 
-    /** The same sums with other prices. */
+    /** Returns a copy with other prices. */
     public Candle with(Prices other) {
         return new Candle(start, other, volume, turnover, trades);
     }

@@ -34,7 +34,7 @@ public final class CommandSettings implements IModelTransformer {
      * @throws StartFailure with all faults
      */
     public static void requireValid(Settings settings) {
-        // No field, so that commands without a warning need not start the logging.
+        // Not a field, so that commands without a warning need not initialise logging.
         settings.warnings()
                 .forEach(warning -> LoggerFactory.getLogger(CommandSettings.class).warn("{}", warning));
         StartFailure.unlessEmpty(settings.faults().stream()

@@ -114,7 +114,9 @@ class LiveSettingsTest {
         SettingsReview invalid = live.review(Map.of(RATE, "none"), Set.of(RATE), LiveSettingsTest::rate);
         SettingsReview valid = live.review(Map.of(RATE, "300"), Set.of(RATE), LiveSettingsTest::rate);
 
-        assertThat(invalid.faults()).singleElement().asString().startsWith(RATE + ": 'none' (configuration in Redis)");
+        assertThat(invalid.faults())
+                .containsExactly(
+                        RATE + ": must be a whole number from 0 to 1000, but is 'none' (configuration in Redis)");
         assertThat(valid.faults()).isEmpty();
         assertThat(valid.overridden()).containsOnlyKeys(RATE);
     }

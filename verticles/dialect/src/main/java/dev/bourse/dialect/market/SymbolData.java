@@ -81,7 +81,7 @@ public final class SymbolData {
         return takerBuys.map(candles -> new CandleSums(candles.ring(period), 0));
     }
 
-    /** What the trades of a sum were worth, in the quote asset. */
+    /** The value of the summed trades, in the quote asset. */
     public BigDecimal value(CandleSums.Sum sum) {
         return new BigDecimal(sum.turnover()).multiply(tick.size()).multiply(lot.size());
     }

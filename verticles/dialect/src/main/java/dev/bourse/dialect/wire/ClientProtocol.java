@@ -19,7 +19,7 @@ public record ClientProtocol(String api, String word, Reports reports) {
         NONE,
         /** A correct program relies on their order, so a late one holds up all that follow. */
         NUMBERED,
-        /** A late one is overtaken. */
+        /** Later messages may overtake a delayed one. */
         UNNUMBERED
     }
 

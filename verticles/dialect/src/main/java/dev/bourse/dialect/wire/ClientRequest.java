@@ -48,7 +48,7 @@ public record ClientRequest(
         originalClientOrderId = shortened(originalClientOrderId);
     }
 
-    /** As much of a text as a transcript keeps, with the separators of FIX made visible. */
+    /** Truncates a text for the transcript, and makes FIX separators visible. */
     public static String shortened(String text) {
         return (text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...").replace('\001', '|');
     }

@@ -14,7 +14,7 @@ public record StreamMessage(String text, Subject subject, Optional<StreamReport>
         BOOK,
         /** Market data that changes no book. */
         MARKET,
-        /** A heartbeat, a balance and all else. */
+        /** Any other message, such as a heartbeat or a balance. */
         OTHER
     }
 

@@ -27,7 +27,7 @@ public final class RateLimiter {
     private static final int EXCESS_AT_ONCE = 5_000;
     private static final int EXCESS_A_SECOND = 50;
 
-    /** Addresses, and callers, in the tables. */
+    /** Maximum number of addresses, and of callers, that are tracked. */
     private static final int MAX_REMEMBERED = 100_000;
 
     private final Clock clock;

@@ -66,9 +66,9 @@ public final class ModelSubscription implements AutoCloseable {
     private enum Link {
         /** The next poll that is due opens it. */
         CLOSED,
-        /** Closed, and opens only after the exchange has told its timelines. */
+        /** Closed. It reopens only after the exchange has reported its timelines. */
         DOUBTED,
-        /** Open, but no node has told where the outputs end. */
+        /** Open, but no node has reported its last output yet. */
         CONNECTING,
         /** A node delivers outputs. */
         CONNECTED,

@@ -77,7 +77,7 @@ public final class Replayer {
         this(outputs, (buffer, offset, length, time) -> {});
     }
 
-    /** The same with an observer of the commands. */
+    /** Creates a replayer that also shows each command to an observer. */
     public Replayer(Consumer<Batch> outputs, CommandObserver commands) {
         this.outputs = outputs;
         this.commands = commands;

@@ -74,7 +74,7 @@ final class ArchiveSubscription implements FollowedOutputs {
         consumer = newConsumer;
         long nextBefore = next;
         long replayedBefore = replayed;
-        // A poll without outputs tells a reader that it has all, so it goes on until there is one.
+        // An empty poll tells the reader that it has caught up, so keep going until there is an output.
         int messages = 0;
         while (replayed < last && (messages < MESSAGES_PER_POLL || replayed == replayedBefore) && advance()) {
             messages++;
@@ -90,7 +90,7 @@ final class ArchiveSubscription implements FollowedOutputs {
             }
             lookForFiles();
         } catch (IOException | DivergenceException | VersionException failed) {
-            // What lies behind the last output does not concern the reader.
+            // Anything after the last output does not concern the reader.
             if (replayed < last) {
                 throw new IllegalStateException(
                         "cannot replay " + archive + ": " + FileFailures.message(failed), failed);

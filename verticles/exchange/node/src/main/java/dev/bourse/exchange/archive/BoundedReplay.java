@@ -101,7 +101,7 @@ public final class BoundedReplay {
                 // Each call applies one message.
             }
         } catch (IOException ignored) {
-            // The damage lies behind the range, and only takes the checksums of its last second.
+            // The damage is after the range, so only the checksums of the range's last second are lost.
         } catch (DivergenceException | VersionException refused) {
             if (exchange.verified() < reached.output()) {
                 throw refused;

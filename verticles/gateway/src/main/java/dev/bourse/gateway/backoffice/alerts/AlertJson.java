@@ -77,7 +77,7 @@ final class AlertJson {
         return new Api.WebhookOutcome().time(outcome.timeMillis() * 1_000).delivered(outcome.delivered()).result(outcome.result());
     }
 
-    /** The document with which the analysis is asked. */
+    /** The condition as it is sent to the analysis. */
     static Api.MarketCondition condition(Alert alert, long searchTime) {
         Api.MarketCondition json = new Api.MarketCondition()
                 .symbol(alert.symbol())
