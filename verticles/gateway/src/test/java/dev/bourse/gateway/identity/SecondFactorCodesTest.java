@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which codes of a second factor are accepted, and how fast they can be guessed. */
-class CodesTest {
+class SecondFactorCodesTest {
     private static final long START = 1_700_000_010_000L;
     private static final long STEP = Totp.STEP_MILLIS;
     private static final long DAY = 86_400_000;
