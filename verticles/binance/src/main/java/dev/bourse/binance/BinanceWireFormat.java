@@ -38,7 +38,7 @@ final class BinanceWireFormat implements WireFormat {
     private static final ClientProtocol MARKET_STREAM = ClientProtocol.marketStream(BinanceDialect.NAME);
     private static final Pattern PATHS = Pattern.compile("/([sfd]?api|ws|stream|ws-api)(/.*)?");
 
-    /** The calls of REST, and after them the methods of the WebSocket API. */
+    /** For each action: the HTTP methods, the REST paths, and the methods of the WebSocket API. */
     private static final Map<Action, Pattern> ACTIONS = Map.of(
             Action.ORDER, calls("POST", "order|order/oco|orderList/\\w+", "order\\.place|orderList\\.place.*"),
             Action.CANCEL,

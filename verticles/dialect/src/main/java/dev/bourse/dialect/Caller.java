@@ -51,7 +51,7 @@ public final class Caller {
         return signatures().useOnce(principal, signature, untilMillis, now());
     }
 
-    /** Whose share the caller uses: that of its user if it is authenticated, otherwise that of its address. */
+    /** The party whose quota the caller uses: its user if it is authenticated, otherwise its address. */
     public Party party() {
         return rates().party(principal, address);
     }

@@ -132,7 +132,10 @@ public final class TradingVenue {
         return market.stop().mapEmpty();
     }
 
-    /** Waits for the outputs of all gateways. Callers share the next command, so that queries crowd out no order. */
+    /**
+     * Waits for the outputs of all gateways' commands. Callers share one command, so that queries do not crowd out
+     * orders.
+     */
     Future<Void> synchronise() {
         if (!synchronisingWaits) {
             synchronisingWaits = true;

@@ -69,7 +69,7 @@ public interface WireFormat {
     /** The text of an answer without the parts that differ each time. */
     String content(String text);
 
-    /** The text of an answer about the time, from a clock that is so far behind. */
+    /** Rewrites the answer to a time query as if the venue's clock were behind by {@code lag}. */
     String setBack(String text, Duration lag);
 
     /** What an answer with an HTTP status says about its request. */
@@ -96,7 +96,7 @@ public interface WireFormat {
                     .parameters()
                     .forEach((name, values) -> fields.put(name, values.getFirst()));
         } catch (IllegalArgumentException ignored) {
-            // The API refuses it.
+            // Returns no fields. The API itself refuses the request.
         }
         return fields;
     }

@@ -97,7 +97,8 @@ public final class FixGroup implements Group {
                     if (own.isPresent()) {
                         checked.onFailure(unfit -> liveness = Health.Status.down(String.valueOf(unfit.getMessage())));
                     }
-                    // A process of its own starts without the exchange, and ends later if the stores do not fit.
+                    // A separate FIX process listens without waiting for the exchange, and ends later if the stores do
+                    // not match.
                     return own.isPresent() ? acceptor.listen() : checked.compose(fit -> acceptor.listen());
                 }))
                 .onSuccess(port -> {

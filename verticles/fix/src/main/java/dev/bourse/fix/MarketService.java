@@ -141,10 +141,10 @@ final class MarketService implements FixService {
         stop();
     }
 
-    /** @param output the answer includes this output, and so all that the client has had reports of */
+    /** @param output the answer must include this output, so that it covers everything reported to the client so far */
     private record WaitingRequest(Message message, long output) {}
 
-    /** From {@link #begin} to {@link #flush}, all but the waiting requests belongs to the market's thread. */
+    /** From {@link #begin} to {@link #flush}, all fields except the waiting requests belong to the market's thread. */
     private static final class Recipient implements MarketSubscriber {
         private final Counterparty client;
         private final boolean fix50;

@@ -23,14 +23,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What a client of any protocol has to pass. */
+/** The checks that clients of every protocol must pass: TLS, connection limits, signatures and rate limits. */
 public record ClientAdmission(
         Optional<Certificate> certificate,
         ConnectionGuard connections,
         Signatures signatures,
         RateLimiter rates,
         Audit audit) {
-    /** Closes a connection whose client does not even read its logout. Heartbeats are more frequent. */
+    /** Closes a connection whose client reads nothing, not even its logout. Heartbeats come more often than this. */
     private static final int WRITE_TIMEOUT_SECONDS = 600;
 
     static ClientAdmission of(

@@ -143,7 +143,7 @@ final class DurableGateway {
                 .orElseGet(() -> Future.succeededFuture(Optional.empty()));
     }
 
-    /** Connects to Redis, which gets a copy of the instruments and has entries of commands for the audit log. */
+    /** Connects to Redis, starts copying the instruments to it, and moves its command log to the audit log. */
     private RedisLink connect(RedisAddress address) {
         RedisLink link = RedisLink.open(vertx, address, REDIS_TIMEOUT, connection -> Future.succeededFuture());
         new MarketCopy(gateway.exchange(), link).start(vertx);

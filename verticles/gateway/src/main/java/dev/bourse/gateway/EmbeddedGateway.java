@@ -59,7 +59,10 @@ public final class EmbeddedGateway {
             Clock clock,
             Supplier<Future<Origin>> web) {}
 
-    /** Timeouts and rate limits go on while the market stands still. */
+    /**
+     * The market's time of day with the real monotonic time, so that timeouts and rate limits keep running while the
+     * market is paused.
+     */
     private record MarketTimeOfDay(Clock market, Clock wall) implements Clock {
         @Override
         public long nanos() {

@@ -145,7 +145,7 @@ final class Gateway {
         return exchange.failure().isEmpty() ? Health.Status.up("followed") : Health.Status.down(exchange.failure());
     }
 
-    /** A refusal at the start ends the process in its own way. */
+    /** A refusal at the start does not count as down, because it already ends the process. */
     private Health.Status exchangeLiveness() {
         return exchange.failure().isEmpty() || exchange.declared().failed()
                 ? Health.Status.up("follows the exchange")

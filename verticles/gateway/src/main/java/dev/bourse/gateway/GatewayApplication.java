@@ -13,7 +13,7 @@ public final class GatewayApplication {
 
     /** A gateway that ends its process with exit code 1 if the exchange is of the other kind of market. */
     public static GatewayGroup group() {
-        // The hooks of the exit wait for the event loops, so it needs another thread.
+        // Exit on another thread, because the shutdown hooks wait for the event loops.
         return GatewayGroup.alone(refused -> Thread.ofPlatform().name("end").start(() -> {
             System.err.println("bourse: " + refused.getMessage());
             System.exit(1);

@@ -239,8 +239,8 @@ public final class GatewayGroup implements Group {
     }
 
     /**
-     * Tells the user whether the market is real, and what its file or a restore has changed. Empty before the gateway
-     * runs.
+     * Tells the user whether the market is real, and what the market file or a restore has changed. Empty before the
+     * gateway runs.
      */
     public Optional<String> market() {
         String restored = deployed == null ? "" : deployed().durable().restored();

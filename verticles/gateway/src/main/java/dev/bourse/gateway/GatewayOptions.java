@@ -50,7 +50,7 @@ public record GatewayOptions(
         WebhookTargets webhooks) {
     private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "::1", "[::1]");
 
-    /** Commands in flight, of which one user gets an eighth. Cancels have as many again. */
+    /** Maximum number of commands in flight. One user gets an eighth. Cancels have a reserve of the same size. */
     private static final int MAX_COMMANDS = 4_096;
 
     /** The kind of exchange to which a gateway connects. */

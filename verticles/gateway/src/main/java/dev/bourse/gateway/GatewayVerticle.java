@@ -31,7 +31,7 @@ final class GatewayVerticle extends VerticleBase {
         return context;
     }
 
-    /** Adds a step to the stop, after those that it already has. */
+    /** Adds a step that runs when the verticle stops, after the steps that were added before. */
     void onStop(Supplier<Future<Void>> step) {
         stops.add(step);
     }

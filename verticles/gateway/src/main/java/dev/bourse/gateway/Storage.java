@@ -44,7 +44,7 @@ record Storage(Folder folder, boolean isNewSecret, Secret secret, Database datab
             return GatewayDatabase.replaceSecret(database, secret, mismatch.accept(clock))
                     .mapEmpty();
         }
-        // Creating a new secret would occupy the place where the operator has to put the right one.
+        // Delete a secret file that this start has created, since the operator has to put the right one there.
         return database.vertx()
                 .executeBlocking(() -> isNewSecret && Files.deleteIfExists(options.secretFile()))
                 .compose(deleted -> Future.failedFuture(mismatch.refusal()));

@@ -87,7 +87,7 @@ public record MarketDataOptions(
                 requests(settings));
     }
 
-    /** Reads the requests a second from one address, which can change while the server runs. */
+    /** Reads the limit of requests per second from one address, which can change while the server runs. */
     static int requests(Settings settings) {
         return settings.integer("marketdata.max-requests", 100, 1, 1_000_000);
     }

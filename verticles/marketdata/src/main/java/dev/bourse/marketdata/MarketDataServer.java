@@ -47,9 +47,9 @@ final class MarketDataServer {
     /** Addresses whose request rates are tracked. */
     private static final int MAX_ADDRESSES = 10_000;
 
-    /** New access tokens a second of one address. The check of a signature costs more than most answers. */
+    /** New access tokens that one address may present per second. Checking a signature costs more than most answers. */
     private static final int TOKEN_CHECKS = 100;
-    /** Parties that it takes to fill the queue of the market's thread. */
+    /** One party may fill one of this many parts of the queue of the market's thread. */
     private static final int PARTS = 16;
 
     /** The history answers eight requests for candles at a time. */
@@ -142,7 +142,7 @@ final class MarketDataServer {
                 "marketdata.conflated", "updates of books and candles skipped for slow clients", sessions::conflations);
     }
 
-    /** Changes the requests a second of one party. Thread-safe. */
+    /** Changes the limit of requests per second of each party. Thread-safe. */
     void changeRequests(int perSecond) {
         eventLoop.runOnContext(called -> rateLimits.change(perSecond, 2.0 * perSecond, MAX_ADDRESSES));
     }

@@ -44,7 +44,7 @@ record KlineInterval(String word, ZoneOffset zone) {
         throw BinanceError.invalid("timeZone").because("timeZone must be from -12:00 to +14:00");
     }
 
-    /** The length of a number with a unit up to a week, such as {@code 4h}. */
+    /** The length of an interval such as {@code 4h}, in microseconds. Its unit can be a week at most. */
     static long lengthOf(String word) {
         Period unit = Period.ofWord("1" + word.substring(word.length() - 1)).orElseThrow();
         return Long.parseLong(word.substring(0, word.length() - 1)) * unit.seconds() * SECOND;
@@ -59,7 +59,7 @@ record KlineInterval(String word, ZoneOffset zone) {
                 .orElse(Period.SECOND);
     }
 
-    /** The start of the kline that is a number of klines after the one with a time. */
+    /** The start of the kline that comes {@code later} klines after the one that contains the time. */
     long start(long time, int later) {
         if (isMonth()) {
             return LocalDate.ofInstant(Instant.ofEpochSecond(Math.floorDiv(time, SECOND)), zone)

@@ -242,7 +242,7 @@ public final class MarketStreams {
                 previousNow = now;
                 previousOutput = market.number();
             }
-            // Trades can be on their way, so the clock alone closes a kline only after a poll without outputs.
+            // Trades may still be in flight, so the clock alone closes a kline only after a poll without outputs.
             long settled = Math.max(market.time(), market.number() == previousOutput ? previousNow : 0);
             previousNow = now;
             previousOutput = market.number();

@@ -106,8 +106,8 @@ public enum BinanceOperation {
     }
 
     /**
-     * Whether the same request would have a further effect if somebody sent it again. A signature does not cover the
-     * path, so that of a test would also place the order.
+     * Whether sending the same request again would have a further effect. A signature does not cover the path, so the
+     * signature of a test order could be replayed to place a real one.
      */
     public boolean isUnsafeToReplay() {
         return kind == Kind.ORDER || this == TEST || this == CANCEL_ALL;

@@ -23,7 +23,9 @@ public final class BinanceParameters {
     private static final Pattern DECIMAL = Pattern.compile("^([0-9]{1,20})(\\.[0-9]{1,20})?$");
     private static final Pattern WHOLE = Pattern.compile("^[0-9]{1,20}$");
 
-    /** As milliseconds this is in the year 5138, and as microseconds in 1973. */
+    /**
+     * Times from this value on are microseconds. As milliseconds it is in the year 5138, and as microseconds in 1973.
+     */
     private static final long MIN_MICROS = 100_000_000_000_000L;
 
     private final Map<String, String> values;
@@ -174,7 +176,7 @@ public final class BinanceParameters {
         throw malformed;
     }
 
-    /** Fails if one of these parameters was sent and not read, because the others make it needless. */
+    /** Fails if one of these parameters was sent but not read, because the other parameters make it unnecessary. */
     public void refuseUnread(String... names) {
         for (String name : names) {
             if (unread.contains(name)) {

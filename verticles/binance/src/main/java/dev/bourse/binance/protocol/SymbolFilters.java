@@ -71,7 +71,7 @@ public record SymbolFilters(ListedInstrument instrument) {
                 "LOT_SIZE", name, parameters.decimal(name), instrument.lot().size(), limits().maxQuantity());
     }
 
-    /** Reads the most that an order may trade for. What is below the currency's smallest unit can buy nothing. */
+    /** Reads the maximum amount that an order may trade for, rounded down to the currency's smallest unit. */
     public BigDecimal amount(BinanceParameters parameters, String name) {
         BigDecimal amount = parameters.decimal(name).setScale(instrument.quote().decimals(), RoundingMode.DOWN);
         checkValue(amount);

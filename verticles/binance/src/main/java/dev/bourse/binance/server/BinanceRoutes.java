@@ -34,7 +34,7 @@ import java.util.stream.Stream;
 public final class BinanceRoutes {
     private static final int MAX_BODY_BYTES = 4_096;
 
-    /** ccxt numbers its connections in the place of a stream's name. */
+    /** ccxt puts the number of its connection where the name of a stream would be. */
     private static final Pattern STREAMS = Pattern.compile("/(ws|stream)(?:/[0-9]*|/(.+))?");
 
     private final OperationReaders readers;
@@ -89,7 +89,7 @@ public final class BinanceRoutes {
             BinanceParameters parameters = handshake(context, address);
             List<String> names = Stream.of(
                             Objects.requireNonNullElse(streams.group(2), ""), parameters.textOrEmpty("streams"))
-                    // No name has a blank, so that was the plus of a time zone.
+                    // Stream names have no spaces, so a space is the decoded plus sign of a time zone.
                     .flatMap(list -> Stream.of(
                             BinanceParameters.unescape(list).replace(' ', '+').split("/", -1)))
                     .filter(name -> !name.isEmpty())

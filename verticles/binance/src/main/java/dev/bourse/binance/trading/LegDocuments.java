@@ -37,7 +37,7 @@ final class LegDocuments {
                 .put("transactTime", millis(leg.order().updatedMicros()));
     }
 
-    /** This one answer has other names for three fields. */
+    /** Binance names three fields differently in this answer than in all others. */
     static JsonObject amended(OrderLeg leg) {
         JsonObject json = withState(ids(leg), leg);
         return json.put("origClientOrderId", leg.clientId())

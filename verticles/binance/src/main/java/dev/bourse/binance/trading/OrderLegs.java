@@ -90,7 +90,7 @@ final class OrderLegs {
             note(events.get(events.size() - ++read));
         }
         if (since.sequence == 0) {
-            // The trigger is too long ago. Most lists trade nothing before it.
+            // The trigger is no longer among the events. Assume that the list traded nothing before it, as most do.
             since.micros = order.createdMicros();
             since.filled = order.filled();
             since.value = order.value();

@@ -181,7 +181,7 @@ public final class OrderOperations {
         Optional<String> cancelId = BinanceIds.read(parameters, cancelIdName);
         boolean needsFill = parameters.has("cancelRestrictions");
         if (needsFill) {
-            // Only the core could promise ONLY_NEW, since a fill can cross the cancel.
+            // ONLY_NEW is not supported: a fill can race with the cancel, so only the core could guarantee it.
             parameters.choice(
                     "cancelRestrictions",
                     BinanceError.of(-1145, "Invalid cancelRestrictions"),
@@ -234,7 +234,7 @@ public final class OrderOperations {
     private record Half(String result, @Nullable Object response) {
         static final Half NOT_ATTEMPTED = new Half("NOT_ATTEMPTED", null);
 
-        /** An unknown outcome is no failure, so it becomes the outcome of the whole request. */
+        /** An unknown outcome is not a failure of this half, so it is thrown as the outcome of the whole request. */
         static Future<Half> of(Action action) {
             return action.run().map(response -> new Half("SUCCESS", response)).otherwise(failure -> {
                 BinanceError error = BinanceError.from(failure);

@@ -194,7 +194,7 @@ final class OrderTranslation {
         return raised(instrument.tick().times(instrument.lastPrice()), buy ? bps : -bps);
     }
 
-    /** Half of the collar leaves room for a last price that moves before a trailing stop arrives. */
+    /** Uses at most half of the price collar, in case the last price moves before a trailing stop arrives. */
     private BigDecimal highestPrice(BigDecimal stop) {
         int collar = instrument.rules().collarBps();
         BigDecimal price = raised(stop, collar == 0 ? SLIPPAGE_BPS : Math.min(SLIPPAGE_BPS, collar / 2));

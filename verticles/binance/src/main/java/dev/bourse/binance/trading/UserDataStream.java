@@ -30,7 +30,7 @@ public final class UserDataStream implements AccountTrader.Listener {
     private final WebSocketConnection connection;
     private final long id;
     private final Runnable unsubscribe;
-    /** By asset, because the event of a deposit has only the new balance. */
+    /** The last total balance by asset, because the event of a deposit has only the new balance. */
     private final Map<Integer, Long> totals = new HashMap<>();
 
     /** Subscribes to the caller's account, or fails if the caller may not read it. */
@@ -90,7 +90,8 @@ public final class UserDataStream implements AccountTrader.Listener {
                 }
             }
             case AccountEvent.Replaced replaced -> {
-                // Binance does not report how a stop trails, and the trigger has told of the change of legs.
+                // Skip automatic changes: Binance does not report how a stop trails, and the trigger has already
+                // reported the change of legs.
                 if (!replaced.automatic() || order.placed().isExit()) {
                     reportChange(live, event);
                 }

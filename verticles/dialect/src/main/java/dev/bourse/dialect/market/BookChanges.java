@@ -10,8 +10,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The changes of a book. Comparing it with the one published last is not enough: a level can change and change back,
- * and a client's snapshot can be from in between. Such a level has got an order, so those levels are published too.
+ * The changes of a book. Comparing it with the last published book is not enough: a level can change and change back,
+ * and a client's snapshot can be from in between. Such a level has received an order, so all levels that received one
+ * are published too.
  */
 public final class BookChanges {
     private final int instrument;

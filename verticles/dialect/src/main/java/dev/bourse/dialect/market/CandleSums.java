@@ -72,7 +72,7 @@ public final class CandleSums {
         return overwritten;
     }
 
-    /** Passes the candles from a time on, and returns them. */
+    /** Consumes and returns the remaining candles that start at or after the given time. */
     private List<Candle> takeFrom(long time) {
         int before = end;
         while (end > 0 && candles.get(end - 1).start() >= time) {

@@ -74,7 +74,7 @@ public final class PublicMarket implements ExchangeModel, MarketListener {
                 .map(each -> symbol(each.definition().id()));
     }
 
-    /** Tells of the instrument's new orders, until the watcher is closed. */
+    /** Reports the instrument's new orders to the watcher, until the watcher is closed. */
     void watch(int instrument, BookChanges watcher) {
         List<BookChanges> others = watchers.computeIfAbsent(instrument, added -> new ArrayList<>());
         others.removeIf(BookChanges::isClosed);

@@ -24,7 +24,10 @@ public final class SymbolData {
     /** A price of a book in ticks, and the lots that are shown there. */
     public record Level(long price, long quantity) {}
 
-    /** @param unread outputs that the model has never seen. There were fewer trades than that, so no id comes twice */
+    /**
+     * @param unread the number of outputs that the model has never seen. Trade ids start above it, so that no id is
+     *     used twice
+     */
     SymbolData(InstrumentMarket market, Optional<Candles> takerBuys, long unread) {
         this.market = market;
         this.takerBuys = takerBuys;

@@ -22,7 +22,7 @@ final class StatusStream implements MarketStream {
     /** The only TradingSessionID. */
     static final String DAY = "1";
 
-    /** The market has the first of these that any instrument has. */
+    /** The market's status is the first one in this list that any instrument has. */
     private static final List<Integer> PRECEDENCE = List.of(
             TradSesStatus.OPEN,
             TradSesStatus.PRE_CLOSE,

@@ -66,7 +66,7 @@ public final class FixFrames {
         return frame(body, numberOf(sent), nowMillis);
     }
 
-    /** Replaces the messages from one number to before another. */
+    /** A gap fill for the messages from {@code from} up to, but not including, {@code next}. */
     public String gapFill(int from, int next, long nowMillis) {
         FixBody body = new FixBody(MsgType.SEQUENCE_RESET)
                 .put(PossDupFlag.FIELD, 'Y')

@@ -71,7 +71,7 @@ final class EntryBytes extends Snapshot {
         return isLoading() ? Arrays.copyOf(words.array(), length) : message;
     }
 
-    /** Transfers the last values of an entry, which need no count. */
+    /** Saves or loads the values at the end of an entry. They need no count, because the entry ends with them. */
     <T> void rest(String name, Collection<T> saved, Class<T> type, Consumer<T> add) {
         if (!isLoading()) {
             saved.forEach(value -> value(name, type, value));

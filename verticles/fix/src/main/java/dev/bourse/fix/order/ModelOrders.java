@@ -29,7 +29,7 @@ record ModelOrders(OrderClient client, SessionOrders orders, OrderReports report
                 .forEach(order -> orders.add(SessionOrder.of(order)));
     }
 
-    /** The order of an output for a drop copy, which gains and loses orders with the rights of its client. */
+    /** Finds an order for a drop copy session, which adds and drops orders as the rights of its client change. */
     @Nullable
     SessionOrder findReadable(int account, long id) {
         SessionOrder order = orders.find(id);
@@ -75,8 +75,8 @@ record ModelOrders(OrderClient client, SessionOrders orders, OrderReports report
     }
 
     /**
-     * Replaces all orders and requests after a restore. The client gets the state of each order that it may now see
-     * wrongly, and a cancellation of each that the exchange has lost.
+     * Replaces all orders and requests after a restore. The client gets the state of each order whose last report may
+     * now be wrong, and a cancellation for each order that the exchange has lost.
      *
      * @param place of the session's last output
      * @param known the number of that output

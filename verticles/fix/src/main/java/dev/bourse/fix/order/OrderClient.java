@@ -60,6 +60,8 @@ public interface OrderClient {
     /** As {@link #send}, for a report that any process derives from the stored session and this output alone. */
     void sendDerived(FixBody report, long output);
 
-    /** Holds further reports back until the session is stored, because another process might not count the same. */
+    /**
+     * Holds further reports back until the session is stored, because another process might number them differently.
+     */
     void holdReports();
 }

@@ -9,7 +9,7 @@ import quickfix.field.OrdType;
 
 /** The codes of FIX for the values of the exchange. */
 final class OrderCodes {
-    // The classes of these tags have the names of Bourse's own types.
+    // Qualified, because the classes of these tags have the same names as Bourse's own types.
     static final int ACCOUNT = quickfix.field.Account.FIELD;
     static final int SIDE = quickfix.field.Side.FIELD;
     static final int TIME_IN_FORCE = quickfix.field.TimeInForce.FIELD;

@@ -175,8 +175,8 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     }
 
     /**
-     * Refuses a replace request that would change what the exchange keeps. Clients may repeat the other fields of the
-     * order, as the standard demands.
+     * Refuses a replace request that would change a field that the exchange cannot replace. Clients may repeat the
+     * other fields of the order, as the standard demands.
      *
      * @param known null until the exchange has accepted the order
      * @param stopPrice that of the order after the request, with which the limit of its stop leg moves
@@ -236,7 +236,10 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         return client.model().version() >= 3;
     }
 
-    /** A stop with IOC waits until it is cancelled. Release 0.2.0 made one of each stop with DAY or GTC. */
+    /**
+     * A stop order with IOC waits until it is cancelled, so GTC matches it. So may DAY, because release 0.2.0 turned
+     * stops with DAY or GTC into stops with IOC.
+     */
     private boolean keepsTimeInForce(NewOrder placed, boolean mayBeOfDay) {
         boolean waits = placed.type() == OrderType.STOP && placed.timeInForce() == TimeInForce.IOC;
         return timeInForce() == placed.timeInForce()
@@ -348,7 +351,8 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             case SELF_TRADE_SCOPE -> selfTradeScope().value();
             case POST_ONLY -> isPostOnly() ? 1 : 0;
             case SELL_SHORT -> sellsShort() ? 1 : 0;
-            // Clients send 0 with an amount. Without one, the exchange rejects it with FIX's reason for quantities.
+            // Clients send a quantity of 0 together with an amount. Without an amount, the exchange rejects the order
+            // with FIX's reason for a wrong quantity.
             case QUANTITY -> Math.max(0, steps(tag.name(), tag.number(), step));
             case TRAILING_DISTANCE -> trailsBy(PegOffsetType.PRICE) ? required(tag, step) : 0;
             case TRAILING_BPS -> trailsBy(PegOffsetType.BASIS_POINTS) ? required(tag, step) : 0;
@@ -382,7 +386,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         return new Tag("DisplayQty", DisplayQty.FIELD);
     }
 
-    /** The exchange would take 0 for a field that is absent. */
+    /** Rejects 0, because the exchange would treat it as an absent field. */
     private long required(Tag tag, Step step) {
         long count = steps(tag.name(), tag.number(), step);
         if (count <= 0) {

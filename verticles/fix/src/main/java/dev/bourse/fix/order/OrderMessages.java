@@ -152,8 +152,8 @@ public final class OrderMessages {
     }
 
     /**
-     * An order from another API, or one that the session no longer remembers. The id of an ended order may be free
-     * again.
+     * Finds an order from another API, or one that the session no longer remembers. An ended order counts only for a
+     * duplicate, because its id may be free again.
      */
     private @Nullable SessionOrder storedOrder(OrderFields fields, Problem problem) {
         try {
@@ -270,7 +270,7 @@ public final class OrderMessages {
         }
     }
 
-    /** A short sale is no side of its own in the book, so a request for only those would cancel too much. */
+    /** The book does not separate short sales from other sells, so a mass cancel of only short sales is refused. */
     private Sides sidesOf(OrderFields fields, boolean later) {
         if (!fields.has(OrderCodes.SIDE)) {
             return Sides.BOTH;

@@ -47,7 +47,7 @@ public final class OrderReporter {
     private final OrderClient client;
     private final OrderReports reports;
     private final ModelOrders fromModel;
-    /** On which the numbers of the outputs count. */
+    /** The timelines to which the output numbers refer. */
     private Timelines timelines = Timelines.NONE;
 
     private long applied;
@@ -138,7 +138,10 @@ public final class OrderReporter {
         return lastCheckpoint;
     }
 
-    /** Whether only the number of the last output has changed. If not, a {@link #checkpoint} must follow. */
+    /**
+     * Whether the state equals the last checkpoint, apart from the number of the last output. If not, a
+     * {@link #checkpoint} must follow.
+     */
     public boolean equalsCheckpoint() {
         return Arrays.equals(lastCheckpoint, save());
     }
@@ -377,7 +380,10 @@ public final class OrderReporter {
         reports.rejection(request, order, problem).ifPresent(request.isOrder() ? this::report : this::send);
     }
 
-    /** The client did not wait for the rejection of an order whose ClOrdID the account has used in another session. */
+    /**
+     * The client sent a change without waiting for the rejection of its order, whose ClOrdID the account had used in
+     * another session. So the change has reached the order of that session.
+     */
     private void changedForeignOrder(@Nullable PendingRequest request) {
         if (request != null) {
             reject(
@@ -413,7 +419,7 @@ public final class OrderReporter {
         return client.model().instrument(instrument).orElseThrow().ticks().divisorAt(applied);
     }
 
-    /** The exchange skips a request if its number was used before, which a database that lost entries causes. */
+    /** The exchange skips a request whose number was used before. That happens if the database has lost entries. */
     private @Nullable PendingRequest answer(long correlationId) {
         return orders.requests.answer(
                 correlationId, skipped -> reject(skipped, Problem.of(ErrorCode.EXCHANGE_UNAVAILABLE)));

@@ -97,7 +97,7 @@ public final class OrderReports {
         return client.model().instrument(order.instrument()).orElseThrow();
     }
 
-    /** A report without an execution. Some clients take a report without LastQty for one. */
+    /** A report without an execution. LastQty is 0, because some clients read a report without it as an execution. */
     FixBody change(SessionOrder order, char execType) {
         return state(order, execType).put(LastQty.FIELD, 0);
     }
@@ -113,7 +113,7 @@ public final class OrderReports {
                 .put(Text.FIELD, why);
     }
 
-    /** The exchange has taken from the quantity of an order. */
+    /** The exchange has reduced the quantity of an order. */
     FixBody reduced(SessionOrder order) {
         return change(order, ExecType.RESTATED)
                 .put(ExecRestatementReason.FIELD, ExecRestatementReason.PARTIAL_DECLINE_OF_ORDERQTY)

@@ -34,8 +34,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Passes each output to the sessions that it concerns: those of its request and order, and drop copies. Not
- * thread-safe.
+ * Passes each output to the sessions that it concerns: the sender of the request, the owner of the order, and drop
+ * copies. Not thread-safe.
  */
 public final class ReportRouter implements OrderListener, TradeListener, RequestListener {
     private final OutputDecoder decoder = new OutputDecoder(this);
@@ -152,7 +152,7 @@ public final class ReportRouter implements OrderListener, TradeListener, Request
         notifyWithCopies(owner, session -> session.executed(event));
     }
 
-    /** The order has mostly ended, so each session looks whether it is concerned. */
+    /** The order has usually ended, so each session checks whether the amendment concerns it. */
     @Override
     public void onTradeAmended(TradeAmendedDecoder event) {
         List.copyOf(byStream.values()).forEach(each -> notify(each, session -> session.amended(event)));
@@ -188,7 +188,7 @@ public final class ReportRouter implements OrderListener, TradeListener, Request
     @Override
     public void onTicksSet(TicksSetDecoder event) {}
 
-    /** The orders that it changes follow. */
+    /** Nothing to do: each order that the adjustment changes has its own output. */
     @Override
     public void onInstrumentAdjusted(InstrumentAdjustedDecoder event) {}
 

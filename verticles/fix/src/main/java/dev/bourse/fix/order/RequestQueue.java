@@ -197,7 +197,10 @@ public final class RequestQueue {
         return answered;
     }
 
-    /** Replaces all requests with void ones, and returns them. A further one follows, whose answer removes all. */
+    /**
+     * Replaces all requests with void ones, and returns the originals. Adds one more void request, whose answer removes
+     * all of them.
+     */
     List<PendingRequest> voidAll() {
         List<PendingRequest> all = List.copyOf(pending);
         pending.clear();

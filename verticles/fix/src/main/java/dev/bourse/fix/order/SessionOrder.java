@@ -33,7 +33,7 @@ final class SessionOrder {
     long price;
     long stopPrice;
 
-    /** Of the ticks in which the prices count. */
+    /** The divisor of the ticks in which the prices are expressed. */
     int tickDivisor = 1;
 
     /** In microseconds, or 0. */
@@ -54,7 +54,7 @@ final class SessionOrder {
     boolean suspended;
     /** A bracket has traded, and the output that places or enlarges its exit order has not come yet. */
     boolean awaitsExit;
-    /** Whether it may be from before version 3, when a stop for the day became one with IOC. */
+    /** Whether the order may be from before version 3, when a DAY stop was stored as a stop with IOC. */
     boolean mayBeOfDay = true;
     /** For an exit order, the id of its bracket. */
     long parentId;

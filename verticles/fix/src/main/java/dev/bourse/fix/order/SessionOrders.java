@@ -22,7 +22,7 @@ final class SessionOrders {
     private final ArrayDeque<SessionOrder> ended = new ArrayDeque<>();
     /** The ids of the brackets that have ended and still wait for their exit. */
     private final TreeSet<Long> awaitingExit = new TreeSet<>();
-    /** The order ids by the latest ClOrdIDs from the middle of a chain of replaces. */
+    /** The order ids by recent intermediate ClOrdIDs, which are neither the first nor the latest of their order. */
     private final LinkedHashMap<String, Long> byFormerId = new LinkedHashMap<>();
 
     SessionOrders(int stream) {
@@ -107,7 +107,10 @@ final class SessionOrders {
         }
     }
 
-    /** An exit order has all shares of its bracket. Until then, the session must know the bracket and is not idle. */
+    /**
+     * Call it when the exit order covers all shares of its bracket. Until then, the session must remember the bracket
+     * and is not idle.
+     */
     void protect(long bracketId) {
         SessionOrder bracket = find(bracketId);
         if (bracket != null && bracket.awaitsExit) {

@@ -24,7 +24,7 @@ import quickfix.field.TotNumReports;
 
 /** Answers requests for the state of orders, without the exchange. */
 record StatusRequests(OrderClient client, SessionOrders orders, OrderReports reports) {
-    /** A search costs the session something, even if it finds nothing. */
+    /** Reading this many orders is charged as one report, so that a search that finds nothing is not free. */
     private static final int ORDERS_READ_PER_REPORT = 16;
 
     void ofOne(OrderFields fields) {

@@ -26,7 +26,7 @@ import java.util.function.Function;
  * the last entry and the outputs. Runs on the gateway's context.
  */
 public final class DurableSession implements SessionClaim.Member {
-    /** Reports go ahead only for so many outputs and messages after an entry, which bounds a recovery. */
+    /** Reports are sent ahead of the journal for at most this many outputs and messages, which bounds a recovery. */
     private static final int MAX_AHEAD = 10_000;
     /** A restore loses messages that the client has. Engines accept a gap, but no number that is too low. */
     private static final int NUMBERS_OF_LOST_TIMELINE = 1_000_000;
@@ -96,7 +96,7 @@ public final class DurableSession implements SessionClaim.Member {
                 RequestQueue.streamOf(
                         stored.session(), client.model().timelines().current()),
                 dropCopy);
-        // What a drop copy reports depends on the rights of the moment.
+        // A drop copy cannot send ahead, because its reports depend on rights that can change.
         sendsAhead = claim.isInLog() && !dropCopy;
     }
 
@@ -213,7 +213,7 @@ public final class DurableSession implements SessionClaim.Member {
         }
     }
 
-    /** The messages count too, since a session that catches up has reports from before its last entry. */
+    /** Messages are limited too, since a session that catches up reports outputs from before its last entry. */
     private boolean mayGoAhead(long output) {
         return output <= claim.entryOutput() + MAX_AHEAD
                 && journal.getNextSenderMsgSeqNum() - stored.nextSent() < MAX_AHEAD;
@@ -225,7 +225,7 @@ public final class DurableSession implements SessionClaim.Member {
         store();
     }
 
-    /** Returns the entry that must be stored before the message leaves that is being queued. */
+    /** Returns the entry that must be stored before the message that is being queued may be sent. */
     public long entryOfMessage() {
         if (!derived) {
             holdReports();
@@ -306,7 +306,7 @@ public final class DurableSession implements SessionClaim.Member {
         if (stage == Stage.ENDED && !checkpointDue && savedRequests.isEmpty()) {
             release();
         } else if (!recovered.future().isComplete()) {
-            // Not in the middle of an output, which the feed may not have seen yet.
+            // Deferred, because this can run in the middle of an output that the feed has not seen yet.
             host.link().context().runOnContext(later -> recovered.tryComplete());
         }
     }

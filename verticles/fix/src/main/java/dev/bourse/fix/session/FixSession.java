@@ -84,7 +84,7 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
                 });
     }
 
-    /** The client can no longer ask for them after its reset. */
+    /** Reads the unconfirmed messages now, because the client can no longer ask for them after its reset. */
     private Future<Boolean> readUnconfirmed() {
         return durable.unconfirmedMessages(page -> {
             unconfirmed.addAll(page);

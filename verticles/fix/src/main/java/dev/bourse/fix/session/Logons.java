@@ -134,14 +134,16 @@ final class Logons {
                         .equals(exchange.model().timelines())) {
             return exchange.reached(position.reportedOutput());
         }
-        // This process may be the one that has not learnt of the restore yet.
+        // The timelines differ. Synchronise first, because this process may not have learnt of the restore yet.
         return exchange.synchronise().map(current -> {
             exchange.requireCurrent();
             return null;
         });
     }
 
-    /** Dictionaries take a second. A process without FIX clients never needs them. */
+    /**
+     * Loads the dictionaries on first use, because that takes a second and a process without clients never needs them.
+     */
     private Future<?> prepare(String version) {
         prepared.values().removeIf(Future::failed);
         return prepared.computeIfAbsent(

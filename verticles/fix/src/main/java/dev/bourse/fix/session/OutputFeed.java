@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
 public final class OutputFeed {
     private static final Logger LOG = LoggerFactory.getLogger(OutputFeed.class);
     private static final int MAX_REPLAYS = 4;
-    /** Calls of {@link #passTime} for which a client can stop the replay of its user. */
+    /** For how many calls of {@link #passTime} a slow client may hold up its user's replay before it is logged out. */
     private static final int MAX_HELD = 100;
 
     private static final int QUEUE = 4_096;
@@ -66,7 +66,7 @@ public final class OutputFeed {
     /** Starts one replay for all sessions that have come since the last call, and continues the others. */
     public void passTime() {
         List.copyOf(replays).forEach(SharedReplay::proceed);
-        // A user has one replay at a time, so that its slow sessions cannot hold them all.
+        // A user gets one replay at a time, so that one user's slow sessions cannot occupy all replays.
         Set<String> served = replays.stream()
                 .flatMap(replay -> replay.sessions.stream())
                 .map(DurableSession::user)

@@ -49,7 +49,9 @@ public final class SessionEngine {
     private static final Logger LOG = LoggerFactory.getLogger(SessionEngine.class);
     private static final long MAX_LATENCY_SECONDS = 120;
     private static final String BAD_TIME = "SendingTime accuracy problem";
-    /** Messages after a gap that wait in memory. The ResendRequest also brings the later ones. */
+    /**
+     * Maximum number of messages after a gap that are kept in memory. The ResendRequest brings the later ones again.
+     */
     private static final int MAX_EARLY = 256;
 
     private static final int UNCHECKED_TAG = 9_999;
@@ -79,7 +81,7 @@ public final class SessionEngine {
         /** The client has sent a Logout that names no error, and will read up to the answer. */
         default void onLogout() {}
 
-        /** The client asks for the messages from one number to before another. */
+        /** The client asks for the messages from {@code from} up to, but not including, {@code next}. */
         default void onResendRequest(int from, int next) {}
 
         /** Takes a message for the client. */
@@ -158,7 +160,7 @@ public final class SessionEngine {
                                     .toSeconds()
                             > MAX_LATENCY_SECONDS;
         } catch (FieldException malformed) {
-            // The validation of the session rejects it.
+            // QuickFIX/J's validation rejects the malformed field.
             return false;
         }
     }
@@ -191,7 +193,10 @@ public final class SessionEngine {
         return fields.isSetField(tag) && !fields.getString(tag).equals(ApplVerID.FIX50SP2);
     }
 
-    /** Firms need an Account in a mass cancel. The standard has none, so it passes the validation with another tag. */
+    /**
+     * Firms need an Account in a mass cancel, but the standard does not allow one there. So it is moved to another tag
+     * until the message has passed validation.
+     */
     private static void hideAccountOfMassCancel(Message message) throws FieldNotFound {
         if (message.isSetField(Account.FIELD)
                 && !message.isSetField(UNCHECKED_TAG)
@@ -201,7 +206,10 @@ public final class SessionEngine {
         }
     }
 
-    /** No client can send a value with the separator, so its own use of the tag is refused like any other. */
+    /**
+     * Moves the Account back. It is marked with the field separator, which no client can send in a value, so a client's
+     * own use of the tag is still refused.
+     */
     private static void restoreAccount(Message message) {
         String hidden = message.getOptionalString(UNCHECKED_TAG).orElse("");
         if (hidden.indexOf(FixBody.SEPARATOR) == 0) {
@@ -331,7 +339,10 @@ public final class SessionEngine {
             fillsGap = message.isSetField(GapFillFlag.FIELD);
         }
 
-        /** Without stored messages, QuickFIX/J answers a ResendRequest with one gap fill. The listener does better. */
+        /**
+         * QuickFIX/J has no stored messages, so it answers a ResendRequest with one gap fill. That answer is dropped,
+         * and the listener resends the real messages instead.
+         */
         @Override
         public boolean send(String message) {
             if (fillsGap) {

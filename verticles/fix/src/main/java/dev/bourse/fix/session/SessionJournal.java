@@ -60,7 +60,7 @@ public final class SessionJournal implements MessageStore {
         }
     }
 
-    /** The client has all messages before a number, the last of which has waited for an entry. */
+    /** Notes that the client has all messages before {@code next}. Ignored if the entry precedes the last reset. */
     void confirm(long entry, int next) {
         if (entry >= resetEntry) {
             unconfirmed = Math.max(unconfirmed, next);

@@ -13,7 +13,7 @@ import java.util.function.Function;
  * time, and the next takes all that has changed in the meantime. Runs on one context.
  */
 final class GroupCommit {
-    /** After a commit with many sessions, the next waits 1 ms for each this many. Fewer rows cost less. */
+    /** After a commit, the next one waits 1 ms per this many sessions, so that changes gather into fewer rows. */
     private static final int SESSIONS_A_MILLISECOND = 10;
 
     private static final int MAX_PAUSE_MILLIS = 10;

@@ -155,10 +155,11 @@ final class LogClaim implements SessionClaim {
         return true;
     }
 
-    /** The last part travels with the commands of the requests, which the exchange skips if it refuses that part. */
+    /** The last part is sent together with the requests' commands, which the exchange skips if it refuses that part. */
     private boolean offerParts() {
         int count = Math.clamp(unsent.size() - 1L, 1, ExchangeClient.MAX_TOGETHER);
-        // A busy exchange has a reserve for cancels, which the earlier parts can use only together with them.
+        // A busy exchange has a reserve for cancels. The earlier parts can use it only if they are sent with the
+        // cancels.
         return offerParts(count)
                 || (count < unsent.size() && unsent.size() < ExchangeClient.MAX_TOGETHER && offerParts(unsent.size()));
     }
@@ -175,9 +176,7 @@ final class LogClaim implements SessionClaim {
         return taken;
     }
 
-    /**
-     * Repeats only the last part, so that a slow exchange gets no more load. It answers with a gap if others are lost.
-     */
+    /** Repeats only the last part, to spare a slow exchange. If earlier parts were lost, the exchange reports a gap. */
     void passTime() {
         if (!unconfirmed.isEmpty()
                 && log.clock.monotonicMillis() - progressMillis >= RESEND_MILLIS
@@ -260,7 +259,10 @@ final class LogClaim implements SessionClaim {
         return laterBytes > Math.max(BYTES_A_CHECKPOINT, checkpointBytes);
     }
 
-    /** A claim begins with a checkpoint, which the core takes even from a user whose memory is used up. */
+    /**
+     * A claim's first entry must be a real checkpoint, because the core accepts that even if the user's memory is used
+     * up.
+     */
     @Override
     public boolean mayExtendCheckpoint() {
         return confirmedPart != 0 && laterBytes < Math.max(BYTES_OF_QUIET_ENTRIES, checkpointBytes);

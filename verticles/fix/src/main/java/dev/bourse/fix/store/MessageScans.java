@@ -32,7 +32,7 @@ import org.agrona.concurrent.Agent;
 final class MessageScans {
     private static final int MAX_SCANS = 4;
     private static final Duration MAX_PAUSE = Duration.ofMillis(1);
-    /** A client loses its scan if it takes longer for a page, or for all pages while another user waits. */
+    /** A scan fails if its client takes longer than this for one page, or for all pages while another user waits. */
     private static final long PAGE_MILLIS = 10_000;
 
     private final Context context;
@@ -40,7 +40,10 @@ final class MessageScans {
     private final List<Scan> waiting = new ArrayList<>();
     private final List<Scan> running = new ArrayList<>();
 
-    /** The messages from one MsgSeqNum to before another, which are published by the output {@code until}. */
+    /**
+     * The messages from MsgSeqNum {@code from} up to, but not including, {@code next}. They are all published by the
+     * output {@code until}.
+     */
     record Wanted(
             String user,
             int session,
@@ -91,7 +94,7 @@ final class MessageScans {
                             stop.run();
                             context.runOnContext(stopped -> {
                                 running.remove(scan);
-                                // The other sessions of its user go to the back.
+                                // Move this user's other scans to the back of the queue.
                                 waiting.sort(Comparator.comparing(scan::hasUserOf));
                                 scan.closed.complete();
                                 startNext();

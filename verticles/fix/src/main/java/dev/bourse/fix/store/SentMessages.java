@@ -30,7 +30,10 @@ final class SentMessages {
     private int recentFrom = 1;
     private int next = 1;
 
-    /** The messages from a MsgSeqNum on are published after an output, and all before it by a time. */
+    /**
+     * The messages from MsgSeqNum {@code number} on were published after {@code output}. All earlier messages were
+     * published by the time {@code millis}.
+     */
     record Mark(int number, long output, long millis) {}
 
     /** The messages of one entry, whose numbers are below {@code next}. */
@@ -77,7 +80,7 @@ final class SentMessages {
         }
     }
 
-    /** Notes that the messages up to before a number are published after an output. */
+    /** Notes that the new messages below {@code nextSent} are published after the given output. */
     void mark(int nextSent, long output, long millis) {
         if (marks.isEmpty()
                 || output - marks.getLast().output() >= OUTPUTS_A_MARK
@@ -85,7 +88,7 @@ final class SentMessages {
             marks.add(new Mark(next, output, millis));
         }
         if (marks.size() > MAX_MARKS) {
-            // The mark whose neighbours are closest is missed least. The newer half stays, for the likely requests.
+            // Drop the mark whose neighbours are closest together. Keep the newer half, which clients ask for most.
             marks.remove((int) IntStream.range(1, MAX_MARKS / 2)
                     .boxed()
                     .min(Comparator.comparingLong(
@@ -134,7 +137,7 @@ final class SentMessages {
                 .toList();
     }
 
-    /** The marks of the messages from one number to before another. */
+    /** The marks of the messages from {@code from} up to, but not including, {@code end}. */
     List<Mark> marks(int from, int end) {
         return IntStream.range(0, marks.size())
                 .filter(i -> from < end

@@ -50,7 +50,7 @@ public interface SessionClaim {
     void release(Member session);
 
     /**
-     * Reads the stored messages from one MsgSeqNum to before another, up to a position.
+     * Reads the stored messages from MsgSeqNum {@code from} to {@code next}, exclusive, up to a position.
      *
      * @param pages takes some messages, and completes when it wants the next ones
      * @return false if some were in outputs that the exchange has deleted

@@ -86,7 +86,7 @@ public final class SessionClaims {
                             : Future.failedFuture(failure));
         }
         prepared = prepared.failed() ? tables().sessions().prepare() : prepared;
-        // If the switch comes after the claim, so does the import, which then takes the session from this process.
+        // If the switch to version 3 comes after this claim, so does the import, which then takes the session over.
         return prepared.compose(ready -> tables().commits().claim(user, name, maxOfUser))
                 .compose(claim -> exchange.synchronise().map(claim))
                 .compose(claim -> isInLog() ? claim(user, name, maxOfUser) : Future.succeededFuture(claim));

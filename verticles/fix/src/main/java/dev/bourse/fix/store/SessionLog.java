@@ -141,7 +141,10 @@ public final class SessionLog {
         outputs.forEach(output -> kept.writeBytes(SessionCommands.bytesOf(output)));
     }
 
-    /** Whether the sessions of version 2 are still to be imported, after this call may have ended that. */
+    /**
+     * Whether the sessions of version 2 still have to be imported. If {@code done} is set, first marks the import as
+     * finished.
+     */
     Future<Boolean> isImportDue(boolean done) {
         return exchange.execute(SessionCommands.importSessions(nextId(), done))
                 .map(answer -> !answer.allOf(SessionChangedDecoder::new).isEmpty());
@@ -158,7 +161,10 @@ public final class SessionLog {
         return scans.cancel(session -> true);
     }
 
-    /** Passes the results of its session to a claim from now on. Of two claims, the earlier one is lost. */
+    /**
+     * Routes the session's results to this claim from now on. If there are two claims, the earlier one loses the
+     * session.
+     */
     void addWriter(int session, LogClaim claim) {
         LogClaim other = writers.get(session);
         boolean later = other == null || other.epoch < claim.epoch;

@@ -213,7 +213,7 @@ public final class SessionTables implements CheckedStore {
     }
 
     /**
-     * Reads the stored messages from one MsgSeqNum to before another, up to a position.
+     * Reads the stored messages from MsgSeqNum {@code from} to {@code next}, exclusive, up to a position.
      *
      * @param pages takes some messages, and completes when it wants the next ones
      */

@@ -223,8 +223,8 @@ public enum Call {
     }
 
     /**
-     * Returns true if the call ends orders, trading or withdrawals. Such calls have reserves that no other call can use
-     * up.
+     * Returns true if the call cancels orders, or stops trading or withdrawals. Such calls have reserves that no other
+     * call can use up.
      */
     public boolean cancels() {
         return switch (this) {
@@ -257,8 +257,8 @@ public enum Call {
     }
 
     /**
-     * Returns true if the call has a limit of its own instead of that of its address. A user makes it without an access
-     * token, and would otherwise depend on what others at the same address do.
+     * Returns true if the call has its own rate limit instead of the limit of the client's address. Such calls carry no
+     * access token, so other clients at the same address could otherwise use up the user's limit.
      */
     public boolean limitsItself() {
         return this == LOG_IN || this == REFRESH;
@@ -321,7 +321,9 @@ public enum Call {
         }
     }
 
-    /** A new call is closed to keys with limits until it is listed here. An allocation, for one, gives trades away. */
+    /**
+     * Keys with limits cannot make a new call until it is listed here. An allocation, for example, gives trades away.
+     */
     private boolean obeysKeyLimits() {
         return switch (this) {
             case PLACE_ORDER, PREVIEW_ORDER, ORDER_BATCH, REPLACE_ORDER, PLACE_PARENT, CHANGE_PARENT -> true;

@@ -99,7 +99,7 @@ final class BinaryFields {
                 .build();
     }
 
-    /** A client may go on with the ticks of an earlier divisor. Without a divisor, it is not known which it means. */
+    /** A client may keep using the ticks of an earlier divisor. It must name the divisor if the tick is ambiguous. */
     private static Step tick(ListedInstrument instrument, int divisor) {
         if (divisor == 0 ? !instrument.countsInTickSize() : !instrument.ticks().had(divisor)) {
             throw Problem.of(

@@ -42,7 +42,7 @@ final class BinarySession implements EventSink {
     private static final int VERSION = MessageHeaderDecoder.SCHEMA_VERSION;
     private static final int MAX_IN_FLIGHT = 64;
     private static final int MAX_BYTES_PER_WRITE = 32 * 1024;
-    /** Heartbeats and requests above the rate limit, between two checks. */
+    /** Maximum number of heartbeats and rate-limited requests between two checks. More end the session. */
     private static final int MAX_UNMETERED = 1_000;
 
     private final BinaryServer server;
@@ -113,7 +113,7 @@ final class BinarySession implements EventSink {
         return session.principal();
     }
 
-    /** Events take only half of a write, so that many stored events do not keep requests waiting. */
+    /** Events may fill only half of a write, so that a backlog of events does not keep requests waiting. */
     @Override
     public boolean hasRoom() {
         return hasRoom(MAX_BYTES_PER_WRITE / 2);

@@ -122,7 +122,7 @@ final class BinaryWriter {
         rejected(requestId, Responses.document(problem), problem.retryAfterSeconds());
     }
 
-    /** The exchange counts orders by the second. */
+    /** The exchange limits orders per second, so a client that is over the limit can retry after one second. */
     private void rejected(long requestId, JsonObject problem) {
         rejected(requestId, problem, problem.getInteger("status") == ErrorCode.TOO_MANY_REQUESTS.status() ? 1 : 0);
     }
@@ -151,7 +151,7 @@ final class BinaryWriter {
                 .detail(cut(detail, LogoutEncoder.detailLength()));
     }
 
-    /** The balances come first, so that the event of an order is the last message of its sequence, as without them. */
+    /** Writes the balances first, so that an order's event is always the last message with its sequence. */
     void events(EventCursor.Entry entry) {
         BalanceEvent ofBalances = entry.ofBalances();
         AccountEvent ofOrder = entry.ofOrder();

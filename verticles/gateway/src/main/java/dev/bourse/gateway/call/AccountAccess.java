@@ -202,7 +202,7 @@ public final class AccountAccess {
         };
     }
 
-    /** Operators have these rights to all accounts, and the owner of an account does not. */
+    /** Operators have these rights for every account, while an account's owner does not have them. */
     private static boolean supervises(FirmRight right) {
         return right == FirmRight.LIMIT || right == FirmRight.MANAGE;
     }

@@ -50,7 +50,7 @@ public final class Audit {
     /** Public calls with these statuses are not recorded, because nothing was executed. Rate limits count them. */
     private static final Set<Integer> NOT_EXECUTED = Set.of(400, 413, 429, 503);
 
-    /** Nothing limits how often an anonymous caller gets these answers. */
+    /** These errors are not recorded, because an anonymous caller can cause any number of them. */
     private static final Set<String> CLOSED = Set.of(
             ErrorCode.REGISTRATION_CLOSED.word(), ErrorCode.DEMO_CLOSED.word(), ErrorCode.NOT_AUTHENTICATED.word());
 
@@ -75,7 +75,7 @@ public final class Audit {
     private static final Set<Call> PERSONAL = EnumSet.of(
             Call.PREFERENCES, Call.PREFERENCE, Call.SAVE_PREFERENCE, Call.MERGE_PREFERENCE, Call.DELETE_PREFERENCE);
 
-    /** A page repeats them, and they concern only the caller. Those for the webhook are recorded. */
+    /** Not recorded, because a page repeats them and they concern only the caller. Webhook calls are recorded. */
     private static final Set<Call> OF_ALERTS =
             EnumSet.of(Call.ALERTS, Call.SET_ALERT, Call.DELETE_ALERT, Call.MARK_FIRINGS_SEEN);
     /** A console repeats these calls each second. They read no data of users. */
@@ -105,7 +105,10 @@ public final class Audit {
     private final ChangedValues values;
     private final Users users;
     private final Clock clock;
-    /** The log keeps each entry for years. A token is an entry, or a further kilobyte of its parameters. */
+    /**
+     * Limits the entries per user, because the log keeps them for years. An entry costs one token, plus one for each
+     * kilobyte of its parameters.
+     */
     private final TokenBuckets<String> ofVerified = new TokenBuckets<>(10, 2_000, MAX_REMEMBERED);
 
     private final TokenBuckets<String> ofUnverified = new TokenBuckets<>(0.01, 100, MAX_REMEMBERED);
@@ -259,7 +262,7 @@ public final class Audit {
     }
 
     private boolean isRecorded(Call call, Principal principal) {
-        // The refresh of a session is no new information.
+        // Refreshing a session is not recorded, because it adds no information.
         return (call.scope() == Scope.CREDENTIALS && call != Call.REFRESH)
                 || principal.role().isService()
                 || call == Call.FREEZE_WITHDRAWALS

@@ -49,7 +49,7 @@ public final class CommandBatches {
         if (first == commands.size()) {
             return Future.succeededFuture(answers);
         }
-        // After the first group, no error may say that nothing was executed.
+        // Once the first group is executed, an error must not claim that nothing was executed.
         return exchange.submitTogether(
                         commands.subList(first, Math.min(commands.size(), first + ExchangeClient.MAX_TOGETHER)))
                 .recover(failure -> Future.failedFuture(first == 0 ? failure : ExchangeService.unknownOutcome()))

@@ -144,7 +144,10 @@ public final class ExchangeService implements Outputs.Owner {
         });
     }
 
-    /** A restore can abandon the first answer before the model has read it. The gateway would then wait for ever. */
+    /**
+     * A restore can discard the outputs of the first answer before the model has read them. Without this check, the
+     * gateway would wait for them forever.
+     */
     private void watchFirstAnswer(long output) {
         vertx.setTimer(limits.timeout().toMillis(), due -> {
             if (closed || !failure.isEmpty() || model.applied() >= output) {
@@ -307,7 +310,7 @@ public final class ExchangeService implements Outputs.Owner {
         return execute(command).compose(answer -> reached(answer.lastOutput()).map(reached -> reply.apply(answer)));
     }
 
-    /** As {@link #reply}, for a change of rules whose answer is its effect and its sequence. */
+    /** As {@link #reply}, for a change of rules. The reply has the effect of the change and its sequence. */
     public Future<Reply> change(byte[] command, Function<CommittedAnswer, ApiDocument> effect) {
         return reply(command, answer -> Reply.ok(effect.apply(answer).json().put("sequence", answer.lastOutput())));
     }

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  * on the gateway's context.
  */
 public final class RateLimiter {
-    /** A large answer takes the time of many orders, so it counts as a further call for each of these. */
+    /** A large answer takes as long as many orders, so it counts as one more call for each block of this many bytes. */
     private static final int BYTES_OF_CALL = 8 * 1024;
 
     private static final int EXCESS_AT_ONCE = 5_000;
@@ -75,7 +75,7 @@ public final class RateLimiter {
         reserves.change(limits.ofCaller(), 2 * limits.ofCaller(), MAX_REMEMBERED);
     }
 
-    /** Whose share a caller uses. */
+    /** The party whose quota a caller uses. */
     public Party party(Principal principal, Address from) {
         return users.party(principal, from);
     }
@@ -103,8 +103,8 @@ public final class RateLimiter {
     }
 
     /**
-     * Counts a message above the limit that is stored all the same, as those of FIX are. A user may overshoot in a
-     * burst, but not go on. All its keys and sessions count together, so that a new logon brings no new burst.
+     * Counts a message above the limit that is stored anyway, as FIX messages are. A user may exceed the limit in a
+     * burst, but not continuously. All its keys and sessions count together, so that a new logon brings no new burst.
      *
      * @return false if the connection has to end
      */
@@ -113,8 +113,8 @@ public final class RateLimiter {
     }
 
     /**
-     * Authenticates a login. Only a failure counts for the address, so that a flood from there keeps no user out. That
-     * helps nobody to guess, because keys and tokens are far too long.
+     * Authenticates a login. Only failures count against the address, so that a flood from that address locks no user
+     * out. This does not help an attacker to guess, because keys and tokens are far too long.
      */
     public Principal logIn(Address from, Supplier<Principal> authentication) {
         Principal principal;

@@ -73,7 +73,8 @@ public final class ReportedReads {
         if (role != Role.OPERATOR) {
             charge(request, bytes);
         }
-        // Without the database, staff must still see the live reports. Traders must not fill the queue of sign-ins.
+        // Staff must still see the live reports while the database is down, so their entries may be queued. Traders
+        // must not fill that queue, which sign-ins need too.
         Future<?> stored = role == Role.TRADER ? log.add(entry) : log.addEventually(entry);
         return stored.onSuccess(done -> remember(read, entry))
                 .onFailure(refused -> take(request, -bytes))

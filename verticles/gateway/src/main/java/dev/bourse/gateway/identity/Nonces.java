@@ -18,7 +18,10 @@ public final class Nonces {
     private final long lifetimeMillis;
     private final int maxNonces;
     private final Set<Nonce> nonces = new HashSet<>();
-    /** Not in the order of arrival, or one from before the clock was set back would keep all later ones. */
+    /**
+     * Ordered by expiry, not by arrival. Otherwise a nonce from before the clock was set back would keep all later ones
+     * in memory.
+     */
     private final Queue<Use> uses = new PriorityQueue<>(Comparator.comparingLong(Use::expiresMillis));
 
     private final Map<String, Integer> countByUser = new HashMap<>();

@@ -23,7 +23,7 @@ public final class Password {
     private static final int HASH = 32;
     private static final int MIN_LENGTH = 12;
     private static final int MAX_LENGTH = 128;
-    /** Three common parts in a row, as in {@code Summer2026!!}, take a tenth of this. */
+    /** A password of three common parts, such as {@code Summer2026!!}, takes a tenth of this number of guesses. */
     private static final long MIN_GUESSES = 1_000_000_000;
     /** The work of an estimate grows steeply with the length, so only the start of a long password counts. */
     private static final int ESTIMATED_LENGTH = 24;

@@ -180,7 +180,9 @@ public final class SecondFactorCodes {
         return factor.withSpent(hash);
     }
 
-    /** The step of a code. The one before and the one after count too, for slow fingers and clocks that differ. */
+    /**
+     * Finds the time step of a code. The previous and the next step count too, to allow for slow typing and clock skew.
+     */
     private static OptionalLong step(byte[] secret, String code, long nowMillis) {
         long now = Totp.step(nowMillis);
         return LongStream.rangeClosed(now - 1, now + 1)

@@ -55,7 +55,10 @@ public final class Sessions {
 
     private long reused;
     private long checkedMillis;
-    /** The sum of the clock's steps back, without which the checks would wait until it has made up for them. */
+    /**
+     * The total time by which the clock was set back. Without it, signature checks would be blocked until the clock has
+     * caught up.
+     */
     private long setBackMillis;
 
     /**
@@ -140,8 +143,8 @@ public final class Sessions {
     }
 
     /**
-     * Whether the end of a token's session would still be known. Ends are kept for the usual lifetime only, so the
-     * session of an older token must be known to go on.
+     * Whether the gateway would still know if the token's session had ended. Ended sessions are remembered for the
+     * usual lifetime only, so an older token needs a session that is known to be live.
      */
     private boolean isRecent(SessionState token, long nowMillis) {
         long issuedMillis = token.expiresMillis() - lifetimeMillis(token.user());

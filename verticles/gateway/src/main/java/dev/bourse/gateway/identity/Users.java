@@ -43,7 +43,7 @@ public final class Users {
     }
 
     /**
-     * Whether the role of a user needs a second factor. Programs in the gateway's process have no password to add to.
+     * Whether a user's role needs a second factor. Programs in the gateway's process have no password, and need none.
      */
     public boolean needsSecondFactor(User user) {
         return requiresSecondFactors
@@ -147,7 +147,7 @@ public final class Users {
         return user(name).filter(known -> !known.registered()).isPresent();
     }
 
-    /** Whose share a caller uses: that of the user if it is verified, otherwise that of the address. */
+    /** The party whose quota a caller uses: the user if verified, otherwise the address. */
     public Party party(String name, Address from) {
         // Nobody can register the name of a program or a service.
         return isVerified(name) || name.startsWith("~") ? Party.of(name) : Party.of(from);

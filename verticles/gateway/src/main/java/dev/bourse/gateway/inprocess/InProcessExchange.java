@@ -78,7 +78,7 @@ public final class InProcessExchange implements Exchange, Outputs {
         log.close();
     }
 
-    /** Goes on with the work that commands had no budget for, until the next command comes and does so itself. */
+    /** Continues the work that did not fit into the budget of earlier commands, until the next command takes over. */
     private void runSlices() {
         while (driver.view().hasBacklog() && thread.getQueue().isEmpty() && !thread.isShutdown()) {
             log.answer(driver.commandNumber() + 1, () -> driver.send(driver.writer().tick(0)));

@@ -82,7 +82,7 @@ public final class OutputStore implements AutoCloseable {
         return last();
     }
 
-    /** Runs what applies the command with this number, and returns the outputs as its answer. */
+    /** Runs the action that applies the command with this number, and returns its outputs as the answer. */
     public CommittedAnswer answer(long command, Runnable apply) {
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
         long before = last();

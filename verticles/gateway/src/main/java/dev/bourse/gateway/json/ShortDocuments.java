@@ -28,7 +28,7 @@ public final class ShortDocuments {
         }
     }
 
-    /** Makes the event of an output one about short sales. */
+    /** Turns an account event into an event about short sales. */
     static Api.AccountEvent put(Api.AccountEvent json, ShortEvent event, long sequence) {
         return switch (event) {
             case ShortEvent.Marked marked ->

@@ -41,7 +41,7 @@ public final class TradeDocuments {
         return json;
     }
 
-    /** The terms of an execution after an amendment. A cancelled one keeps its price, and has nothing else. */
+    /** The terms of an execution after an amendment. A cancelled execution keeps its price, and all else is 0. */
     static Terms amended(Terms matched, TradeAmendment amendment) {
         return amendment.cancels() ? new Terms(matched.price(), 0, 0, 0) : amendment.terms();
     }

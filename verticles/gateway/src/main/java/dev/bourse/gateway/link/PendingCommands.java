@@ -76,7 +76,10 @@ final class PendingCommands implements AnswerListener {
         }
     }
 
-    /** A model of an abandoned branch can be ahead of the first answer, and get no further output. */
+    /**
+     * Returns 0 until the model has reached the first answer. A model that is already past it counts too, because on an
+     * abandoned timeline it gets no further output.
+     */
     @Override
     public long timeline() {
         return modelOutput >= answeredOutput ? modelTimeline : 0;

@@ -125,7 +125,7 @@ public final class SequencerLink implements Exchange, Outputs {
         return group.size() == 1 ? current.send(new UnsafeBuffer(first), 0, first.length) : current.sendTogether(group);
     }
 
-    /** The requests of a FIX session travel behind the parts of its entry. */
+    /** Skips the leading parts of a FIX session's journal entry, which are sent together with its requests. */
     private static boolean onlyCancels(List<byte[]> group) {
         List<byte[]> requests = group.stream()
                 .dropWhile(part -> Messages.templateId(new UnsafeBuffer(part), 0) == WriteSessionEncoder.TEMPLATE_ID)
@@ -266,7 +266,7 @@ public final class SequencerLink implements Exchange, Outputs {
             queue.onOutput(output, buffer, offset, length);
         }
 
-        /** The users and their rights must be compared with the restored exchange, which a start does. */
+        /** Stops the link, because only a restart compares the users and their rights with the restored exchange. */
         @Override
         protected void onAbandoned(String what) {
             throw new ExchangeReplacedException(what);
@@ -277,7 +277,7 @@ public final class SequencerLink implements Exchange, Outputs {
             commands.follow(timelines(), applied());
         }
 
-        /** Also ends the commands, since they may reach another exchange. */
+        /** Also stops sending commands, since they might reach a different exchange. */
         @Override
         protected void onStopped(RuntimeException fault) {
             SequencerLink.this.close();

@@ -25,7 +25,7 @@ public final class Account {
     final TreeMap<Long, Order> open = new TreeMap<>();
     /** Open and ended orders. */
     private final SortedIds orders = new SortedIds();
-    /** The output of the latest mass cancel by its {@link #massCancelKey}. */
+    /** The output number of the latest mass cancel, by {@link #massCancelKey}. */
     final TreeMap<Integer, Long> massCancels = new TreeMap<>();
 
     final EventRing<AccountEvent> events;
@@ -49,7 +49,7 @@ public final class Account {
     long forgotten;
     /** The same for the events of balances, which have a history of their own. */
     long forgottenBalances;
-    /** What happened up to this output is not known, only its result. */
+    /** The history up to this output is unknown. Only the resulting state is known. */
     long since;
 
     Account(int id, ReadModel model) {
@@ -242,7 +242,7 @@ public final class Account {
         return positions.computeIfAbsent(instrument.id(), added -> new Position(instrument, model.version));
     }
 
-    /** Adds to a position the amount that the balance of its base asset has gained from an unknown source. */
+    /** Updates the position after the balance of its base asset has changed for an unknown reason. */
     void found(ListedInstrument instrument, long unitsBefore) {
         long lot = instrument.baseUnits(1);
         long units = balance(instrument.base()).total();
@@ -301,7 +301,7 @@ public final class Account {
         }
     }
 
-    /** Transfers all but orders, events and the firm, which the model adds again. */
+    /** Saves or loads everything except orders, events and the firm, which the model adds again. */
     void transfer(Snapshot snapshot) {
         kyc = snapshot.value("kyc", kyc);
         kycMicros = snapshot.number("kyc micros", kycMicros);

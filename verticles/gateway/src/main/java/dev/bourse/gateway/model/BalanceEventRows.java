@@ -5,7 +5,7 @@ import java.util.List;
 
 /** The events of balances. Nearly all have one balance or two, and the others stay objects. */
 final class BalanceEventRows extends EventRows<BalanceEvent> {
-    /** The cause, or the event itself. The assets follow. */
+    /** The object column with the cause, or with the whole event if it does not fit a row. The assets follow. */
     private static final int CAUSE = 0;
 
     BalanceEventRows() {

@@ -111,7 +111,7 @@ final class ClientOrderIndex {
         return false;
     }
 
-    /** The entries of one group of places go to two groups, so all of them fit. */
+    /** Doubling splits each group of slots into two groups, so all entries still fit. */
     private void grow() {
         long[] old = entries;
         entries = new long[2 * old.length];

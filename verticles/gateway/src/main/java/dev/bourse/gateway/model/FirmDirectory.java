@@ -101,7 +101,10 @@ public final class FirmDirectory {
         firm.byName.put(name, account);
     }
 
-    /** Holds or releases what the block account has to deliver. The outputs that follow a booking move it. */
+    /**
+     * Holds or releases the shares or money that the block account has to deliver. The outputs that follow a booking
+     * transfer them.
+     */
     void changed(Allocation allocation, ListedInstrument instrument) {
         Allocation.Portion portion = allocation.portion();
         int sign = allocation.state() == AllocationState.PENDING ? -1 : 1;

@@ -189,7 +189,7 @@ public final class ListedInstrument implements OrderSteps {
     }
 
     /**
-     * Returns true if a tick is as it was listed, and is the smallest step. Binary orders then need not name the
+     * Returns true if the tick was never refined and is the smallest price step. Binary orders can then omit the
      * divisor.
      */
     public boolean countsInTickSize() {

@@ -42,7 +42,8 @@ final class ModelSeed implements ExchangeStateVisitor {
 
     void apply() {
         exchangeState.visit(this);
-        // The books sort them by price, and inserting an id out of order shifts all later ids of the account.
+        // The books deliver orders by price. Sort them by id, because inserting an id out of order shifts all later ids
+        // of the account.
         orders.sort(Comparator.comparingLong(Order::id));
         orders.forEach(model.history::add);
         model.applied = exchangeState.number();

@@ -33,7 +33,7 @@ public final class Order {
      * there was none.
      */
     private @Nullable NewOrder restated;
-    /** The change that waits for the output of its replace. */
+    /** A change that was announced, and is applied with the output of its replace. */
     private OrderChange announced = OrderChange.NONE;
     /** False if the order comes from the exchange's state, which lacks some fields. */
     boolean complete = true;

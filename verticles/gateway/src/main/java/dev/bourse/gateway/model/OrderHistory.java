@@ -80,7 +80,7 @@ final class OrderHistory {
     void store(AccountEvent event) {
         int row = eventRows.add(event);
         model.accountOf(event.order().account).storeEvent(row);
-        // The oldest event of a firm is also the oldest of its own account.
+        // The history evicts a firm's oldest event, which is also the oldest event of the account that it belongs to.
         Integer oldest = events.add(row);
         if (oldest != null) {
             model.accountOf(eventRows.account(oldest)).forgetOldestEvent();

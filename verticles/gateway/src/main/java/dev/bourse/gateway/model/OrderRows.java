@@ -125,7 +125,7 @@ final class OrderRows {
         return rows.size();
     }
 
-    /** See {@link FlatRows#frozen}. It finds no order by its id, and of an open order it may only read the id. */
+    /** See {@link FlatRows#frozen}. The copy cannot look orders up by id, and may read only the id of an open order. */
     OrderRows frozen() {
         return new OrderRows(rows.frozen());
     }
@@ -139,7 +139,7 @@ final class OrderRows {
         return values;
     }
 
-    /** The last byte has the length. */
+    /** Packs a client order id into longs. The last byte holds its length. */
     private static long[] words(String clientOrderId) {
         long[] words = new long[ID_WORDS];
         ByteBuffer.allocate(ID_WORDS * Long.BYTES)

@@ -11,6 +11,6 @@ public interface OrderSteps {
     /** The step of a field that is a price, a quantity or money. */
     Step step(OrderField field);
 
-    /** Fails if there are steps for ranges of prices, and a price is not on that of its range. */
+    /** Fails if the instrument has a tick table, and the price is not a multiple of the tick size of its range. */
     default void requireOnGrid(String field, @Nullable Object price) {}
 }

@@ -145,7 +145,7 @@ final class OutputApplier
         }
     }
 
-    /** The event of an order with options waits for them, so that clients get the whole order at once. */
+    /** An order with options is published only when its options arrive, so that clients get the whole order at once. */
     @Override
     public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
         Order order = model.orderOf(event.orderId());
@@ -394,7 +394,7 @@ final class OutputApplier
         }
     }
 
-    /** Prices and quantities change together, which is no profit of the day. */
+    /** Prices and quantities change together, which must not change the day's profit. */
     @Override
     public void onInstrumentAdjusted(InstrumentAdjustedDecoder event) {
         ListedInstrument instrument = instrument(event.instrumentId());
@@ -576,7 +576,7 @@ final class OutputApplier
         instrument(event.instrumentId()).phase = event.phase();
     }
 
-    /** The executions before it have changed all that the model keeps. */
+    /** Nothing to do: the preceding executions have already updated the model. */
     @Override
     public void onAuctionUncrossed(AuctionUncrossedDecoder event) {}
 

@@ -37,7 +37,8 @@ public final class Position {
     private BigInteger dayFlow = BigInteger.ZERO;
 
     /**
-     * A paid transfer as its corrections need it. A correction has the origin of what it corrects.
+     * The details of a paid transfer that its corrections need. A correction inherits them from the transfer that it
+     * corrects.
      *
      * @param price the value of a lot then, times the tick divisor of that time
      */
@@ -175,7 +176,9 @@ public final class Position {
         return origin;
     }
 
-    /** Adds a dividend, or the money for a fraction. It makes up for lower prices, so the day's profit stays. */
+    /**
+     * Adds a dividend, or cash for a fraction of a share. It offsets lower prices, so the day's profit is unchanged.
+     */
     void received(long amount, boolean dividend) {
         taxLots.income(amount);
         dividends = dividend ? dividends.add(BigInteger.valueOf(amount)) : dividends;
@@ -199,7 +202,7 @@ public final class Position {
         dayFlow = dayFlow.add(profit.subtract(dayProfit()));
     }
 
-    /** Makes one tax lot of what is held, with the cost and the profits that it has so far. */
+    /** Turns the current holding into one tax lot, keeping its cost and its profits so far. */
     void beginTaxLots(long oddUnits) {
         Valuation before = valuation();
         long units = instrument.baseUnits(lots()) + oddUnits;

@@ -75,7 +75,9 @@ public final class ReadModel implements ExchangeModel {
     long dayEnd;
 
     Timelines timelines = Timelines.NONE;
-    /** Only the result of the outputs up to this one is known, 0 if the history is complete. */
+    /**
+     * The history up to this output is unknown, and only the resulting state is known. 0 if the history is complete.
+     */
     long since;
 
     /**
@@ -117,7 +119,10 @@ public final class ReadModel implements ExchangeModel {
         transfer(snapshot, () -> {});
     }
 
-    /** Executions wait for the model. Most of it is history, which does not change and is saved after the release. */
+    /**
+     * Saving blocks the model, and so delays executions. The history, which is most of the model and never changes, is
+     * therefore saved after the release.
+     */
     @Override
     public void save(Snapshot snapshot, Runnable release) {
         transfer(snapshot, release);

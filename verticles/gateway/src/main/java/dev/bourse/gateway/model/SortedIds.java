@@ -7,7 +7,7 @@ import java.util.stream.LongStream;
 final class SortedIds {
     private static final long[] NONE = {};
 
-    /** Each is twice its id, plus 1 if it was removed. */
+    /** Each entry is twice its id, plus 1 if the id was removed. */
     private long[] entries = NONE;
 
     private int end;
@@ -36,7 +36,7 @@ final class SortedIds {
         return id == (2 * id) >>> 1 && Arrays.binarySearch(entries, 0, end, 2 * id) >= 0;
     }
 
-    /** The ids above one, which are valid until the set changes. */
+    /** The ids above the given one. The stream is valid until the set changes. */
     LongStream after(long id) {
         int found = Arrays.binarySearch(entries, 0, end, 2 * Math.clamp(id, -1, Long.MAX_VALUE / 2) + 1);
         return Arrays.stream(entries, found < 0 ? -found - 1 : found, end)
@@ -44,7 +44,7 @@ final class SortedIds {
                 .map(entry -> entry / 2);
     }
 
-    /** The id after which there are a number of ids, or 0 if there are no more than that. */
+    /** The id just below the highest {@code count} ids, or 0 if the set has no more than {@code count} ids. */
     long before(int count) {
         int left = count;
         for (int at = end - 1; at >= 0; at--) {

@@ -203,7 +203,7 @@ public final class Transfers {
         byAccount.computeIfAbsent(transfer.account(), added -> new TreeMap<>()).put(transfer.id(), transfer);
     }
 
-    /** Files a transfer under its state. If there are too many with a final state, deletes one. */
+    /** Indexes a transfer by its state. If too many transfers have a final state, deletes one of them. */
     private void file(Transfer transfer) {
         if (transfer.state == TransferState.APPROVED || transfer.state == TransferState.SENT) {
             payments.add(transfer.id());

@@ -88,7 +88,7 @@ public final class Commands {
         return copy(writer.cancelAllOfAccount(++correlationId, account, instrument, sides));
     }
 
-    /** Returns true if a command ends orders, trading or withdrawals. */
+    /** Returns true if a command cancels orders, or stops trading or withdrawals. */
     public static boolean cancels(byte[] command) {
         return switch (Messages.templateId(new UnsafeBuffer(command), 0)) {
             case CancelOrderEncoder.TEMPLATE_ID,
@@ -247,7 +247,10 @@ public final class Commands {
         return copy(writer.closeAccount(++correlationId, account));
     }
 
-    /** Sets an account's limits of its firm, or of the operator for firm 0, with values of {@link PartialUpdate}. */
+    /**
+     * Sets a firm's limits for an account, or the operator's limits if the firm is 0. The values are those of
+     * {@link PartialUpdate}.
+     */
     public byte[] setLimits(int account, int firm, Limits limits) {
         return copy(writer.lengthOf(writer.setAccountLimits(++correlationId)
                 .accountId(account)
@@ -332,7 +335,7 @@ public final class Commands {
         return copy(writer.setMarketHalt(++correlationId, halted));
     }
 
-    /** Corrects a trade that has a revision, or cancels it if price and quantity are 0. */
+    /** Corrects the given revision of a trade, or cancels the trade if price and quantity are 0. */
     public byte[] amendTrade(ExchangeTrade trade, int revision, long price, long lots, String reason) {
         return copy(writer.amendTrade(++correlationId, trade, revision, price, lots, reason));
     }

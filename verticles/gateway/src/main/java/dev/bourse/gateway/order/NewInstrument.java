@@ -98,7 +98,7 @@ public record NewInstrument(
         return symbol;
     }
 
-    /** Reads a symbol that an instrument is about to get. The analysis must take it, and so must the path of a URL. */
+    /** Reads a new symbol for an instrument. It must be valid in the analysis and in the path of a URL. */
     public static String newSymbol(Fields fields, String name) {
         String symbol = symbol(fields, name);
         if (!Instrument.isSymbol(symbol) || Instrument.isDerived(symbol) || symbol.matches("\\.+")) {

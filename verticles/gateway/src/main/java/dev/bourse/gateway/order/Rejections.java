@@ -26,7 +26,10 @@ public final class Rejections {
         return Problem.of(code(broken.reason()), text).field(broken.field().word());
     }
 
-    /** Says which of the rules of an error was broken. Other failures stay as they are. */
+    /**
+     * If the failure has the given code, replaces its message by the rule that was broken. Other failures are
+     * unchanged.
+     */
     public static Throwable explain(Throwable failure, ErrorCode code, String field, String rule) {
         return failure instanceof Problem problem && problem.code() == code
                 ? Problem.of(code, rule).field(field)
@@ -76,7 +79,7 @@ public final class Rejections {
         return problem(reason, limit.isEmpty() ? "" : ", expected " + limit);
     }
 
-    /** The model can be a moment behind, and still have a phase that takes orders. */
+    /** The model can lag a moment behind the exchange, and still show a phase that accepts orders. */
     private static Problem phase(ListedInstrument instrument) {
         String halt = instrument.haltingIndex().map(Rejections::halt).orElse("");
         Phase phase = instrument.phase();

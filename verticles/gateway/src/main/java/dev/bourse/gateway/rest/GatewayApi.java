@@ -87,7 +87,8 @@ public final class GatewayApi {
     /**
      * Adds the routes of all operations of the contract, each of which is a {@link Call}, and of WebSockets.
      *
-     * @param sockets opens a WebSocket. The table of WebSockets limits that, and not the rate of the address
+     * @param sockets opens a WebSocket. This is limited by the table of WebSockets, not by the rate limit of the
+     *     address
      */
     public void mount(Router router, Vertx vertx, Contract contract, Handler<RoutingContext> sockets) {
         router.route().handler(GatewayApi::secure);
@@ -189,7 +190,7 @@ public final class GatewayApi {
             String code = Objects.requireNonNullElse(context.request().getHeader(SecondFactorCodes.HEADER), "");
             reply = calls.answer(call, new Request(principal, address, parameters, body, 0, code));
             if (call == Call.ORDER_BATCH) {
-                // Each of its commands has counted as a call.
+                // Report the limit again, because each command of the batch has counted as a call.
                 rateLimiter.report(principal, address, context.response());
             }
             if (cookie.isPresent()) {

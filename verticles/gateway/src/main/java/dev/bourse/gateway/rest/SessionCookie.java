@@ -22,7 +22,7 @@ import java.util.regex.Pattern;
 final class SessionCookie {
     static final String PATH = "/v1/session";
 
-    /** Has the origin of the page, which the gateway cannot see behind a proxy. */
+    /** The header with the origin of the page, which the gateway cannot see behind a proxy. */
     private static final String HEADER = "Bourse-Page";
 
     private static final Pattern ORIGIN = Pattern.compile("(https?)://[^/]{1,255}?(?::(\\d{1,5}))?");
@@ -72,7 +72,7 @@ final class SessionCookie {
         }
         Cookie cookie = cookie(authentication.reusable(token));
         if (reply.body().getBoolean("demo", false)) {
-            // Without an age, the browser deletes the cookie when it is closed. That is right for real money only.
+            // Without a maximum age, the browser deletes the cookie on exit. Only users with real money want that.
             cookie.setMaxAge(Sessions.DEMO_LIFETIME.toSeconds());
         }
         request.response().addCookie(cookie);

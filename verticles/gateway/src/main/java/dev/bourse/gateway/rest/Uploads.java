@@ -93,7 +93,7 @@ final class Uploads {
         context.next();
     }
 
-    /** An upload that has arrived is about to be stored, and may end. */
+    /** An upload that has arrived completely is about to be stored, so it is allowed to finish. */
     private static void evict(RoutingContext upload, Connections.Limit limit) {
         if (!upload.request().isEnded()) {
             Responses.fail(

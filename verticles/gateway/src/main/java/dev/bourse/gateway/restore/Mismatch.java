@@ -38,7 +38,7 @@ public record Mismatch(String finding, String cure, String code) {
                 code("secret", fingerprint));
     }
 
-    /** What is wrong with the exchange that a store remembers, if the journal has reached an output. */
+    /** Compares the exchange position that a store remembers with the journal, which has reached the given output. */
     static Optional<Mismatch> ofPosition(CheckedStore store, State found, Timelines journal, long output) {
         Timelines stored = found.timelines();
         return switch (journal.locate(stored, found.output())) {
@@ -48,7 +48,7 @@ public record Mismatch(String finding, String cure, String code) {
                                 + journal.describe() + ", with " + output
                                 + " outputs. One of them was deleted or replaced",
                         PUT_BACK,
-                        // The same for all stores of the earlier exchange.
+                        // All stores of the earlier exchange get the same code.
                         code("exchange", stored.exchange(), journal.exchange())));
             case Timelines.Later later -> Optional.of(ofOldJournal(store, found, journal, output));
             case Timelines.OnHistory same

@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
  * exchange's timelines and an output, and the journal has the store's id and progress. So whichever of them is deleted,
  * replaced or put back from an old copy, the other one notices.
  *
- * <p>A mismatch fails the start. Later, only one of the users' database ends the gateway, because trading needs no
- * other store. Runs on the gateway's context.
+ * <p>A mismatch fails the start. Later, only a mismatch of the users' database ends the gateway, because trading needs
+ * no other store. Runs on the gateway's context.
  */
 public final class StoreChecks {
     private static final Logger LOG = LoggerFactory.getLogger(StoreChecks.class);

@@ -1,6 +1,6 @@
 /**
- * Makes sure that stores and the exchange belong together. What each store says about itself flows in. Out flows a
- * refusal to start, or the request to adopt a restored exchange.
+ * Makes sure that the stores and the exchange belong together. The identity and progress of each store flow in. A
+ * refusal to start, or the request to adopt a restored exchange, flows out.
  */
 @NullMarked
 package dev.bourse.gateway.restore;

@@ -65,7 +65,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         client.received(clock.monotonicMillis());
         Object type = message.get("type");
         if ("login".equals(type)) {
-            // It is counted once its user is known.
+            // A login is counted later, once its user is known.
             return;
         }
         Optional<Call> call = "call".equals(type) && message.get("call") instanceof String operation

@@ -28,8 +28,8 @@ public final class CancelOnDisconnect {
     }
 
     /**
-     * Covers the next orders of an account or a firm, even if this fails. The exchange then rejects them until a timer
-     * runs.
+     * Starts the timer for the next orders of an account or a firm. If this fails, those orders still depend on the
+     * timer, and the exchange rejects them until one runs.
      */
     public Future<CommittedAnswer> start(int covered, long timeoutSeconds) {
         account = covered;

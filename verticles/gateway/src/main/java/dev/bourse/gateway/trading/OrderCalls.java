@@ -91,7 +91,7 @@ final class OrderCalls {
                 });
     }
 
-    /** Before the switch, the core could only call the command malformed. */
+    /** Rejects auction orders before version 3 with a clear error. The core would only call the command malformed. */
     private NewOrder read(Request request, Fields body, ListedInstrument instrument) {
         NewOrder order = OrderReader.read(body, instrument, request.connectionId());
         if (order.isForAuction() && exchange.model().version() < 3) {

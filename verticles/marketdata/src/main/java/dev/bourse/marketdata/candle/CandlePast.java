@@ -8,7 +8,7 @@ import java.util.List;
 @FunctionalInterface
 public interface CandlePast {
 
-    /** That of a real market. */
+    /** No invented candles, as in a real market. */
     CandlePast NONE = (symbol, period) -> List.of();
 
     /** All candles of an instrument, oldest first. They end before the first real one. */

@@ -188,7 +188,7 @@ public final class CandleRing {
         }
     }
 
-    /** A query changes nothing, not even the position of the builder. */
+    /** A separate builder for queries, so that they change nothing, not even the position of the ring's own builder. */
     private CandleBuilder reader() {
         return new CandleBuilder(fields);
     }

@@ -74,7 +74,7 @@ public final class Candles {
         }
     }
 
-    /** Follows an amendment of a trade that these candles have, and that the ring has followed already. */
+    /** Applies the amendment of a trade that these candles include. The trade ring must already have applied it. */
     public void amend(AmendedTrade amended, TradeRing trades) {
         for (CandleRing ring : rings) {
             int position = ring.positionOf(amended.tradeTime());
@@ -105,7 +105,7 @@ public final class Candles {
     /**
      * Takes the prices of an estimate from the history, and computes the longer candles again.
      *
-     * @return false if the history has other trades, as it has until it has recorded the amendment
+     * @return false if the history's trades differ, which they do until it has recorded the amendment
      */
     public boolean settle(Estimate estimate, Candle recorded, TradeRing trades) {
         boolean same = candle(estimate)
@@ -159,8 +159,8 @@ public final class Candles {
     }
 
     /**
-     * Joins the newest candles of an interval, of the first among the shortest periods in which they have that many
-     * trades.
+     * Joins the prices of the newest candles in an interval that together have exactly {@code count} trades. Tries the
+     * given number of periods, shortest first.
      */
     private Optional<Prices> ofCandles(int periods, long from, long until, long count) {
         for (CandleRing ring : List.of(rings).subList(0, periods)) {

@@ -7,7 +7,7 @@ import dev.bourse.marketdata.market.MarketListener;
  * filled, all books are lost. The listener is notified of this, and of each book that is restored later.
  */
 public interface FeedListener extends MarketListener {
-    /** One line has missed the events after one number and up to another. The other line may have them. */
+    /** One line has missed the events above {@code after}, up to {@code until}. The other line may have them. */
     default void lineGap(int line, long after, long until) {}
 
     /** No line has delivered these events, so the receiver requests them. */

@@ -194,7 +194,7 @@ public final class FeedReceiver {
         listener.lost();
     }
 
-    /** A sender that starts counts from an output that need not be an event. That looks like a gap. */
+    /** A sender that has just started counts from an output that may not be an event, which only looks like a gap. */
     private void onNothingMissed(NothingMissedDecoder message) {
         if (started && message.after() <= last && last < message.until()) {
             last = message.until();

@@ -62,7 +62,7 @@ public final class InstrumentMarket {
 
     private long lastPrice = AuctionIndication.NO_PRICE;
 
-    /** The version of the rules, as the last output has shown it. No snapshot has it. */
+    /** The version of the rules according to the last output. It is not stored in snapshots. */
     int version = DataVersion.NEWEST;
 
     private long number;

@@ -39,7 +39,7 @@ public record InstrumentSnapshot(
      */
     public record Hashed(InstrumentSnapshot snapshot, int topHash, int deepHash) {}
 
-    /** The instrument when it was hashed, if that was after another snapshot and before this one. */
+    /** The instrument at the moment it was hashed, if that was between {@code earlier} and this snapshot. */
     public Optional<InstrumentSnapshot> hashedSince(InstrumentSnapshot earlier) {
         return hashed.map(Hashed::snapshot)
                 .filter(then -> then.book.number() > earlier.book.number() && then.book.number() < book.number())

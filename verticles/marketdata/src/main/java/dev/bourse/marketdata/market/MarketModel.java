@@ -229,7 +229,7 @@ public final class MarketModel
         listener.phaseChanged(number, time, id, phase, event.byPriceBand() == Flag.YES);
     }
 
-    /** The phase of each instrument has changed before. */
+    /** Nothing to do: earlier outputs have already changed the phase of each instrument. */
     @Override
     public void onMarketHaltSet(MarketHaltSetDecoder event) {}
 

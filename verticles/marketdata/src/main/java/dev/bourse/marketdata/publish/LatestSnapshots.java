@@ -61,7 +61,7 @@ public final class LatestSnapshots {
         return undelivered.get();
     }
 
-    /** Counts the calls of {@link #withdraw}. A position means another instrument in each generation. */
+    /** Counts the calls of {@link #withdraw}. The same position can mean a different instrument in each generation. */
     public int generation() {
         return generation;
     }

@@ -103,12 +103,12 @@ public final class Entitlements {
         };
     }
 
-    /** The share of the verified user to whom an access token belongs. */
+    /** The party of the verified user to whom an access token belongs. */
     public Optional<Party> party(String token) {
         return party(sessions.token(token, clock.millis()));
     }
 
-    /** The share of a token's user, empty unless that is a verified one. */
+    /** The party of a token's user, empty unless the user is verified. */
     public static Optional<Party> party(SessionReader.Known token) {
         return token instanceof SessionReader.Live live && live.token().verified()
                 ? Optional.of(Party.of(live.token().user()))

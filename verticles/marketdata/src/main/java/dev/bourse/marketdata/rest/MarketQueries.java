@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
 public final class MarketQueries {
     private static final Logger LOG = LoggerFactory.getLogger(MarketQueries.class);
     private static final long HISTORY_TIMEOUT_MILLIS = 10_000;
-    /** The history answers eight requests at a time, and clients need most of them. */
+    /** Estimates to settle per round. The history answers eight requests at a time, and clients need most of those. */
     private static final int MAX_SETTLED = 2;
 
     private final MarketReader reader;
@@ -243,7 +243,7 @@ public final class MarketQueries {
                             .forEach(each -> each.candles()
                                     .estimates()
                                     .forEach(estimate -> all.add(Unsettled.of(each, estimate))));
-                    // One that the history can never answer must not hold up the others.
+                    // Rotate, so that an estimate that the history can never settle does not block the others.
                     Collections.rotate(all, -MAX_SETTLED * settleRounds++);
                     return List.copyOf(all.subList(0, Math.min(all.size(), MAX_SETTLED)));
                 })

@@ -31,7 +31,10 @@ record Query(ApiRequest request) {
         return number("limit", 100);
     }
 
-    /** The cost of past books in requests. This alone also works before the contract has checked the parameters. */
+    /**
+     * The cost of past books, as a number of requests. Unlike the other methods, it is safe to call before the contract
+     * has checked the parameters.
+     */
     int extraRequests() {
         try {
             return isHistorical()

@@ -92,7 +92,8 @@ public final class ClientSession {
                             subscriptions.computeIfAbsent(new Topic(position, request.data()), added -> new Progress());
                     if (progress.patterns.add(request.pattern())
                             && latest.get(position).symbols().size() > 1) {
-                        // The client may take the two symbols for two instruments.
+                        // The client may treat the old and the new symbol as two instruments, so send the whole state
+                        // again.
                         progress.snapshot = null;
                         progress.symbol = "";
                     }
@@ -125,7 +126,7 @@ public final class ClientSession {
             sendMissed(latest, batch.instrument(), progress);
             connection.send(messageCache.trades(batch));
         }
-        // They are rare, and a client that missed one would keep a void trade for ever.
+        // Even a slow client gets amendments. They are rare, and missing one would leave it with a void trade.
         batch.amendments().forEach(amended -> connection.send(MarketJson.amended(batch.definition(), amended)));
     }
 
@@ -152,7 +153,7 @@ public final class ClientSession {
         }
     }
 
-    /** It is rare, and so it is sent to a slow client too. */
+    /** A change of symbol is rare, so it is sent even to a slow client. */
     private void announceSymbol(InstrumentSnapshot snapshot, Progress progress) {
         if (snapshot.symbols().size() > 1
                 && !progress.symbol.equals(snapshot.definition().symbol())) {

@@ -61,7 +61,8 @@ public record AmendedTrade(
 
     /**
      * The prices after the amendment, if no other trades are known. They are exact unless they
-     * {@linkplain Prices#dependOn depend on} the old price, which the new one or the nearest of the others replaces.
+     * {@linkplain Prices#dependOn depend on} the old price. That price is replaced by the new one, or after a
+     * cancellation by the nearest value in the range of the remaining prices.
      */
     public Prices pricesAfter(Prices before) {
         LongSummaryStatistics known = LongStream.concat(

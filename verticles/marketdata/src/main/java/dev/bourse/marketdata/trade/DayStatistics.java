@@ -12,7 +12,7 @@ import java.util.function.Function;
 
 /** Exact statistics of the trades since the last end of a trading day. One thread. */
 public final class DayStatistics {
-    /** The trades of the day. The last price takes the place of its close, because it outlasts the day. */
+    /** The trades of the day. Its close is not used, because the last price must outlast the day. */
     private final CandleBuilder today = new CandleBuilder();
 
     private long last;

@@ -73,7 +73,7 @@ public final class TradeRing {
         return amended;
     }
 
-    /** The amendments after a number of them, as far as they are among the newest 256. */
+    /** The amendments after the first {@code seen} ones, limited to the newest 256. */
     public List<AmendedTrade> amendmentsAfter(long seen) {
         return List.copyOf(
                 amendments.subList((int) Math.max(0, amendments.size() - (amended - seen)), amendments.size()));

@@ -166,7 +166,7 @@ final class AccountCalls {
         return changes.change(user.name(), newest -> claimed(newest, account, application));
     }
 
-    /** A check that was answered a moment ago has confirmed the name, even if the exchange does not know it yet. */
+    /** Refuses new documents if the account was verified a moment ago, even if the exchange does not know that yet. */
     private User claimed(User user, int account, Application application) {
         boolean confirmed = user.claim()
                 .filter(claim -> claim.decision().equals(Fields.word(Kyc.VERIFIED)))

@@ -84,7 +84,10 @@ final class AttachmentCalls {
                 .map(attached -> Reply.ok(payees.named(Documents.account(account, exchange.model()), account.id())));
     }
 
-    /** A repeated call passes, but not one that would change the name to which withdrawals are paid. */
+    /**
+     * Fails if the user or the account is taken. A repeated call passes, unless it would change the legal name to which
+     * withdrawals are paid.
+     */
     private void checkFree(User user, Account account, String legalName) {
         if (user.role() != Role.TRADER || user.membership().isPresent() || InternalUsers.isInternal(user.name())) {
             throw Problem.of(ErrorCode.CONFLICT, "Only a trader who is no member of a firm can own an account")
@@ -109,7 +112,7 @@ final class AttachmentCalls {
                 });
     }
 
-    /** Undoes a wrong attachment. The identity documents of a user who has opened an account would go with it. */
+    /** Undoes a wrong attachment. Refuses if the user has submitted identity documents, because they would be lost. */
     private Future<Reply> detach(Request request) {
         return changes.change(user(request), newest -> {
                     AccountClaim claim = newest.claim()

@@ -24,7 +24,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
-/** Registers where withdrawals may go. Only a session can add a destination, so a stolen key pays its owner at most. */
+/**
+ * Registers where withdrawals may go. Only a session can add a destination, so a stolen API key can only send money to
+ * its owner.
+ */
 final class DestinationCalls {
     private static final int MAX_TEXT_LENGTH = 100;
     private static final Pattern IBAN = Pattern.compile("[A-Z]{2}\\d{2}[A-Z0-9]{11,30}");
@@ -88,7 +91,7 @@ final class DestinationCalls {
         });
     }
 
-    /** An operator cannot choose where a customer's money goes, only where the fees go. */
+    /** An operator can only change the destinations of the exchange's fee account, never those of a customer. */
     private int owner(Request request) {
         if (request.principal().role() == Role.TRADER) {
             return gateway.accounts().named(request, Fields.ABSENT, FirmRight.TRANSFER);

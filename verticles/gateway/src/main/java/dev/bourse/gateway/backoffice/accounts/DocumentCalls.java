@@ -25,7 +25,7 @@ final class DocumentCalls {
     private static final int MAX_ACCOUNT = (1 << 22) - 1;
     private static final int SHA256_LENGTH = 64;
 
-    /** The number of addresses that it takes to fill the storage for the files of unverified users. */
+    /** The unverified users of one address may fill one of this many parts of the storage for their files. */
     private static final int PARTS = 100;
 
     private final Vertx vertx;

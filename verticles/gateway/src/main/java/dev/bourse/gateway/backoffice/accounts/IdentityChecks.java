@@ -66,7 +66,7 @@ final class IdentityChecks implements OpenRequests {
                 .map(claim -> account.id() + "-" + account.kycChange() + "-" + claim.timeMillis());
     }
 
-    /** The account whose open check a request names. */
+    /** Finds the account whose pending identity check is named in the request. */
     private Future<Account> named(Request request) {
         String id = request.parameters().text("check", MAX_ID_LENGTH);
         if (!id.matches("\\d{1,7}-\\d{1,18}-\\d{1,18}")) {
@@ -97,9 +97,9 @@ final class IdentityChecks implements OpenRequests {
     }
 
     /**
-     * Stores a decision before it takes effect, so that it is known who made it.
+     * Stores a decision before it takes effect, so that there is always a record of who made it.
      *
-     * @param check the check that is decided. Without one, the decision counts whatever the account's state is
+     * @param check the check that is decided. If it is empty, the decision applies in any state of the account
      */
     Future<Void> decide(Account account, Kyc decision, Optional<String> check, Request request) {
         Fields body = request.body();

@@ -56,7 +56,7 @@ final class Payees {
 
     /** The documents of transfers with names and destinations. Without the database, they lack the destinations. */
     Future<List<Api.Transfer>> describe(List<Transfer> transfers) {
-        // The states are read now, so that they match those that a filter has seen.
+        // Read the states before the query, so that they still match the filter that selected these transfers.
         List<Api.Transfer> documents = transfers.stream()
                 .map(transfer -> Documents.transfer(transfer)
                         .legalName(legalName(transfer.account()).orElse(null)))

@@ -107,7 +107,7 @@ final class Payments implements OpenRequests {
         return "payment_" + transfer.id() + "_" + transfer.createdMicros();
     }
 
-    /** This only spares the bank requests that it could not claim. The exchange decides. */
+    /** Only avoids sending the bank requests that it could not claim. The exchange makes the real decision. */
     private boolean mayLeave(int id) {
         ReadModel model = exchange.model();
         Account account = model.account(id).orElseThrow();

@@ -240,7 +240,10 @@ final class TransferCalls {
                 && transfer.createdMicros() < end;
     }
 
-    /** An operator's decision. One who pays by hand claims the transfer first, or does both in one step. */
+    /**
+     * Applies an operator's decision. An operator who pays by hand first claims the transfer as sent, or sets it to
+     * paid, which does both steps.
+     */
     private Future<Reply> change(Transfer transfer, Fields body) {
         TransferState next = body.choice("status", DECISIONS);
         if (next == TransferState.SENT && hasBank) {
@@ -268,7 +271,7 @@ final class TransferCalls {
         return reply(transfer, move(transfer, List.of(TransferState.CANCELLED), ""));
     }
 
-    /** The state that a transfer already has is no error, so a call can be repeated. */
+    /** Setting the state that a transfer already has is not an error, so a call can be repeated. */
     private Future<Reply> reply(Transfer transfer, Future<RejectReason> moved) {
         return moved.map(reason -> {
             if (reason != RejectReason.NULL_VAL && reason != RejectReason.TRANSFER_REPEATED) {
@@ -278,7 +281,10 @@ final class TransferCalls {
         });
     }
 
-    /** Takes a transfer through states with no command in between. Returns why it is not in the last, or NULL_VAL. */
+    /**
+     * Moves a transfer through the states with no other command in between. Returns the reason why it did not reach the
+     * last state, or NULL_VAL if it did.
+     */
     Future<RejectReason> move(Transfer transfer, List<TransferState> states, String why) {
         List<byte[]> steps = states.stream()
                 .map(step -> exchange.commands().changeTransfer(key(transfer), step, why))
@@ -327,7 +333,7 @@ final class TransferCalls {
         return asset.step().count("amount", body.value("amount"));
     }
 
-    /** What deposited shares have cost, in the money of the instrument whose position they join. */
+    /** Reads the cost of deposited shares, in the quote asset of the first instrument that trades them. */
     private long cost(Fields body, Asset asset) {
         if (!body.has("cost")) {
             return 0;

@@ -33,7 +33,7 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
     /** The limits of a user. */
     record Limits(int alerts, int firings, int requestsPerMinute) {
         static final Limits VERIFIED = new Limits(100, 100, 30);
-        /** Anybody can become such a user. */
+        /** These limits are low, because anybody can register an unverified user. */
         static final Limits UNVERIFIED = new Limits(20, 20, 5);
     }
 
@@ -48,7 +48,7 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
     /** How a request to a webhook has ended. */
     record Outcome(long timeMillis, boolean delivered, String result) {}
 
-    /** The requests in the minute that began with the first of them. */
+    /** Counts the webhook requests in a window of one minute, which starts with its first request. */
     record Minute(long startMillis, int requests) {
         boolean hasRoom(long now, Limits limits) {
             return isOver(now) || requests < limits.requestsPerMinute();
@@ -127,7 +127,7 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
                 .filter(firing -> minute.hasRoom(now, limits));
     }
 
-    /** Takes the next attempt of the firing that is {@link #due}, so that no other gateway makes it. */
+    /** Claims the next delivery attempt of the firing that is {@link #due}, so that no other gateway makes it. */
     AlertBook beginAttempt(long now, Limits limits) {
         Firing firing = due(now, limits).orElse(null);
         if (firing == null) {
@@ -155,7 +155,7 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
                 .change(sent.id(), each -> each.equals(sent) || outcome.delivered() ? each.with(ended) : each);
     }
 
-    /** A test counts as a request of the minute. */
+    /** A test counts towards the webhook's limit of requests per minute. */
     AlertBook beginTest(long now, Limits limits) {
         if (webhook.isEmpty()) {
             throw Problem.of(ErrorCode.NO_WEBHOOK);

@@ -29,7 +29,7 @@ final class AlertBooks {
     private final Map<String, Long> versions = new HashMap<>();
     private final Map<String, List<Alert>> waiting = new HashMap<>();
     private final Map<String, AlertBook> sending = new HashMap<>();
-    /** The last change of each user that is under way. The next one waits for it, since they would conflict. */
+    /** The latest unfinished change of each user. The next change waits for it, since the two would conflict. */
     private final Map<String, Future<?>> changing = new HashMap<>();
 
     private long followed;
@@ -62,12 +62,12 @@ final class AlertBooks {
                 .toList();
     }
 
-    /** The alerts of a user. Those of a disabled one rest. */
+    /** The waiting alerts of a user. Empty while the user is disabled. */
     List<Alert> waiting(String user) {
         return isEnabled(user) ? waiting.getOrDefault(user, List.of()) : List.of();
     }
 
-    /** The books with a firing that waits for the webhook. Those of disabled users rest. */
+    /** The books with a firing that waits for the webhook. Leaves out the books of disabled users. */
     List<Map.Entry<String, AlertBook>> sending() {
         return sending.entrySet().stream()
                 .filter(entry -> isEnabled(entry.getKey()))
@@ -82,7 +82,7 @@ final class AlertBooks {
     Future<Versioned> read(String user) {
         long known = version(user);
         return store.read(user).map(found -> {
-            // The user is removed, or a replica has taken over that lacks the last change.
+            // The user was removed, or the database has failed over to a replica that lacks the last change.
             if (found.map(AlertStore.Stored::version).orElse(0L) < known && versions.remove(user, known)) {
                 index(user, AlertBook.EMPTY);
             }

@@ -103,7 +103,7 @@ final class AlertCalls {
                         .map(Reply.ok(AlertJson.document(alert))));
     }
 
-    /** The condition depends on the instrument's present state, if the direction is left out. */
+    /** Returns a function of the instrument's current state, because the default direction depends on the price. */
     private static Function<JsonObject, Alert.Condition> condition(Fields body) {
         boolean onPrice = body.text("type", MAX_WORD).equals("price");
         for (String field : onPrice ? List.of("engine", "class", "repeat") : List.of("price", "direction")) {

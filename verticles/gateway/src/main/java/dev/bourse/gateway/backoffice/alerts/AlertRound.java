@@ -21,10 +21,10 @@ final class AlertRound {
     private final Deque<Waiting> ahead = new ArrayDeque<>();
     private int count;
 
-    /** @param searchTime up to when nothing has met the alert. It only saves the analysis work */
+    /** @param searchTime the alert was not met up to this time. It only saves the analysis from searching again */
     record Waiting(String user, Alert alert, long searchTime) {}
 
-    /** A round without users, which the first real one follows. */
+    /** An empty round that precedes the first real one. */
     AlertRound(Function<String, List<Alert>> alerts) {
         this(List.of(), alerts, Map.of());
     }
@@ -36,7 +36,7 @@ final class AlertRound {
         this.searchedBefore = searchedBefore;
     }
 
-    /** The round after this one. It remembers only the alerts that this one has passed. */
+    /** Creates the next round. It keeps the search times only of the alerts that this round has visited. */
     AlertRound next(List<String> nextUsers) {
         return new AlertRound(nextUsers, alerts, searched);
     }

@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  */
 final class AlertWatch {
     private static final Logger LOG = LoggerFactory.getLogger(AlertWatch.class);
-    /** Between the batches of a round, so that more alerts take more time, and not more of the processor. */
+    /** The pause between the batches of a round, so that more alerts make a round longer instead of using more CPU. */
     private static final long PAUSE_MILLIS = 25;
     /** By how much the numbers of firings jump on a new timeline. */
     private static final long NUMBER_STEP = 1_000_000_000;
@@ -40,7 +40,7 @@ final class AlertWatch {
     private final Lane ofVerified;
 
     private final Lane ofUnverified;
-    /** In a row. A single one is usual when a process ends. */
+    /** The number of consecutive failures. A single failure is normal when a process ends. */
     private long failures;
 
     private static final class Lane {
@@ -146,7 +146,10 @@ final class AlertWatch {
         return missing.equals(alert.missing()) ? Future.succeededFuture() : replace(waiting, alert.without(missing));
     }
 
-    /** The analysis knows a listed instrument only from its first trade on, and keeps one that is delisted. */
+    /**
+     * The field whose value no longer exists, or empty. The exchange decides about the symbol, because the analysis
+     * knows a listed instrument only from its first trade on, and keeps a delisted one.
+     */
     private static String missing(JsonObject result, Optional<ListedInstrument> listed) {
         String field = result.getString("missing", "");
         if (listed.filter(ListedInstrument::isDelisted).isPresent()) {
@@ -167,7 +170,7 @@ final class AlertWatch {
         return books.change(waiting.user(), book -> book.replace(waiting.alert(), next));
     }
 
-    /** The analysis remembers only the last split. The exchange knows all of those that it has made. */
+    /** Adjusts an alert for splits. The analysis remembers only the last split, so the exchange's list comes first. */
     private Alert afterSplits(Alert alert, JsonObject result) {
         Split last = new Split(result.getLong("splitTime"), result.getLong("newShares"), result.getLong("oldShares"));
         List<Split> splits = lacking(alert, splits(), last.time() / 1_000).stream()
@@ -187,7 +190,7 @@ final class AlertWatch {
         if (splits.isEmpty() || !(alert.condition() instanceof Alert.OnPrice)) {
             return List.of();
         }
-        // An analysis that has lost its state knows no earlier split, but those were before the alert's last trade.
+        // An analysis that has lost its state forgets earlier splits, but those happened before the alert's start.
         long includedMillis = Math.max(alert.splitTime(), alert.startTime() - 1_000) / 1_000;
         return gateway.exchange().model().instrument(alert.symbol()).stream()
                 .flatMap(listed -> splits.stream()

@@ -67,7 +67,7 @@ public final class AlertsFeature implements Feature {
                         timer -> Future.succeededFuture()
                                 .compose(due -> work.get().mapEmpty())
                                 .onComplete(ended -> {
-                                    // The tables report an outage of the database.
+                                    // Outages of the database are already logged by Tables.
                                     if (ended.failed() && !(ended.cause() instanceof Problem)) {
                                         LOG.warn("alerts cannot be followed, retrying", ended.cause());
                                     }

@@ -133,7 +133,7 @@ final class WebhookClient {
         }
     }
 
-    /** The addresses of this machine, with their neighbours. */
+    /** The networks of this machine's interfaces. */
     static List<Network> ownNetworks() throws SocketException {
         return NetworkInterface.networkInterfaces()
                 .flatMap(each -> each.getInterfaceAddresses().stream())
@@ -145,7 +145,7 @@ final class WebhookClient {
                 .toList();
     }
 
-    /** The host goes into the header and the check of the certificate, and only the address into the connection. */
+    /** Connects to the checked address. The host name is only used for the Host header and the certificate check. */
     private RequestOptions request(URI url, Address address) {
         int port = WebhookTargets.port(url);
         String path = url.getRawPath().isEmpty() ? "/" : url.getRawPath();

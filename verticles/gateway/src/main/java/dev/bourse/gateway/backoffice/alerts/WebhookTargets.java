@@ -112,7 +112,7 @@ public record WebhookTargets(List<Network> allowed, List<Network> blocked) {
         return url.getPort() < 0 ? usual : url.getPort();
     }
 
-    /** An IPv4 address that is mapped to IPv6 has become an IPv4 address before. */
+    /** An IPv4-mapped IPv6 address has already been converted to IPv4 at this point. */
     private boolean isPublic(Address address, List<Network> own) {
         return contains(UNICAST, address)
                 && Stream.of(SPECIAL, blocked, own).noneMatch(networks -> contains(networks, address));

@@ -48,7 +48,7 @@ final class KillDrills {
         this.clock = clock;
     }
 
-    /** The newest drills first. This gateway then follows an unfinished one, whichever gateway began it. */
+    /** All drills, newest first. If one is unfinished, this gateway starts to follow it, whichever gateway began it. */
     Future<List<KillDrill>> all() {
         return send(Request.cmd(Command.HVALS).arg(KEY))
                 .compose(values -> vertx.executeBlocking(

@@ -20,8 +20,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Moves the entries of the {@link CommandLog} to the audit log. An entry leaves Redis only when the database has it.
- * Who can write to Redis can claim any author, so these entries have a role and names that no user has. Runs on the
- * gateway's context.
+ * Anyone who can write to Redis can claim any author, so these entries have a role and names that no user has. Runs on
+ * the gateway's context.
  */
 public final class ReportedCommands {
     private static final Logger LOG = LoggerFactory.getLogger(ReportedCommands.class);
@@ -105,7 +105,7 @@ public final class ReportedCommands {
                             json.getJsonObject("oldValue").encode(),
                             json.getJsonObject("newValue").encode()));
         } catch (RuntimeException unreadable) {
-            // It must neither vanish nor hold up the entries behind it.
+            // An unreadable entry must neither be lost nor hold up the entries behind it.
             String start = text.substring(0, Math.min(text.length(), MAX_UNREADABLE_LENGTH));
             return new AuditEntry(
                     0,

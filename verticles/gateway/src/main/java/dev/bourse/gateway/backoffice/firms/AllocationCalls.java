@@ -77,7 +77,10 @@ final class AllocationCalls {
                 exchange, body.list("allocations", MAX_ITEMS, item -> item), prepare, "allocation");
     }
 
-    /** A firm can decline a give-up. An account cannot, so the caller needs the right to it. */
+    /**
+     * Any firm can be the receiver, because it can decline the give-up. An account cannot decline, so the caller needs
+     * the right to allocate to it.
+     */
     private int receiver(Request request, Fields fields) {
         int receiver = AccountAccess.number(fields, "receiver");
         return firms().firmOf(receiver) == receiver

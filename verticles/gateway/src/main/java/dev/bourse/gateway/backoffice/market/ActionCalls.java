@@ -115,7 +115,7 @@ final class ActionCalls {
                 answer -> Reply.ok(document(exchange.model().actions().get(id))));
     }
 
-    /** An action cannot be undone, so a forgotten date must not mean now. */
+    /** An action cannot be undone, so a missing date is an error and does not mean "now". */
     private static int exDate(Fields body) {
         if (body.flag("now")) {
             if (body.has("exDate")) {

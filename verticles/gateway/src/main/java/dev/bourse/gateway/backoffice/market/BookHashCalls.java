@@ -22,7 +22,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class BookHashCalls {
     private static final int HASHES_PER_SECOND = 10;
-    /** The number of parties that it takes to use up a limit. */
+    /** One party may use one of this many parts of the limit for all books. */
     private static final int PARTS = 4;
 
     private static final int MAX_REMEMBERED = 10_000;

@@ -35,7 +35,7 @@ final class InterruptionCalls {
     }
 
     /**
-     * Returns whether a command must skip the reopening auction. Before version 3 there is none.
+     * Returns whether a command must skip the reopening auction. Before version 3 there is no such auction.
      *
      * @param resumes whether the body asks for continuous trading
      * @param resuming how a body would ask for that

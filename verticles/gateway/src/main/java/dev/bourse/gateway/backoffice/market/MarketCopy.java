@@ -36,7 +36,7 @@ public final class MarketCopy {
     private long connections;
     private boolean writing;
 
-    /** What can change of an instrument. */
+    /** The properties of an instrument that can change. */
     private record Copied(
             Object phase,
             boolean delisted,

@@ -23,7 +23,7 @@ public final class MarketDefinition {
      * An asset or an instrument of the file.
      *
      * @param request the body of the call that lists it
-     * @param wanted what the file makes of it on a new exchange
+     * @param wanted the asset or instrument as the file would create it on a new exchange
      * @param named the fields that the file gives, as opposed to defaults
      */
     record Listing(

@@ -151,7 +151,7 @@ final class MarketTrial {
 
     private void list(Fields fields) {
         NewInstrument terms = NewInstrument.of(fields, model);
-        // A second attempt follows a fault in one of the later commands.
+        // The instrument already exists if this is a retry after one of the later commands was rejected.
         if (model.instrument(terms.symbol()).isEmpty()) {
             apply(commands.addInstrument(terms));
         }
@@ -291,7 +291,7 @@ final class MarketTrial {
             return false;
         }
 
-        /** Reads a nested body, and tries each of its fields if this one was listed. */
+        /** Reads a nested body. If the asset or instrument was listed, also tries each field as a command. */
         void rules(
                 String name, @Nullable Entry entry, String schema, boolean listed, Function<Fields, byte[]> command) {
             if (entry == null) {

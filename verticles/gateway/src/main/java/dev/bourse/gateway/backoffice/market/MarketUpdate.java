@@ -46,7 +46,7 @@ import org.jspecify.annotations.Nullable;
 public final class MarketUpdate {
     private static final Retry UNTIL_ANSWERED =
             new Retry(Duration.ofMillis(100), Duration.ofSeconds(2), Integer.MAX_VALUE);
-    /** Another gateway, or the calendar, has just done the same. */
+    /** These errors mean that another gateway, or the calendar, has just made the same change. */
     private static final Set<ErrorCode> DONE =
             Set.of(ErrorCode.ASSET_EXISTS, ErrorCode.INSTRUMENT_EXISTS, ErrorCode.INVALID_PHASE);
 
@@ -177,7 +177,7 @@ public final class MarketUpdate {
             if (named) {
                 after.put(field, String.valueOf(value));
             }
-            // It is only the first centre of the band. Trades move it.
+            // The reference price is only the initial centre of the price band. Trades move it.
             boolean outdated = field.equals("referencePrice") && (!named || !isUntraded(listing));
             if (outdated || Objects.equals(value, present.getValue(field))) {
                 return;

@@ -85,7 +85,7 @@ final class TradeCalls {
                 });
     }
 
-    /** The messages for orders would not say which of the three accounts is meant. */
+    /** The usual error messages for orders would not say which of the three accounts is meant. */
     private static Problem problem(CommittedAnswer answer, ListedInstrument instrument, int revision) {
         RejectedDecoder rejected = answer.lastOf(RejectedDecoder::new);
         return switch (rejected.reason()) {

@@ -76,7 +76,7 @@ final class ProposalCalls {
                 .filter(found ->
                         Call.of(found.operation()).filter(calls::isGuarded).isPresent())
                 .orElseThrow(() -> fields.invalid("path", "the path of a call that can need a second operator"));
-        // Otherwise the thief of a key could ask for a user or a destination, which no key may create.
+        // Otherwise a stolen API key could propose a new user or destination, which keys may not create.
         Call.of(target.operation()).orElseThrow().check(request.principal());
         boolean absent = body == Fields.ABSENT;
         calls.contract().check(target.operation(), target.parameters(), absent ? null : body.all());
@@ -107,7 +107,7 @@ final class ProposalCalls {
                 : 0;
     }
 
-    /** The same holds for a trade. */
+    /** The trade must exist, so that the second operator can see it. */
     private Future<?> requireTrade(Contract.Target target) {
         long execution = executionId(target);
         return execution == 0 ? Future.succeededFuture() : trades.find(execution);
@@ -121,7 +121,9 @@ final class ProposalCalls {
                 : 0;
     }
 
-    /** Looks up the trades of open proposals, which another gateway may have taken. The first failure ends that. */
+    /**
+     * Looks up the trades of open proposals, which may have been made at another gateway. Stops at the first failure.
+     */
     private Future<List<Proposal>> withTrades(List<Proposal> proposals) {
         Future<?> found = Future.succeededFuture();
         for (Proposal proposal : proposals) {

@@ -41,7 +41,7 @@ final class SecondOperator {
     private final ExchangeService exchange;
     private final ProposalStore store;
 
-    /** The only operator is naming a second one, which must not become several by calls in parallel. */
+    /** Set while the only operator creates a second one, so that parallel calls cannot create several. */
     private boolean namingSecond;
 
     /** @param units in the asset's smallest units */
@@ -85,7 +85,7 @@ final class SecondOperator {
         return failure instanceof Problem problem && problem.code().status() < 500;
     }
 
-    /** Programs in the gateway's process have its secret, so a second operator would add nothing. */
+    /** Programs in the gateway's process are exempt. They have its secret, so a second operator would add no safety. */
     private void guard(Calls calls, Call call, Guard guard) {
         calls.guard(
                 call,
@@ -147,7 +147,7 @@ final class SecondOperator {
         return wanted.units() > limit(wanted.asset());
     }
 
-    /** The limit is a credit, of which the exchange can lose any amount. */
+    /** A short limit is a credit that the exchange can lose without bound, so raising it needs a second operator. */
     private boolean raisesShortLimit(Request request) {
         Asset asset = NewInstrument.asset(request.body(), "asset", exchange.model());
         long before = exchange.model()
@@ -157,7 +157,7 @@ final class SecondOperator {
         return asset.step().count("maxShortValue", request.body().value("maxShortValue")) > before;
     }
 
-    /** The decision includes the changes of other gateways. */
+    /** Runs the guard only after the model has the outputs of all commands that this gateway has answered. */
     private Guard current(Guard guard) {
         return (request, handler) -> exchange.caughtUp().compose(caughtUp -> guard.answer(request, handler));
     }
@@ -168,7 +168,7 @@ final class SecondOperator {
                 .orElseGet(() -> handler.answer(request)));
     }
 
-    /** Counts first, so that neither calls in parallel nor the death of a gateway can exceed the limit. */
+    /** Counts the booking before executing it, so that neither parallel calls nor a crash can exceed the limit. */
     private Future<Reply> book(Amount amount, Request request, Handler handler) {
         Asset asset = amount.asset();
         long limit = limit(asset);

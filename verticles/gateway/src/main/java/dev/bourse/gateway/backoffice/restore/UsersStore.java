@@ -167,7 +167,8 @@ public final class UsersStore implements CheckedStore {
             if (account.get().isClosed() || account.get().kyc() == decision(claim)) {
                 return Future.succeededFuture();
             }
-            // Without a state, the account was opened a moment before the end of the journal, or by an earlier attempt.
+            // An account without a verification state was opened just before the journal ends, or by an earlier
+            // attempt.
             return newer || account.get().kyc() == Kyc.NONE ? verify(claim, verified) : note(claim, doubtful);
         }
 
@@ -190,7 +191,8 @@ public final class UsersStore implements CheckedStore {
             ReadModel model = exchange.model();
             Timeline now = timelines.current();
             Timeline before = foreign ? Timeline.NONE : found.timelines().current();
-            // An old copy or a new database lacks numbers without a new timeline.
+            // An accepted old copy or new database lacks numbers that were already used, although there is no new
+            // timeline.
             int steps = accepted ? 1 : 0;
             long skippedIds = Math.max(0, now.offset(ID_STEP) - before.offset(ID_STEP)) + steps * ID_STEP;
             int highest = Math.max(model.highestAccount(), gateway.users().highestAccount());
@@ -231,7 +233,7 @@ public final class UsersStore implements CheckedStore {
         }
     }
 
-    /** The state that the database has for an account. A decision is stored before it takes effect. */
+    /** The verification state that the database has for an account. A decision is stored before it takes effect. */
     private static Kyc decision(AccountClaim claim) {
         return Stream.of(Kyc.VERIFIED, Kyc.REJECTED, Kyc.SUSPENDED)
                 .filter(kyc -> Fields.word(kyc).equals(claim.decision()))
@@ -239,7 +241,10 @@ public final class UsersStore implements CheckedStore {
                 .orElse(Kyc.PENDING);
     }
 
-    /** The bank may have paid these in the lost time. A deposit that it has not claimed is simply offered again. */
+    /**
+     * Whether the bank may have paid the transfer in the period that the restore has lost. A deposit that the bank has
+     * not claimed is simply offered again.
+     */
     private static boolean mayBePaid(Transfer transfer) {
         return transfer.isOpen()
                 && (transfer.terms().type() == TransferType.WITHDRAWAL || transfer.state() == TransferState.SENT);

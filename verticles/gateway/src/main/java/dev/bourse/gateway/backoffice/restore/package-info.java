@@ -1,6 +1,6 @@
 /**
- * The stores of the back office as the check at the start sees them. What the database and Redis say about themselves
- * flows in. Out flows the work that makes users and accounts agree again after a restore.
+ * Presents the stores of the back office to the check at the start. The identity and progress of the database and Redis
+ * flow in. After a restore, the repairs that make users and accounts agree again flow out.
  */
 @NullMarked
 package dev.bourse.gateway.backoffice.restore;

@@ -51,7 +51,7 @@ final class OwnVenue implements VenueConnector {
             RejectReason.CLIENT_ID_RATE,
             RejectReason.OFF_TICK,
             RejectReason.TICKS_CHANGED,
-            // What is too small for a slice is added to the next one.
+            // A quantity that is too small for a slice is added to the next slice.
             RejectReason.MIN_ORDER_VALUE,
             RejectReason.KEY_PRICE_COLLAR,
             RejectReason.PRICE_COLLAR);
@@ -161,8 +161,8 @@ final class OwnVenue implements VenueConnector {
     }
 
     /**
-     * Only the exchange's own time proves that an order can no longer arrive. A tick produces no output with that time,
-     * but a hash does.
+     * Only the exchange's own clock proves that an order can no longer arrive. A book hash is requested because its
+     * output carries that time, while a tick has no output.
      */
     private Future<ChildResult> afterDeadline(Ticket ticket) {
         int instrument = model().listed(ticket.parent().symbol()).id();
@@ -213,7 +213,10 @@ final class OwnVenue implements VenueConnector {
                 "");
     }
 
-    /** A split restates a resting child and ends its parent, which counts in the old shares to its end. */
+    /**
+     * A split restates a resting child order and ends its parent. The parent still counts in old shares, so the filled
+     * quantity is converted back.
+     */
     private long filled(Ticket ticket, Order order) {
         ListedInstrument instrument = order.instrument();
         if (!model().actions().outdates(ticket.slice().sequence(), instrument, /* buy= */ false)) {

@@ -105,7 +105,7 @@ final class ParentRunner {
     }
 
     private Future<Void> send(ParentStore.Stored stored, ParentOrder order, RoutingDecision decision) {
-        // Reading the books takes time, and brings the model up to date.
+        // Check again, because reading the books took time and has brought the model up to date.
         Optional<ErrorCode> refusal = objection.apply(order.instruction());
         if (refusal.isPresent()) {
             return cancel(stored.id(), refusal.get().word()).mapEmpty();

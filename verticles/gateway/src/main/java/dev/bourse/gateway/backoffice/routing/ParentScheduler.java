@@ -50,7 +50,7 @@ final class ParentScheduler {
     }
 
     private void pollAfter(long millis) {
-        // The tables report an outage of the database.
+        // Outages of the database are already logged by Tables.
         vertx.setTimer(millis, timer -> poll().otherwise(IDLE_MILLIS).onSuccess(this::pollAfter));
     }
 

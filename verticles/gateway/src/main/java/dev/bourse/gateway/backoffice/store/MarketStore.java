@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.Collection;
 
-/** What the gateways know about their market together. Used on the gateway's context. */
+/** The state of the market that all gateways share. Used on the gateway's context. */
 public interface MarketStore extends CheckedStore {
     /** The values of the market file that any gateway has applied last, none before the first file. */
     Future<JsonObject> applied();
@@ -14,13 +14,13 @@ public interface MarketStore extends CheckedStore {
     Future<Void> save(JsonObject applied);
 
     /**
-     * Closes what a restore may have executed or lost: open proposals and parent orders. Makes open webhooks due, and
-     * lets the counters jump.
+     * After a restore, closes open proposals and parent orders, because their effects may be lost or repeated. Makes
+     * open webhooks due, and advances the counters.
      *
      * @param highestAccount of the exchange
      */
     Future<?> leaveTimeline(State found, long nowMillis, int highestAccount, int skippedAccounts, long skippedIds);
 
-    /** Removes the destinations and parent orders of accounts whose numbers now mean other people. */
+    /** Removes the destinations and parent orders of accounts whose numbers now belong to other people. */
     Future<?> removeDataOf(Collection<Integer> accounts);
 }

@@ -23,9 +23,7 @@ public interface ParentStore {
 
     /** The id of a new order, or of the one that the same request has created before. */
     record Added(long id, boolean repeated) {
-        /**
-         * The answer to a draft whose client order id an earlier order has. Rejects another request than that one's.
-         */
+        /** Answers a draft that reuses the client order id of an earlier order. Fails if the two requests differ. */
         public static Added again(long id, String earlierRequest, Draft draft) {
             if (!earlierRequest.equals(draft.request())) {
                 throw Problem.of(

@@ -30,7 +30,7 @@ public interface PreferenceStore {
      * @param merges ids of the newest merges, oldest first, so that a repeated one is not applied again
      */
     record Document(String content, List<String> merges) {
-        /** Differs if the content does, even after a restore, which would repeat the numbers of a counter. */
+        /** A hash of the content. A counter would not work, because it would repeat its numbers after a restore. */
         public String version() {
             try {
                 byte[] hash = MessageDigest.getInstance("SHA-256").digest(content.getBytes(StandardCharsets.UTF_8));

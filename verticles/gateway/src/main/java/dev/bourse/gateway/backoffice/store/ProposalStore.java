@@ -14,8 +14,8 @@ public interface ProposalStore {
     Duration DAY = Duration.ofDays(1);
 
     /**
-     * How long a repeated booking needs no room in the sum. The exchange can forget a reference after a minute, and
-     * would then book the same request again.
+     * How long a repeated booking is not counted again. The exchange can forget a reference after a minute, and would
+     * then book the same request again.
      */
     Duration REPEATS = Duration.ofSeconds(30);
 

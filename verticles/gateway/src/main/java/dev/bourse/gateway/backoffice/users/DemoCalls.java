@@ -84,7 +84,10 @@ final class DemoCalls implements SimulatedAccounts {
         }
     }
 
-    /** Accounts from before version 3 get their limit once the exchange has switched. One that was set stays. */
+    /**
+     * Gives demo accounts from before version 3 their short limit once the exchange has switched. A limit that was
+     * already set is kept.
+     */
     private void allowEarlierAccounts() {
         if (gateway.exchange().isCurrent()) {
             gateway.users().all().stream()
@@ -96,7 +99,7 @@ final class DemoCalls implements SimulatedAccounts {
         }
     }
 
-    /** Dollars, or the currencies of the instruments in a market without them. */
+    /** USD if the market has it, otherwise the quote assets of its instruments. */
     private List<Asset> currencies() {
         ReadModel model = gateway.exchange().model();
         return model.asset("USD")

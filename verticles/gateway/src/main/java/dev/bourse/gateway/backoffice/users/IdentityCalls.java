@@ -119,7 +119,7 @@ final class IdentityCalls {
         String name = user == null ? given : user.name();
         String from = request.address().counted().toString();
         boolean known = user != null && user.credentials().addresses().contains(from);
-        // Others at the same address must not use up the attempts of a regular, or its places for hashing.
+        // Other clients at this address must not use up the attempts or hashing slots of a user who is known here.
         boolean regular = known && users.isVerified(name);
         admit(new Source(request.address().counted(), regular ? name : ""));
         admit(request.address(), name, known);
@@ -144,7 +144,7 @@ final class IdentityCalls {
                 });
     }
 
-    /** A password or a second factor that was changed while the login was checked must not let the old one in. */
+    /** If the password or second factor was changed while the login was checked, the old one must not be accepted. */
     private JsonObject beginIfUnchanged(User checked) {
         if (users.user(checked.name())
                 .filter(now ->
@@ -199,7 +199,7 @@ final class IdentityCalls {
                 .map(changed -> Reply.ok(new JsonObject()));
     }
 
-    /** The user of a session, if the request also has the user's password. Wrong ones count as at a login. */
+    /** Checks the password in a request and returns the session's user. Wrong passwords count as they do at a login. */
     Future<User> checkPassword(Request request) {
         User user = users.user(request.principal().user()).orElseThrow();
         boolean known = user.credentials()

@@ -34,7 +34,7 @@ final class Passwords {
         return hashNew(field, password, user, maxWaiting);
     }
 
-    /** As {@link #hashNew}, for a registration, which can only use half of the places. */
+    /** As {@link #hashNew}, for a registration. Registrations can only use half of the queue. */
     Future<String> hashForRegistration(String field, String password, String user) {
         return hashNew(field, password, user, maxWaiting - maxWaiting / 2);
     }
@@ -52,7 +52,7 @@ final class Passwords {
 
     /**
      * @param known whether a verified user has logged in from the address before. Other logins can only use half of the
-     *     places
+     *     queue
      */
     Future<Boolean> matches(String password, String hash, boolean known) {
         return run(() -> Password.matches(password, hash), known ? maxWaiting : maxWaiting - maxWaiting / 2);

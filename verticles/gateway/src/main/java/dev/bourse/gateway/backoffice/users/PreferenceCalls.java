@@ -85,7 +85,7 @@ final class PreferenceCalls {
         admit(request);
         String id = request.body().text("id", MAX_ID_LENGTH);
         List<PreferenceChange> changes = request.body().list("changes", MAX_CHANGES, PreferenceCalls::change);
-        // A hundred changes of a large document take milliseconds.
+        // A hundred changes of a large document take milliseconds, so they run on a worker.
         return update(
                         request,
                         present -> vertx.executeBlocking(() -> merged(present, id, changes), false),

@@ -65,7 +65,7 @@ final class SecondFactors implements SecondFactorCheck {
     @Override
     public Future<Void> useCode(Call call, Request request) {
         if (call == Call.LOG_IN) {
-            // Its handler checks the code only after the password, so that an attacker without the password cannot
+            // The login handler checks the code after the password, so that an attacker without the password cannot
             // guess codes.
             return Future.succeededFuture();
         }

@@ -135,7 +135,8 @@ public final class UsersFeature implements Feature {
         new OperatorRecovery(
                         gateway.vertx(), folder, users, changes, passwords, stores.audit(), random, gateway.clock())
                 .watch();
-        // A password without its user hints at a lost database. It stays until the exchange has accepted this one.
+        // A password file without any user suggests a lost database. Keep the file until the exchange has accepted this
+        // database.
         return gateway.vertx()
                 .executeBlocking(() -> folder.read(FirstPassword.FILE).isPresent())
                 .compose(earlier ->

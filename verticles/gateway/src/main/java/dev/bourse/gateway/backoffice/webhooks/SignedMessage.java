@@ -25,7 +25,7 @@ public record SignedMessage(String id, String body) {
                         .encode());
     }
 
-    /** Makes a request one attempt to send the body, with a signature of each secret. */
+    /** Turns the request into one delivery attempt of the body, with a signature for each secret. */
     public RequestOptions sign(RequestOptions request, List<WebhookSecret> secrets, long nowMillis) {
         long seconds = nowMillis / 1_000;
         String signatures =

@@ -110,7 +110,7 @@ public final class Webhooks {
         });
     }
 
-    /** The pause after a failed attempt. It doubles with each one, and up to half of it is left to chance. */
+    /** The pause after a failed attempt. It doubles with each attempt, and a random part of up to half is taken off. */
     private static long retryMillis(int attempt) {
         long most = Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempt - 1, 20));
         return most - ThreadLocalRandom.current().nextLong(most / 2);

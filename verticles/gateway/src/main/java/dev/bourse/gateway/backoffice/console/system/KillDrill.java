@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds out what the kill of a process has lost. It notes all sequences before the kill, and again when the process is
- * back. Nothing is lost if each reader gets from the first to the second without a gap.
+ * Finds out whether killing a process has lost any messages. It notes all sequences before the kill, and again when the
+ * process is back. Nothing is lost if each reader gets from the first to the second without a gap.
  *
  * @param number 1 for the first kill
  * @param user the operator
@@ -70,7 +70,7 @@ public record KillDrill(
                                 .toList()));
     }
 
-    /** Its name may differ, because the default name has the process id. */
+    /** Compares groups and start time, not names, because the default name of a process contains its process id. */
     private boolean replacesVictim(ProcessReport report) {
         return report.ready()
                 && report.self().groups().equals(victim.groups())

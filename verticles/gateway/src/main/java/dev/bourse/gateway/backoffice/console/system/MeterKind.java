@@ -5,13 +5,13 @@ import java.util.Locale;
 
 /** The meters that show where messages wait or disappear. */
 public enum MeterKind {
-    /** Waits now. */
+    /** Messages that are waiting now. */
     QUEUED,
-    /** Was accepted, and has not arrived. */
+    /** Messages that were accepted but never arrived. */
     LOST,
-    /** Was rejected or left out because of a limit. */
+    /** Messages that were rejected or left out because of a limit. */
     DROPPED,
-    /** Was replaced by a newer value. */
+    /** Messages that were replaced by a newer value. */
     CONFLATED;
 
     /** The names of the meters. */

@@ -125,13 +125,13 @@ public final class ParentOrder {
         schedule = schedule.observe(since, volume);
         next = schedule.intervalEnd(terms, now);
         if (next == terms.end() && instruction.algorithm() != Algorithm.ICEBERG) {
-            // No later interval can make up for the last one, so it gets further attempts.
+            // No later interval can make up for a shortfall in the last one, so it is retried sooner.
             next = now + terms.interval() / 4;
         }
         return schedule.shortfall(instruction, terms, filled.quantity(), now);
     }
 
-    /** Takes the child orders for a slice. Returns false if there are none and the order just waits. */
+    /** Records the child orders of a slice. Returns false if there are none and the order just waits. */
     public boolean decide(List<ChildOrder> children, long now, long sequence) {
         if (!children.isEmpty()) {
             long deadline = instruction.algorithm() == Algorithm.ICEBERG ? next : now + ARRIVAL;
@@ -147,7 +147,7 @@ public final class ParentOrder {
         return true;
     }
 
-    /** Takes the results of a decision's child orders. Returns false if their final results were taken before. */
+    /** Records the results of a decision's child orders. Returns false if their final results were already recorded. */
     public boolean report(int decision, List<ChildResult> results, long now) {
         if (decision != decisions || working.isEmpty()) {
             return false;

@@ -26,7 +26,7 @@ public record SliceSchedule(long start, BigDecimal filledBefore, BigDecimal volu
         return new SliceSchedule(start, filledBefore, volume.max(counter.subtract(atStart)), known);
     }
 
-    /** The end of the current interval. Less than half an interval before the order's end belongs to the last one. */
+    /** The end of the current interval. If less than half an interval would remain, it extends to the order's end. */
     long intervalEnd(ParentTerms terms, long now) {
         long end = now + terms.interval() - Math.floorMod(now - start, terms.interval());
         return terms.end() - end < terms.interval() / 2 ? terms.end() : end;
@@ -54,7 +54,7 @@ public record SliceSchedule(long start, BigDecimal filledBefore, BigDecimal volu
                 .multiply(order.lot());
     }
 
-    /** Follows the volume of the others, so that the order does not chase its own trades. */
+    /** Follows only the volume of other traders, so that the order does not chase its own trades. */
     private BigDecimal byVolume(ParentInstruction order, ParentTerms terms, BigDecimal done) {
         BigDecimal others = order.paper() ? volume : volume.subtract(done);
         BigDecimal othersBps = BigDecimal.valueOf(ALL_BPS - terms.participationBps());

@@ -13,7 +13,7 @@ public record VolumeCurve(long origin, long partLength, List<Long> weights) {
         return between(from, to).signum() > 0 ? this : FLAT;
     }
 
-    /** The volume of a period, in a unit that only suits comparisons. */
+    /** The expected volume of a period. Its unit is arbitrary, so it can only be compared with other periods. */
     BigDecimal between(long from, long to) {
         BigDecimal sum = BigDecimal.ZERO;
         long at = from;

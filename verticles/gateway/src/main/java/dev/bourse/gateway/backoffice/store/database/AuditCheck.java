@@ -56,7 +56,7 @@ final class AuditCheck {
             AuditLink link = AuditRows.link(row);
             long number = link.entry().number();
             boolean follows = link.follows(hash, secret);
-            // After a restore, the chain itself leaves out numbers.
+            // A gap in the numbers is valid if the hashes still chain, because a restore skips numbers.
             if (number != last + 1 && !follows) {
                 return new Check(last, hash, 0, "The entries " + (last + 1) + " to " + (number - 1) + " are missing");
             }

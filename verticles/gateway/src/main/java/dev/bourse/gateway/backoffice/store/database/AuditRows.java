@@ -25,7 +25,7 @@ final class AuditRows {
         FROM gateway.audit WHERE number > $1 ORDER BY number LIMIT $2\
         """;
 
-    /** The entries with their results. The direction of the comparison and of the order is left open. */
+    /** Selects the entries with their results. The comparison operator and the sort direction are placeholders. */
     private static final String ENTRIES = """
         SELECT entry.number, entry.time, entry.user_name, entry.role, entry.credential, entry.address, entry.call,
             entry.parameters::text, coalesce(result.status, entry.status) AS status,

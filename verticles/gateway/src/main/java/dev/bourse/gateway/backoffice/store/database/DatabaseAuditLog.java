@@ -35,7 +35,7 @@ final class DatabaseAuditLog implements AuditLog {
     private Head head = Head.UNKNOWN;
     /** The last link of the batch that is written. Its hash shows whether an earlier attempt has stored the batch. */
     private Head attempt = Head.UNKNOWN;
-    /** Whether the database has left an attempt to store this batch without an answer. */
+    /** Whether an attempt to store this batch got no answer from the database. */
     private boolean unanswered;
 
     /** The newest entry. */

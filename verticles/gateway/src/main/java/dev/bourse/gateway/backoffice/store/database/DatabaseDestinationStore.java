@@ -66,7 +66,8 @@ final class DatabaseDestinationStore implements DestinationStore {
                 ? Future.succeededFuture(Map.of())
                 : tables.execute(READ + "id = ANY ($1)", Tuple.tuple().addArrayOfLong(ids.toArray(Long[]::new)))
                         .map(rows -> rows.stream()
-                                // Those of an earlier secret are removed, and must not hide the transfers to them.
+                                // Skip removed destinations that an earlier secret encrypted, so that their transfers
+                                // still show.
                                 .filter(row -> !row.getBoolean("removed")
                                         || decrypt(row).isPresent())
                                 .map(this::read)

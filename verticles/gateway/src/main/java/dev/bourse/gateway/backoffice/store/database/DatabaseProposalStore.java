@@ -17,7 +17,7 @@ import java.util.Optional;
 
 /** Proposals and the bookings of single operators in the database. Runs on the gateway's context. */
 final class DatabaseProposalStore implements ProposalStore {
-    /** The audit log has them for longer. */
+    /** How long proposals are kept. The audit log keeps them longer. */
     private static final Duration KEPT = Duration.ofDays(30);
 
     private static final String ADD = "SELECT gateway.propose($1, $2, $3, $4, $5, $6, $7, $8)";

@@ -21,7 +21,7 @@ final class SharedSignatures implements SeenSignatures {
     private final Tables tables;
     private final int capacity;
     private final WriteBehind<Accepted> accepted;
-    /** The time until which each signature is stored. The first ones end first. */
+    /** The time until which each signature is stored. The first entries expire first. */
     private final Map<Signature, Long> seen = new LinkedHashMap<>();
 
     private record Signature(long high, long low) {}

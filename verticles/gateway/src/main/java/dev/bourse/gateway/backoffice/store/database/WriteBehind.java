@@ -20,7 +20,7 @@ final class WriteBehind<T> {
     private final int capacity;
     private final Function<List<T>, Future<?>> write;
     private final ArrayDeque<T> waiting = new ArrayDeque<>();
-    /** The entries that are written, or were when the database did not answer. */
+    /** The entries that are being written, or whose write got no answer from the database. */
     private List<T> batch = List.of();
 
     private boolean writing;

@@ -23,7 +23,7 @@ final class MemoryPreferences {
         }
     }
 
-    /** The store of a gateway with these users. The documents of all others are deleted. */
+    /** The store for a gateway with these users. The documents of all other users are deleted. */
     PreferenceStore of(MemoryUserStore users) {
         documents.keySet().removeIf(author -> !Author.of(users, author.name()).equals(Optional.of(author)));
         return new OfUsers(users);

@@ -22,7 +22,7 @@ final class MemoryProposalStore implements ProposalStore {
     private final Map<Long, TimedBooking> bookings = new HashMap<>();
     private long lastBooking;
 
-    /** A repetition has the time of the first request, and so equals it. */
+    /** A repeated booking gets the time of the first request, so that the two are equal and count once. */
     private record TimedBooking(Booking booking, long millis) {}
 
     MemoryProposalStore(Clock clock) {
