@@ -45,7 +45,7 @@ final class ArrowCells {
      */
     static Optional<IntFunction<String>> of(FieldVector column, DictionaryProvider dictionaries) {
         DictionaryEncoding coded = column.getField().getDictionary();
-        // pandas writes its categories as places in a dictionary, such as a column of symbols.
+        // pandas stores a categorical column, such as one of symbols, as indexes into a dictionary.
         Optional<IntFunction<String>> values = coded == null
                 ? Optional.ofNullable(values(column))
                 : of(dictionaries.lookup(coded.getId()).getVector(), dictionaries)

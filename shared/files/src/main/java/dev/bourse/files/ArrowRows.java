@@ -135,7 +135,7 @@ final class ArrowRows implements RowSource {
         return "Feather" + (leftOut.isEmpty() ? "" : ", without columns of other types: " + String.join(", ", leftOut));
     }
 
-    /** Carries a failure of the receiver of the rows, which is no damage of the file. */
+    /** Wraps a failure of the code that receives the rows, so that it is not taken for damage to the file. */
     private static final class ReceiverException extends RuntimeException {
         private final RuntimeException failure;
 

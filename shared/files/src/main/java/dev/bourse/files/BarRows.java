@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * the same time are sorted by symbol, so the order of the rows has no effect. Used by one thread.
  */
 final class BarRows implements AutoCloseable {
-    /** No tick of a row is an opening yet, so this kind can mark the head of a row. Its price is the local time. */
+    /** Marks the head of a row, whose price field holds the local time. No real tick has this kind yet. */
     private static final int HEAD = TickFlags.BAR_OPENING;
 
     private final TickSorter sorter = TickSorter.ofWholeRows(TickSorter.RUN_TICKS);
@@ -154,7 +154,10 @@ final class BarRows implements AutoCloseable {
         newest.put(row.head.symbol, new TimedRow(row, time, emit(before, end, sink)));
     }
 
-    /** Whether a tick is a split, and the open is nearer to the close before it than to what the split makes of it. */
+    /**
+     * Whether the tick is a large split for which the prices are already adjusted. That is assumed if the open is
+     * nearer to the previous close than to that close converted by the split.
+     */
     private static boolean isAdjustedFor(FileTick tick, FileTick close, FileTick open) {
         if (TickFlags.kind(tick.flags) != TickFlags.SPLIT || !FileTick.isLargeSplit(tick.price, tick.size)) {
             return false;

@@ -31,7 +31,7 @@ final class BarSpacing {
     /** Bounds the memory of a file with irregular times. The shortest steps are kept. */
     private static final int MAX_STEPS = 64;
 
-    /** With fewer equal steps, they can be gaps by chance. */
+    /** A step must occur this often to count as the bar length. Fewer equal steps can be chance gaps. */
     private static final int MIN_REPEATS = 4;
 
     private final ReadHints hints;
@@ -67,7 +67,10 @@ final class BarSpacing {
             return repeats >= MIN_REPEATS && 2 * repeats > steps ? shortest : onlyMidnights && steps > 0 ? DAY : 0;
         }
 
-        /** A midnight east of Greenwich is the day before in UTC, and so is the start of a day of futures. */
+        /**
+         * Whether daily bars seem to be stamped on the day before their date. That happens with a midnight east of
+         * Greenwich written in UTC, and with the trading day of futures.
+         */
         boolean beginsTheDayBefore() {
             return earliestOfDay >= 11 * HOUR
                     && weekdays.contains(DayOfWeek.SUNDAY)
@@ -123,7 +126,9 @@ final class BarSpacing {
         return (days >= 6 && days <= 8 ? 7 : days) * DAY;
     }
 
-    /** The shortest step that is frequent. A rarer one follows a bar that was cut, such as the last of a session. */
+    /**
+     * The bar length of a file: its shortest frequent step. Rarer steps follow shortened bars, as at a session's end.
+     */
     private long lengthOfFile(int file) {
         TreeMap<Long, Long> steps = stepsOfFiles.get(file);
         if (steps == null) {
@@ -139,7 +144,10 @@ final class BarSpacing {
         return usual || found.getValue() >= MIN_REPEATS ? length : DAY;
     }
 
-    /** The time of the bar in a row. A single bar is that of a day if it is at midnight, and else has no length. */
+    /**
+     * The time of the bar in a row. A single bar counts as a daily bar if it is at midnight. Otherwise it has no
+     * length.
+     */
     BarTime of(int file, int symbol, long nanos, long local) {
         SymbolSteps own = symbols.getOrDefault(symbol, new SymbolSteps());
         long found = Math.max(lengthsOfFiles.computeIfAbsent(file, this::lengthOfFile), own.ownLength());
@@ -184,7 +192,10 @@ final class BarSpacing {
         return new BarTime(start, Math.max(start, nanosOf(opening)), end, true, byEnd);
     }
 
-    /** The time of a row without prices, such as a split. Beside bars of whole dates, a midnight names its date. */
+    /**
+     * The time of a row without prices, such as a split. If the symbol has daily or longer bars, a time at midnight
+     * stands for the start of that date.
+     */
     long ofEvent(int symbol, long nanos, long local) {
         SymbolSteps own = symbols.get(symbol);
         return own != null && own.shortest >= DAY && local % DAY == 0 ? startOf(dateOf(local)) : nanos;

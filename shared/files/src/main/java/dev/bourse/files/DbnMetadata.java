@@ -32,7 +32,7 @@ final class DbnMetadata {
     private int count;
     private long bytesLeft = 8;
 
-    /** The symbol of a number from one day until before another, and the other symbols of that number. */
+    /** The symbol of an instrument number for a range of days, with a link to the number's next mapping. */
     private record Mapping(
             long fromDay,
             long toDay,
@@ -87,7 +87,7 @@ final class DbnMetadata {
         }
     }
 
-    /** Takes a record that maps a symbol, as a live session has them. Returns false if that is not possible. */
+    /** Adds the symbol mapping record of a live session. Returns false if it is too short or the table is full. */
     boolean map(long instrument, byte[] mapping, int length) {
         int from = version == 1 ? 16 + symbolBytes : 18 + symbolBytes;
         if (from + symbolBytes > length || mappings.size() >= MAX_MAPPINGS) {

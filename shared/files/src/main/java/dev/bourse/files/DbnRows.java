@@ -47,7 +47,7 @@ final class DbnRows implements RowSource {
                 quote(dbn);
                 yield TRADE_AND_QUOTE;
             }
-            // The trade of a sample is only the last of its interval, or an older one.
+            // A sample's trade is left out, because it is only the last one of the interval, or an older one.
             case SAMPLE -> {
                 cells.whole(dbn.receiveTime()).text(dbn.symbol());
                 quote(dbn);

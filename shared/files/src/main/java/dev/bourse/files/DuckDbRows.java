@@ -125,7 +125,8 @@ final class DuckDbRows implements RowSource {
     private void scanAfter(long taken, Predicate<Row> rows, Faults faults) throws IOException {
         try (Statement statement = database.createStatement()) {
             statement.execute("DROP TABLE IF EXISTS reject_errors; DROP TABLE IF EXISTS reject_scans");
-            // DuckDB fills this buffer before it returns a row. With a large one, the two threads would take turns.
+            // DuckDB fills this buffer before it returns a row. With a large one, the two threads would wait for each
+            // other.
             statement.execute("SET streaming_buffer_size = '256KB'");
             if (stream(taken, rows, faults) && dialect != null) {
                 reportSkippedLines(statement, faults);

@@ -45,7 +45,7 @@ final class FileLoader implements AutoCloseable {
     private final Consumer<FileTick> sink;
     private @Nullable Connection database;
 
-    /** @param symbols numbers the symbols. Its decimals have no meaning */
+    /** @param symbols assigns a number to each symbol. The decimals of its instruments are not used */
     FileLoader(FileOptions options, LocalInstruments symbols, RowLedger ledger, Consumer<FileTick> sink) {
         this.hints = options.hints();
         this.symbols = symbols;

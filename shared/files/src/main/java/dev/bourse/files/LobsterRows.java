@@ -52,7 +52,7 @@ final class LobsterRows implements RowSource {
                 .row(event.line(), MESSAGE);
     }
 
-    /** @param before the best level of the line before, which becomes that of this line */
+    /** @param before the best bid and ask of the previous line. This method updates the array */
     private Row quote(LobsterReader event, long[] before) {
         long[] best = {event.bidPrice(0), event.bidSize(0), event.askPrice(0), event.askSize(0)};
         cells.whole(midnight + event.nanoOfDay());

@@ -23,7 +23,7 @@ public final class NumberedLines implements Closeable {
         this(content, MAX_LINE_BYTES, "line ");
     }
 
-    /** @param label what stands before the number of a line in a message */
+    /** @param label the text before the line number in an error message */
     NumberedLines(InputStream content, int maxLineBytes, String label) {
         this.text = new BufferedReader(
                 new InputStreamReader(BoundedInput.ofLines(content, maxLineBytes), StandardCharsets.UTF_8));

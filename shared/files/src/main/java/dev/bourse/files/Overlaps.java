@@ -21,7 +21,7 @@ final class Overlaps {
     /** Bounds the memory. Further files are compared with these only. */
     private static final int MAX_SPANS = 200_000;
 
-    /** With fewer, the shortest one can be a gap, such as a weekend. */
+    /** With fewer steps between bars, the shortest step may be a gap, such as a weekend, and not the bar length. */
     private static final int MIN_STEPS = 4;
 
     private static final long DAY = Duration.ofDays(1).toNanos();
@@ -54,7 +54,7 @@ final class Overlaps {
         span.add(tick);
     }
 
-    /** @throws IllegalArgumentException if the file does not go with an earlier one */
+    /** @throws IllegalArgumentException if the file conflicts with an earlier one */
     void end(IntFunction<String> symbols) {
         for (int symbol = 0; symbol < current.length; symbol++) {
             Span span = current[symbol];
@@ -138,7 +138,7 @@ final class Overlaps {
             return content.kind().equals(FileContent.BARS) && hasLength ? last + Math.min(shortestStep, DAY) - 1 : last;
         }
 
-        /** Days and months differ in length, but not by half. */
+        /** Requires a factor of 1.5, because days and months vary in length, but not that much. */
         private boolean hasLongerBarsThan(Span other) {
             return content.kind().equals(FileContent.BARS)
                     && steps >= MIN_STEPS

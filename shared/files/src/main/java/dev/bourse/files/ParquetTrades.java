@@ -117,7 +117,9 @@ final class ParquetTrades {
             }
         }
 
-        /** A value that is missing or does not fit the type's 64 bits becomes negative, and so is not plain. */
+        /**
+         * SQL that casts a value. A missing value, or one that does not fit, becomes -1 and goes to the general reader.
+         */
         private static String number(String value, String type) {
             return "coalesce(try_cast(%1$s AS %2$s), (-1)::%2$s)".formatted(value, type);
         }

@@ -53,7 +53,7 @@ final class PlainCsvRows implements RowSource {
         scanRest(lines, rows, faults);
     }
 
-    /** The shortcut reads the cells where they are in the buffer, so all happens on this thread. */
+    /** {@code PlainTrades} reads the cells directly from the buffer, so this scan uses no second thread. */
     @Override
     public void scan(Predicate<Row> rows, Faults faults, Supplier<Optional<PlainTrades>> shortcut) throws IOException {
         PlainTrades trades = shortcut.get().orElse(null);
@@ -142,7 +142,10 @@ final class PlainCsvRows implements RowSource {
             stopped = complete || start == 0;
         }
 
-        /** Returns the start of the next line, or that of this one if it is no plain trade with its line break. */
+        /**
+         * Passes on a line that is a complete plain trade, and returns the start of the next line. Otherwise returns
+         * start.
+         */
         private int takeTrade(int start, PlainTrades trades) {
             int end = fillCells(start, trades);
             int lineFeed = end < filled && buffer[end] == '\r' ? end + 1 : end;

@@ -50,7 +50,7 @@ final class Prefetcher<T> implements AutoCloseable {
         if (taken != null) {
             free.add(taken);
         }
-        // Waking the thread costs as much as hundreds of rows, so it gets several parts at once.
+        // Waking the thread costs as much as reading hundreds of rows, so it gets several parts at once.
         if (ahead.size() <= PARTS / 2) {
             order();
         }

@@ -89,7 +89,8 @@ public final class Recording implements AutoCloseable {
     }
 
     /**
-     * Whether some ticks of an instrument are cancels. Those with an id are not, since they leave with their trades.
+     * Whether an instrument has cancels among its ticks. Cancels by id do not count: they are removed with their
+     * trades.
      */
     public boolean hasCancelTicks(Instrument instrument) {
         return symbolOf(instrument).hasCancelTicks();
@@ -238,7 +239,7 @@ public final class Recording implements AutoCloseable {
         }
     }
 
-    /** Reports the ticks that each cursor will leave out. */
+    /** Matches cancels with their trades, and reports once the ticks that every cursor will skip. */
     private void settle() throws IOException {
         if (symbols.stream().anyMatch(RecordedSymbol::hasCancels)) {
             long done = 0;

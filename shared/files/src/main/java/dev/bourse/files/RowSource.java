@@ -9,7 +9,7 @@ import java.util.function.Supplier;
 
 /** The rows of a file, which can be read more than once. {@code toString} describes the format. */
 interface RowSource {
-    /** Receives the parts of a file that are no rows. */
+    /** Receives the parts of a file that cannot be read as rows. */
     @FunctionalInterface
     interface Faults {
         void malformed(long number, String text, String detail);
@@ -19,8 +19,8 @@ interface RowSource {
     void scan(Predicate<Row> rows, Faults faults) throws IOException;
 
     /**
-     * Passes on each row once and in order: to the shortcut if the source can feed one and that takes it, or else to
-     * the receiver.
+     * Passes on each row once and in order. If the source supports the shortcut, a row is offered there first. All
+     * other rows go to the receiver.
      */
     default void scan(Predicate<Row> rows, Faults faults, Supplier<Optional<PlainTrades>> shortcut) throws IOException {
         scan(rows, faults);

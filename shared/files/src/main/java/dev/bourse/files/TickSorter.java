@@ -22,7 +22,7 @@ final class TickSorter implements AutoCloseable {
     /** 24 MB in memory. Merging takes 32 kB for each run. */
     static final int RUN_TICKS = 1 << 19;
 
-    /** So many ticks are written at once while they arrive in order. They extend the last run. */
+    /** While ticks arrive in order, they are appended to the last run in blocks of this size. */
     private static final int ORDERED_TICKS = 1 << 13;
 
     private static final int BUFFER_BYTES = 1 << 15;
@@ -42,7 +42,7 @@ final class TickSorter implements AutoCloseable {
     private int count;
     private boolean inOrder;
 
-    /** The places of the ticks in memory, in their order. */
+    /** The array offsets of the ticks in memory, in sorted order. */
     private int[] order = {};
 
     /** Not a channel, because interrupting one reader would close a channel for all. */

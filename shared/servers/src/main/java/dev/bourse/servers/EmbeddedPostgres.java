@@ -164,8 +164,9 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     /**
-     * No server starts while a child of a killed one has the shared memory. A child that was recovering from an earlier
-     * crash keeps it for a minute. Each child works in the data folder, which only Linux shows.
+     * Kills the children of a killed server, because no new server starts while they hold the shared memory. A child
+     * that was recovering from an earlier crash holds it for a minute. They are found by their working directory, which
+     * only Linux shows.
      */
     private void killOrphans() {
         try {

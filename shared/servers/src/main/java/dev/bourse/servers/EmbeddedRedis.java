@@ -18,7 +18,7 @@ public final class EmbeddedRedis implements AutoCloseable {
     /** The user of the groups that only read the configuration. */
     static final String READER = "reader";
 
-    /** The groups with a Redis user of their own, because they write more than answers, or read everything. */
+    /** The groups with their own Redis user, because they need more rights than the common reader has. */
     private static final List<String> OWN_USERS = List.of("state", "classification", "gateway", "backup");
 
     private static final Pattern USER = Pattern.compile("(?m)^(user (\\w+) on >)PASSWORD");

@@ -17,14 +17,14 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
- * A server as a child process. It ends with this JVM, even after SIGKILL. On the command line is no secret, because
+ * A server as a child process. It ends with this JVM, even after SIGKILL. Its command line contains no secret, because
  * other users can see it.
  */
 final class ServerProcess implements AutoCloseable {
     private static final long END_SECONDS = 10;
     private static final long LATE_SECONDS = 3;
     private static final long POLL_MILLIS = 10;
-    /** The system sends the signal when the thread that started the process ends, so this thread never ends. */
+    /** The parent-death signal is sent when the thread that started the process ends, so this thread never ends. */
     private static final ExecutorService STARTER = Executors.newSingleThreadExecutor(
             task -> Thread.ofPlatform().daemon().name("start-servers").unstarted(task));
 
@@ -137,7 +137,7 @@ final class ServerProcess implements AutoCloseable {
         await();
     }
 
-    /** Ends the process in an orderly way, and after 10 s in any way. */
+    /** Shuts the process down cleanly, and kills it after 10 s. */
     @Override
     public void close() {
         endedOnPurpose = true;

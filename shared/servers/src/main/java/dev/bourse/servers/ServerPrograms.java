@@ -37,7 +37,7 @@ final class ServerPrograms {
      * The program {@code postgres} for a data folder. PostgreSQL records its major version there, and no other one can
      * read the files.
      *
-     * @throws StartFailure with the ways out, if this machine has only other versions
+     * @throws StartFailure with possible fixes, if this machine has only other versions
      */
     static Path postgres(Path data) {
         List<Path> named = namedPostgres();

@@ -28,7 +28,9 @@ enum ServerUser {
 
     private static final String OPENED_FOLDER = "/proc/self/fd/9";
 
-    /** Some containers do not let root change these sets. Without new privileges, a process gains nothing from them. */
+    /**
+     * Drops capabilities for good. Some containers forbid that, which is harmless since no new privileges are allowed.
+     */
     private static final List<String> NEVER_AGAIN = List.of("--inh-caps=-all", "--bounding-set=-all");
 
     /** A class of its own, so that the probe runs only when a server starts. */

@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  * processes. The results are handled in the order of the batches. Used on the partition's context.
  */
 final class AsyncEngines {
-    /** This many offers after a close can still have states of other instruments that were read before it. */
+    /** The number of offers after a bar's close whose states of other instruments may still be from before it. */
     private static final int STALE_OFFERS = 4;
 
     private final Node node;
@@ -214,8 +214,8 @@ final class AsyncEngines {
     }
 
     /**
-     * Whether the states wait for this version. They do not if the engine was removed, or if the version is broken and
-     * another one is ready.
+     * Whether a failed call to this version is repeated. It is not if the engine was removed, or if the version is
+     * broken and another one is ready.
      */
     private boolean repeats(EngineVersion version, boolean isBroken) {
         return !offered

@@ -34,7 +34,7 @@ final class BarRequests {
         this.partition = partition;
     }
 
-    /** Notes what the states bring that are classified now. */
+    /** Records which bar inputs the batch that is being classified contains. */
     void classified(StateBatch states) {
         present = states.bars().inputs();
         hasStates = true;
@@ -43,7 +43,8 @@ final class BarRequests {
     /**
      * Requests the inputs of the offered engines. Call it regularly, since a new owner of the states may not know them.
      *
-     * @param running the versions in use. Nothing is given up while one of them may need more than the offers say
+     * @param running the versions in use. No input is dropped while one of them has no ready offer, since its needs are
+     *     unknown then
      * @return the offers as they apply to this partition
      */
     List<EngineOffer> request(List<EngineOffer> offers, List<EngineVersion> running) {

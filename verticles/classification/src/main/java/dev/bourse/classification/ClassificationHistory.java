@@ -91,7 +91,7 @@ final class ClassificationHistory {
                 return new Restored(
                         checkpoint.sequence(), classes, lastSignals(head, classes.signals()), progress, head);
             } catch (VersionException newer) {
-                // Starting from scratch would overwrite it.
+                // Starting from scratch would overwrite the checkpoint of a newer release.
                 throw newer;
             } catch (IllegalArgumentException unreadable) {
                 LOG.error(

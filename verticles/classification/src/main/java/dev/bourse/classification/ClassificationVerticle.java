@@ -239,7 +239,7 @@ final class ClassificationVerticle extends VerticleBase {
         }
     }
 
-    /** For a repeated batch, the checkpoint has the other instruments as the previous owner saw them. */
+    /** A repeated batch skips the barrier: the checkpoint has the other instruments as the previous owner saw them. */
     private boolean passesBarrier(StateBatch states) {
         return deduplicator.isRepeated(states.header().sequence())
                 || later.passesBarrier(states, checkpointer, this::drain);

@@ -33,7 +33,7 @@ final class CloseBarrier {
     private final StateLayout layout;
     private final Duration patience;
 
-    /** The last close that each partition which is behind has missed. */
+    /** For each partition that is behind, the last close that it has missed. */
     private final Map<Integer, Long> behind = new HashMap<>();
 
     /** @param patience how long to wait for a partition */

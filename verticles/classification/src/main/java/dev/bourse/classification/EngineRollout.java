@@ -85,7 +85,7 @@ final class EngineRollout {
 
     void start() {
         context.runOnContext(start -> folder.lastList().onComplete(read -> {
-            // A list from Redis is newer.
+            // Uses the stored list only if none has come from Redis, which would be newer.
             if (read.succeeded() && entries.isEmpty()) {
                 entries = read.result();
             }
@@ -137,7 +137,10 @@ final class EngineRollout {
         serve(found);
     }
 
-    /** Also for the list from the folder, since the one from Redis may be equal or may not come. */
+    /**
+     * Registers this process to run engines. Also called for the stored list, because the list from Redis may be the
+     * same or may never arrive.
+     */
     private void serve(Map<String, RegistryEntry> known) {
         if (!known.isEmpty() && !serving) {
             serving = true;
@@ -147,7 +150,7 @@ final class EngineRollout {
         }
     }
 
-    /** Sends no states, which also makes the process of the engine load it. */
+    /** Sends a request without states, to check whether a version is ready. That also makes its process load it. */
     private void probe(EngineVersion version) {
         StateBatch none = new StateBatch(new BatchHeader(-1, 0, 0, 0, 0, 0), layout, new int[0], new long[0]);
         calls.probe(version, EvaluationRequest.of(version.market(), Map.of(), none, id -> true))

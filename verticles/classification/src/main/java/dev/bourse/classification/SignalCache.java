@@ -119,7 +119,7 @@ final class SignalCache implements CacheSource {
     public void write(long after, CacheUpdate update) {
         changedAfter(after).forEach(signal -> update.put(signal.symbol(), fields(signal), ""));
         if (after == BEGINNING) {
-            // Their newest signals can be older than those of this owner.
+            // Keeps the cached signals of instruments whose newest signal is older than any that this owner has.
             for (Instrument instrument : universe.instruments()) {
                 if (node.partitions().of(instrument.id()) == partition) {
                     update.keep(instrument.symbol());

@@ -34,7 +34,7 @@ final class PriceCheck {
                     .put("oldShares", split.orElseThrow().oldShares());
         }
         if (splitTime < known && state.newestTime() * MICROS <= known) {
-            // After a failover, the state has not come to the split again.
+            // After a failover, the replay has not reached the split yet.
             return result;
         }
         long start = Math.ceilDiv(condition.getLong("startTime", 0L), MICROS);

@@ -115,7 +115,7 @@ final class StateHistory {
                     long watermark = StateCheckpoint.restore(checkpoint.bytes(), restored);
                     return new Restored(restored, watermark, Optional.of(checkpoint), checkpoint.sequence());
                 } catch (VersionException newer) {
-                    // Starting from scratch would overwrite it.
+                    // Starting from scratch would overwrite the checkpoint of a newer release.
                     throw newer;
                 } catch (IllegalArgumentException unreadable) {
                     // Usually the settings have changed. New states need no earlier ticks, so none count as lost.

@@ -63,7 +63,7 @@ public final class WebServer extends VerticleBase {
     private static final long HEARTBEAT_MILLIS = 1_000;
     private static final long STALE_MILLIS = 5_000;
     private static final long CHART_CHECK_MILLIS = 50;
-    /** Charts that ask the history at a time. It has few places, and calls need the others. */
+    /** The number of charts that may query the history at a time. Its other places are left for API calls. */
     private static final int MAX_WARM_UPS = 3;
 
     /** Charts of all browsers that differ in instrument, period or indicators. */
@@ -153,7 +153,7 @@ public final class WebServer extends VerticleBase {
         OwnerQueries owners = ownerQueries();
         OwnerQueries ofCharts = ownerQueries();
         measure();
-        // In this order, so that the next update handles changes that occur during the first one.
+        // The listener comes first, so that no change during the first update is missed.
         node.instruments().onChange((change, universe) -> changed.set(universe));
         setInstruments(node.instruments().universe());
         HistoryQueries history = new HistoryQueries(node.vertx(), context);
@@ -235,7 +235,7 @@ public final class WebServer extends VerticleBase {
 
     /** Sends the configuration that the page reads at its start. */
     private void sendConfiguration(RoutingContext context) {
-        // Read first, so that an answer without it includes everything that the startup has set.
+        // The step is read first, so that an answer without a step includes everything that the startup has set.
         Optional<JsonObject> starting = upstreams
                 .starting()
                 .map(step -> JsonObject.of("text", step.text(), "number", step.number(), "steps", step.steps()));

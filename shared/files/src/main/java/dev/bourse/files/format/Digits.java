@@ -21,7 +21,7 @@ public final class Digits {
     /** The number is below zero. */
     public static final long NEGATIVE = Long.MIN_VALUE + 3;
 
-    /** So many digits always fit into a long. */
+    /** A number with this many digits always fits in a long. */
     private static final int SAFE_DIGITS = 18;
 
     private static final int EXPONENT_DIGITS = 3;

@@ -25,7 +25,7 @@ final class ItchTicks implements RecordFormat {
     private final SymbolCache symbols;
     private final long midnight;
 
-    /** The instruments with trades by their locate code, which is all that a broken trade names. */
+    /** The instruments that have traded, by locate code, because a broken trade has no symbol. */
     private final @Nullable Instrument[] traded = new Instrument[1 << 16];
 
     private boolean lost;

@@ -3,8 +3,9 @@ package dev.bourse.files.format;
 import dev.bourse.market.message.TickFlags;
 
 /**
- * What a US trade counts for, by the sale condition tables of the consolidated tape (CTS and UTP). With several
- * conditions, a trade counts only for what all of them allow. docs/concepts/ticks.md has the table.
+ * Decides which statistics a US trade updates, such as last price and volume, by the sale condition tables of the
+ * consolidated tape (CTS and UTP). With several conditions, a trade updates only those that all conditions allow.
+ * docs/concepts/ticks.md has the table.
  */
 public final class SaleConditions {
     /** The letter of each bit in the masks of AlgoSeek and LEAN, from the lowest on. {@code @} restricts nothing. */

@@ -20,7 +20,7 @@ final class UsTradesCsv implements LineFormat {
     private static final long DAY = 86_400_000L;
 
     private final Columns columns = new Columns();
-    /** A day has a few dozen conditions. Their hash selects the place. */
+    /** A cache of parsed conditions, indexed by hash. A day has only a few dozen different ones. */
     private final @Nullable Condition[] known = new Condition[1_024];
 
     private final SymbolCache symbols;

@@ -10,10 +10,10 @@ public final class Cell {
     /** Marks a value that {@link PlainTrades} leaves to the general reader, as does any other negative number. */
     public static final long NOT_PLAIN = -1;
 
-    /** So many digits always fit a price. */
+    /** A number with this many digits always fits in a price. */
     private static final int SAFE_DIGITS = 18;
 
-    /** No two decimal numbers with fewer units are the same double. */
+    /** Below this many units, different decimal numbers always give different doubles. */
     private static final double DISTINCT_UNITS = 1e15;
 
     private final Use use;
@@ -33,7 +33,7 @@ public final class Cell {
         WORD
     }
 
-    /** The two kinds of times are nanoseconds since 1970. */
+    /** The type of a cell's value. Both kinds of time are in nanoseconds since 1970. */
     public enum Type {
         TEXT,
         NUMBER,

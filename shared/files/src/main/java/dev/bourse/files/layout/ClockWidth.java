@@ -10,7 +10,10 @@ import java.util.regex.Pattern;
 final class ClockWidth {
     private static final Pattern NUMBER = Pattern.compile("(\\d+)(\\.\\d*)?");
     private static final Pattern MORNING = Pattern.compile("\\d([0-5]\\d){2}");
-    /** As a count since 1970, this would be before 1978. Twelve digits can be a date with its time. */
+    /**
+     * Matches hhmmss with a fraction. Read as a time since 1970, such a number would be before 1978. Twelve digits that
+     * begin with 19 or 20 are excluded, because they can be a date and time.
+     */
     private static final Pattern WITH_FRACTION =
             Pattern.compile("(?!(19|20)\\d{10}$)([01]\\d|2[0-3])([0-5]\\d){2}(\\d{3}){1,3}");
 
@@ -27,7 +30,7 @@ final class ClockWidth {
         }
     }
 
-    /** Whether a later hour could still have more digits. */
+    /** Whether the width is still undecided, because a later hour could have more digits. */
     boolean isOpen() {
         return !longest.isEmpty() && longest.length() != 6 && longest.length() < 9;
     }

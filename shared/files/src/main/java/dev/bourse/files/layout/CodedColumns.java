@@ -98,7 +98,7 @@ final class CodedColumns {
         return (maker == 0 ? taker : maker ^ (TickFlags.BUY | TickFlags.SELL)) | conditions(row);
     }
 
-    /** Whether the price and the size are only those of an earlier trade. */
+    /** Whether the row only repeats the price and size of an earlier trade. */
     boolean repeatsTrade(Row row) {
         return layout.has(ColumnRole.CHANGE_MASK) && (changes(row) & NEW_TRADE) == 0;
     }
@@ -223,7 +223,10 @@ final class CodedColumns {
         return SaleConditions.flags(row.bytes(), row.from(column), row.to(column));
     }
 
-    /** The tape has up to four codes for a trade. Digits alone are more likely the numbers of a vendor. */
+    /**
+     * Whether a cell has sale conditions of the consolidated tape, of which a trade has up to four. A cell with only
+     * digits more likely has the vendor's own codes.
+     */
     private static boolean areLettersOfTheTape(byte[] bytes, int from, int to) {
         int letters = 0;
         int codes = 0;

@@ -5,14 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Refuses a file if the course of a column in its first rows contradicts what the column's name suggests. */
+/** Refuses a file if the values of a column in the first rows change in a way that contradicts the column's name. */
 final class ColumnTrends {
-    /** Random sizes go the same way so many times in one of 180,000 files. */
+    /** Random sizes rise or fall this many times in a row in only one of 180,000 files. */
     private static final int MIN_STEPS = 8;
 
     private ColumnTrends() {}
 
-    /** @throws IllegalArgumentException with both readings */
+    /** @throws IllegalArgumentException with the two possible meanings of the column */
     static void check(Layout layout, List<Row> rows) {
         if (layout.maySumSizes()) {
             List<Boolean> rises = changes(layout, rows, layout.column(ColumnRole.SIZE));

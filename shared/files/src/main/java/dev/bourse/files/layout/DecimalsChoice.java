@@ -11,10 +11,10 @@ import java.util.stream.IntStream;
 
 /**
  * Chooses the decimals for the prices or the sizes of one instrument: the fewest with which the most values fit 64
- * bits. So one absurd value is rejected, and not all the others.
+ * bits. So a single absurd value is rejected instead of all the others.
  *
- * <p>Only the print of a floating-point number, such as 0.30000000000000004, is ever rounded, and only if it does not
- * fit. It keeps 12 digits or more.
+ * <p>Only a printed floating-point number, such as 0.30000000000000004, is ever rounded, and only if it does not fit.
+ * It keeps 12 digits or more.
  */
 final class DecimalsChoice {
     /** The most decimals with which a value can be written. */
@@ -24,7 +24,7 @@ final class DecimalsChoice {
     private static final int FLOAT_DECIMALS = 10;
     private static final MathContext FLOAT_KEEPS = new MathContext(12, RoundingMode.HALF_EVEN);
 
-    /** Zeros at the end are kept if they leave so many digits for the further decimals of averages. */
+    /** Trailing zeros are kept only if this many digits remain free for the extra decimals of averages. */
     private static final int SPARE_DIGITS = 6;
 
     private static final int LONG_DIGITS = 18;
@@ -32,7 +32,7 @@ final class DecimalsChoice {
             .mapToLong(zeros -> Instrument.MAX_PRICE / Decimals.power(zeros))
             .toArray();
 
-    /** The zeros that fit after the smallest number with so many leading bits of 0. */
+    /** By the number of leading zero bits: how many decimal zeros can be appended to the smallest such value. */
     private static final int[] ROOM = IntStream.range(0, Long.SIZE)
             .map(bits -> (int) Arrays.stream(LIMITS)
                     .skip(1)
@@ -40,7 +40,7 @@ final class DecimalsChoice {
                     .count())
             .toArray();
 
-    /** By how many the values that fit change from one number of decimals to the next. */
+    /** For each number of decimals, how many more values fit than with one decimal fewer. */
     private final long[] fitting = new long[MAX_WRITTEN + 2];
 
     private int written;

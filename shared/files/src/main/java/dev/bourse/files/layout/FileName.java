@@ -23,7 +23,7 @@ public record FileName(String path) {
                     + "|feather|ftr|arrow|ipc|dbn|itch|gz|zst|xz|zip))+$");
     private static final Pattern PARTITION = Pattern.compile("(?i)/(?:symbol|ticker)=([^/]+)/");
 
-    /** Capitals, or the number of an Asian stock that is no year or month. */
+    /** A name that is a symbol as a whole: capital letters, or an Asian stock number that does not look like a date. */
     private static final Pattern WHOLE_SYMBOL = Pattern.compile("[A-Z]+|(?!19|20)[0-9]{4,6}");
 
     /** Futures such as ES 03-25, and options such as SPY_250321_C_500 and BTC-28MAR25-90000-C. */
@@ -73,7 +73,7 @@ public record FileName(String path) {
         return !PARTITION.matcher(path).find() && candidates(name).findAny().isPresent();
     }
 
-    /** Words in upper case come first. */
+    /** The parts of a name that could be a symbol, those in upper case first. */
     private static Stream<String> candidates(String name) {
         Matcher contract = CONTRACT.matcher(name);
         if (contract.find()) {

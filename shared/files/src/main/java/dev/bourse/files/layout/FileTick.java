@@ -7,13 +7,13 @@ public final class FileTick {
     /** The id of a tick that has none. */
     public static final long NO_ID = 0;
 
-    /** The id of a tick without one. It sorts after all other ticks with the same time. */
+    /** A substitute id that makes a tick sort after all other ticks with the same time. */
     static final long LAST = Long.MAX_VALUE;
 
     /** Nanoseconds of a millisecond. */
     public static final long MILLI = 1_000_000;
 
-    /** The {@link #local} time of a tick that keeps its time. */
+    /** The value of {@link #local} for a tick whose time needs no later adjustment. */
     public static final long NOT_LOCAL = Long.MIN_VALUE;
 
     /** Number of the symbol, in the order of their first rows. */
@@ -37,7 +37,7 @@ public final class FileTick {
      */
     public long id;
 
-    /** The file and the row, in the order that ticks of the same time have. An opening has its bar's end here. */
+    /** Encodes the file and the row, and orders ticks of the same time. For a bar's opening, it is the bar's end. */
     public long origin;
 
     public long price;
@@ -48,7 +48,7 @@ public final class FileTick {
     /** See {@link dev.bourse.market.message.TickFlags}. */
     public int flags;
 
-    /** An id that names a trade, but leaves it at its place in the file. */
+    /** Makes an id that identifies a trade but does not affect its order, which stays that of the file. */
     public static long unorderedId(long bits) {
         return bits | Long.MIN_VALUE;
     }
@@ -63,7 +63,10 @@ public final class FileTick {
         return nanos / MILLI;
     }
 
-    /** Whether prices can show that they are adjusted for a split. One below 3 for 2 is lost in their usual moves. */
+    /**
+     * Whether a split is large enough to tell from the prices if they are adjusted for it. A split below 3 for 2 looks
+     * like a normal price move.
+     */
     public static boolean isLargeSplit(long newShares, long oldShares) {
         return 2.0 * (double) Math.max(newShares, oldShares) >= 2.99 * (double) Math.min(newShares, oldShares);
     }

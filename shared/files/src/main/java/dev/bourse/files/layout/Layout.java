@@ -81,7 +81,7 @@ final class Layout {
         return names.get(column(role));
     }
 
-    /** 4 if the column has its values times 10,000. */
+    /** The number of decimals that a column's values imply, such as 4 if they are multiplied by 10,000. */
     int impliedDecimals(ColumnRole role) {
         return impliedDecimals[role.ordinal()];
     }
@@ -95,7 +95,7 @@ final class Layout {
         return book;
     }
 
-    /** Whether only its name makes a volume the size of a trade. Vendors also mean the sum of the day by that name. */
+    /** Whether the size column was chosen only because it is named volume. Some vendors put the day's total there. */
     boolean maySumSizes() {
         return has(ColumnRole.PRICE)
                 && has(ColumnRole.SIZE)
@@ -108,7 +108,7 @@ final class Layout {
         return has(ColumnRole.CLOSE) && !stated.contains(ColumnRole.SPLIT) && plainNames.contains("stocksplits");
     }
 
-    /** The first column beside bars that is not used, although its plain name has this form, or {@link #NONE}. */
+    /** In a file of bars, the first unused column whose plain name matches the regular expression, or {@link #NONE}. */
     int unused(String form) {
         return IntStream.range(0, has(ColumnRole.CLOSE) ? names.size() : 0)
                 .filter(column -> !isTaken(column) && plainNames.get(column).matches(form))
@@ -116,7 +116,7 @@ final class Layout {
                 .orElse(NONE);
     }
 
-    /** The column with an open that is ignored, since the rows seem to be those of a ticker. */
+    /** The column with the day's open if the rows seem to be ticker snapshots. Its values are ignored. */
     int openOfTheDay() {
         return openOfTheDay;
     }
@@ -211,7 +211,9 @@ final class Layout {
         takeByName(ColumnRole.TIME, List.of("localtimestamp", "tsrecv", Row.RECEIVED, "indexlevel0", "index", ""));
     }
 
-    /** Whether a price beside open, high and low ends a bar. In a ticker, these three are those of the day so far. */
+    /**
+     * Whether the price column is the close of a bar. In a ticker snapshot, open, high and low cover the day so far.
+     */
     private boolean isBar(Row first) {
         String time = first.text(column(ColumnRole.TIME));
         if (has(ColumnRole.PRICE)
@@ -259,7 +261,7 @@ final class Layout {
         }
     }
 
-    /** Whether an amount is the value of a volume beside it. In bars it always is. */
+    /** Whether an amount column is the turnover, which is volume times price. In a file of bars it always is. */
     private boolean isTurnover(Row first, int amount) {
         int volume = Math.max(plainNames.indexOf("volume"), plainNames.indexOf("vol"));
         return plainNames.contains("close")

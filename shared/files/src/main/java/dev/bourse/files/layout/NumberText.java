@@ -61,7 +61,7 @@ final class NumberText {
         return units;
     }
 
-    /** Without the currency, and with an exponent for the letter of 1.2M. */
+    /** Removes the currency, and replaces a suffix K, M or B, as in 1.2M, by an exponent. */
     private static String bare(String text) {
         String bare = DECORATION.matcher(text).replaceAll("");
         int last = bare.length() - 1;

@@ -77,7 +77,7 @@ public final class PlainTrades {
                 .toArray(Words[]::new);
     }
 
-    /** Whether the rows can be trades whose columns each have their meaning without the others. */
+    /** Whether the shortcut supports a layout: it has trades, and each of its columns can be read on its own. */
     static boolean suits(Layout layout) {
         return layout.has(ColumnRole.PRICE)
                 && Arrays.stream(ColumnRole.values())

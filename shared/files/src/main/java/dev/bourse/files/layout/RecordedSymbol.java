@@ -33,7 +33,7 @@ public final class RecordedSymbol {
     private final DecimalsChoice prices = new DecimalsChoice();
     private final DecimalsChoice sizes = new DecimalsChoice();
 
-    /** The times of the cancels of each id, each with the time of its trade once that is found. */
+    /** By trade id: maps the time of each cancel to the time of its trade, which is -1 until the trade is found. */
     private final Map<Long, TreeMap<Long, Long>> cancels = new HashMap<>();
 
     private final Map<Long, Split> splits = new TreeMap<>();
@@ -80,7 +80,10 @@ public final class RecordedSymbol {
         return Collections.unmodifiableNavigableMap(dividends);
     }
 
-    /** A quote stays after a trade of the same time. A cancel goes last, unless it stays after such a trade anyway. */
+    /**
+     * Sets the id that orders ticks of the same time. A quote stays after the trade that it follows in the file. A
+     * cancel without an id sorts last, unless it already sorts after such a trade.
+     */
     private void place(FileTick tick) {
         boolean followsTrade = tick.nanos == lastNanos && tick.origin > lastOrigin;
         if (TickFlags.isQuote(tick.flags)) {

@@ -53,7 +53,7 @@ public final class Row {
         return IntStream.rangeClosed(1, columns).mapToObj(String::valueOf).toList();
     }
 
-    /** Returns the number of cells after it. */
+    /** Records the bounds of a cell, and returns the number of cells so far. */
     private int addCell(int column, int from, int to) {
         if (2 * column >= bounds.length) {
             return to > from ? column + 1 : column;

@@ -44,7 +44,9 @@ public final class RowReader {
         private final boolean hasBarsOrSplits;
         private boolean described;
 
-        /** The adjusted close of a file without dividends, until it has differed from the close. */
+        /**
+         * In a file without dividends, the column of the adjusted close. Cleared once it has differed from the close.
+         */
         private int adjusted;
 
         Shape(Row first) {
@@ -121,7 +123,7 @@ public final class RowReader {
                 : Optional.empty();
     }
 
-    /** The first accepted row gives the notes on how the file is understood. */
+    /** Whether a row is accepted. The first such row produces the notes on how the file is understood. */
     private boolean describesFile(Row row) {
         try {
             return read(row, 0, tick -> {}) == RecordVerdict.ACCEPTED;

@@ -21,7 +21,7 @@ final class RowTicks {
     /** A split, a dividend, a quote and a bar. */
     private static final int MAX_TICKS = 8;
 
-    /** A ratio with so many decimals can be a rounded fraction. */
+    /** A ratio with at least this many decimals may be a rounded fraction. */
     private static final int ROUNDED_DECIMALS = 6;
 
     /** The price of an empty side in the files of Databento. */
@@ -205,7 +205,7 @@ final class RowTicks {
         return Arrays.equals(row.bytes(), row.from(column), row.to(column), UNDEFINED, 0, UNDEFINED.length);
     }
 
-    /** A rising bar has its low before its high. The close has the whole volume. */
+    /** Makes the ticks of a bar. In a rising bar, the low comes before the high. The close carries the whole volume. */
     private void bar(Row row) {
         int first = count;
         BigDecimal close = price(row, ColumnRole.CLOSE);

@@ -116,7 +116,7 @@ public final class Survey {
         return new RowReader(this, hints.symbol().orElseGet(file::symbol), symbols, notes);
     }
 
-    /** What the first rows are. */
+    /** The kind of data in the file, judged by its first row. */
     public FileContent content() {
         Optional<Layout> first = sample.stream().findFirst().map(this::layoutOf);
         return new FileContent(

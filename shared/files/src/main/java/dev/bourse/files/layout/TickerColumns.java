@@ -118,7 +118,7 @@ public final class TickerColumns {
             return Optional.empty();
         }
         List<String> tickers = names.subList(1, names.size());
-        // C and V are tickers beside longer ones, and else a close and a volume.
+        // C and V count as tickers if there are longer tickers too. Otherwise they mean close and volume.
         List<String> longer = tickers.stream().filter(name -> name.length() > 1).toList();
         boolean hasRole = Arrays.stream(ColumnRole.values())
                 .flatMap(role -> role.usualNames().stream())
@@ -141,8 +141,8 @@ public final class TickerColumns {
     }
 
     /**
-     * Passes on a row for each ticker, until the receiver returns false. That of a ticker without prices is blank, as
-     * on a holiday of its venue.
+     * Passes on a row for each ticker, until the receiver returns false. A ticker without prices, as on a holiday of
+     * its venue, gets a blank row.
      */
     public boolean split(Row row, Predicate<Row> rows) {
         for (Map.Entry<String, Map<String, Integer>> ticker : tickers.entrySet()) {
@@ -162,7 +162,7 @@ public final class TickerColumns {
         return true;
     }
 
-    /** Whether a row has values, but not one for each column. Those of the tickers would be mixed up. */
+    /** Whether a non-empty row has the wrong number of cells, so that values would go to the wrong tickers. */
     public boolean isMisshapen(Row row) {
         return row.cells() != width && IntStream.range(0, width).anyMatch(row::has);
     }

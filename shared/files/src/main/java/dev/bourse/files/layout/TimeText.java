@@ -167,7 +167,10 @@ final class TimeText {
         return inZone(row, date, at == end ? 0 : timeOfDay());
     }
 
-    /** As a count since 1970, such a number would be before 1977 or after 2500. */
+    /**
+     * Whether a number is a date such as 20250304, with or without a time. Read as a time since 1970, it would be
+     * before 1977 or after 2500.
+     */
     private boolean isCompactDate(int digits) {
         return (digits == 8 || digits == 12 || digits == 14 || digits == 17)
                 && ((bytes[at] == '1' && bytes[at + 1] == '9') || (bytes[at] == '2' && bytes[at + 1] == '0'));

@@ -10,7 +10,7 @@ public final class ByteSearch {
     private static final long EACH_BYTE = 0x0101010101010101L;
     private static final long LOW_BITS = EACH_BYTE * 0x7f;
 
-    /** As a factor, it moves the highest bit of each byte into the highest byte. */
+    /** Multiplying by this gathers the top bits of all eight bytes in the highest byte. */
     private static final long GATHER = 0x0002_0408_1020_4081L;
 
     private static final long GOLDEN_RATIO = 0x9e37_79b9_7f4a_7c15L;
@@ -28,7 +28,9 @@ public final class ByteSearch {
         return to;
     }
 
-    /** One bit for each of the 1 to 64 bytes in {@code bytes[from, to)}, which is set at the wanted character. */
+    /**
+     * A mask with one bit for each of the 1 to 64 bytes in {@code bytes[from, to)}, set where the wanted character is.
+     */
     public static long places(byte[] bytes, int from, int to, char wanted) {
         long places = 0;
         for (int at = from; at < to; at += Long.BYTES) {
@@ -37,12 +39,15 @@ public final class ByteSearch {
         return places & (-1L >>> (Long.SIZE - (to - from)));
     }
 
-    /** A bit for each of the next eight bytes that is the wanted character, which is not 0. */
+    /** Marks the wanted character, which must not be 0, in the next eight bytes by setting the top bit of its byte. */
     private static long marks(byte[] bytes, int at, char wanted) {
         return zeros(word(bytes, at) ^ (EACH_BYTE * wanted));
     }
 
-    /** One bit for each of the next 64 bytes, which is set at two characters and at all but printable ASCII. */
+    /**
+     * A mask with one bit for each of the next 64 bytes. It is set for the two given characters, and for any byte that
+     * is not printable ASCII.
+     */
     public static long specialPlaces(byte[] bytes, int from, char one, char other) {
         long places = 0;
         for (int at = 0; at < Long.SIZE; at += Long.BYTES) {
@@ -62,7 +67,7 @@ public final class ByteSearch {
         return zeros(word(bytes, at) & ~(EACH_BYTE * 0x1f)) & lowBytes(bytes.length - at);
     }
 
-    /** The distance to the first byte with a mark. */
+    /** The index of the first marked byte. */
     public static int first(long marks) {
         return Long.numberOfTrailingZeros(marks) >>> 3;
     }

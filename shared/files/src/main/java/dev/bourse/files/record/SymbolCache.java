@@ -15,7 +15,7 @@ public final class SymbolCache {
 
     private final InstrumentDirectory instruments;
     private byte[][] keys = new byte[1024][];
-    /** The first bytes of each key, which for most symbols are all. */
+    /** The first eight bytes of each key. For most symbols, that is the whole key. */
     private long[] heads = new long[1024];
 
     private @Nullable Instrument[] values = new @Nullable Instrument[1024];

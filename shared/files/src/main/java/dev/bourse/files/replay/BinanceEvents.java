@@ -59,12 +59,12 @@ final class BinanceEvents {
         private @Nullable ShadowBook book;
         private long lastUpdate;
 
-        /** A recording can have each trade twice, alone and aggregated. The first kind counts. */
+        /** A recording can have each trade twice, single and aggregated. Only the type that appears first is used. */
         private String tradeType = "";
 
         private long lastTrade = -1;
 
-        /** The message before which updates are missing, until a new snapshot has come. */
+        /** The first message after missing updates. Null if none are missing, or once a new snapshot has arrived. */
         private @Nullable Message gap;
     }
 
@@ -167,7 +167,7 @@ final class BinanceEvents {
         }
     }
 
-    /** Futures name the update before, since their numbers have gaps. */
+    /** The first update id of a message. Ids of futures have gaps, so their messages name the previous id instead. */
     private static long firstUpdate(JsonValue data) {
         return data.get("pu").isPresent() ? whole(data, "pu") + 1 : whole(data, "U");
     }

@@ -111,7 +111,7 @@ final class BitstampEvents {
         if (rows.size() > 1
                 && rows.size() >= book.orderCount()
                 && rows.stream().allMatch(row -> row.action == 'd' && row.size > 0)) {
-            // The recorder has invented them. The last book stays, until a further file begins with its own.
+            // The recorder adds these deletions when it stops. The book stays until another file begins with its own.
             rows.forEach(_ -> market.omit(Omission.CLOSING_DELETION));
             rows.clear();
             ended = true;
@@ -176,7 +176,10 @@ final class BitstampEvents {
         rows.clear();
     }
 
-    /** An order that is deleted as it was created was post-only or immediate, and may cross without a trade. */
+    /**
+     * Finds the orders that are created and then deleted unchanged. They were post-only or immediate orders, and may
+     * cross the book without a trade.
+     */
     private void findPassing() {
         passing.clear();
         Map<Long, Row> created = new HashMap<>();
@@ -199,7 +202,7 @@ final class BitstampEvents {
             Row own = rows.get(at);
             Row met = rows.get(at + 1);
             if (isTrade(own, met) && book.find(met.id) == null && row.action == 'n' && own.size < left) {
-                // The order is older than the recording, and the taker tells how much it had.
+                // The resting order is older than the recording. Its size follows from what the taker has traded.
                 book.add(met.id, met.buy, met.price, met.size + left - own.size);
             }
             left = own.size;
@@ -239,7 +242,7 @@ final class BitstampEvents {
         boolean hasLimit = first.action == 'n' && !first.isMarket();
         boolean rests = last.action != 'd' && last.size > 0 && !first.isMarket() && !isCancelled;
         long limit = hasLimit ? first.price : last.price;
-        // What rests afterwards must not trade as a part of the taker too.
+        // If a remainder will rest in the book, the taker gets only the traded size, so that it is not counted twice.
         book.take(first.buy, limit, hasLimit && !rests ? Math.max(first.size, traded) : traded, executions);
         trades += executions.size();
         if (rests) {

@@ -110,7 +110,10 @@ final class DbnEvents {
         }
     }
 
-    /** The snapshot of each midnight repeats the book. Its orders keep their places, and what was taken stays taken. */
+    /**
+     * Clears the book, except for the midnight snapshot, which only repeats it. Then orders keep their queue positions,
+     * and liquidity that was taken is not restored.
+     */
     private void clear(ShadowBook book, Trading trading) {
         if ((dbn.flags() & DbnReader.SNAPSHOT) == 0) {
             book.clear();
@@ -172,7 +175,10 @@ final class DbnEvents {
         }
     }
 
-    /** A fill can be larger than its order, if that is the peak of an iceberg. A resting aggressor has one too. */
+    /**
+     * Applies a fill. It can be larger than its order if only the peak of an iceberg is visible. An aggressor that is
+     * in the book gets a fill too, which is ignored.
+     */
     private void fill(ShadowBook book, Trading trading) {
         Order order = book.find(dbn.orderId());
         if (order == null || dbn.size() == 0 || trading.aggressor != (order.buy ? 'A' : 'B')) {

@@ -36,7 +36,7 @@ final class EventSpool implements AutoCloseable {
     private final List<Long> runEnds = new ArrayList<>();
     private long length;
 
-    /** What the prices and sizes of an instrument are divided by, and its index among those that have events. */
+    /** An instrument's index among those that have events, and the tick and lot that divide its prices and sizes. */
     record Steps(int instrument, long tick, long lot) {}
 
     EventSpool() throws IOException {
@@ -134,7 +134,7 @@ final class EventSpool implements AutoCloseable {
         }
     }
 
-    /** A place in a run, after the time of its next event. */
+    /** A cursor in a run. It has already read the time of the next event. */
     private final class Run {
         private final long end;
         private final ByteBuffer buffer = ByteBuffer.allocate(BUFFER).flip();

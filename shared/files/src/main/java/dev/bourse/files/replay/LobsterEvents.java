@@ -47,7 +47,7 @@ final class LobsterEvents {
             case EXECUTE_HIDDEN -> market.omit(Omission.HIDDEN_TRADE);
             case CROSS -> market.omit(Omission.AUCTION_TRADE);
             case HALT -> {
-                // The recording has no trades during its halt.
+                // Nothing to do, because the recording has no trades during a halt.
             }
         }
     }

@@ -1,6 +1,6 @@
 package dev.bourse.files.replay;
 
-/** What a recording has, and a replay leaves out. */
+/** The kinds of recorded data that a replay leaves out. */
 enum Omission {
     HIDDEN_TRADE("trades with orders that the book does not show"),
     AUCTION_TRADE("trades of auctions, or at another price than that of their order"),

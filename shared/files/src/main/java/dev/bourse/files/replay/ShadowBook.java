@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
  * The book of one instrument as its venue had it, in the units of its file. Each change becomes a {@link BookEvent}.
  *
  * <p>A recorded book can be crossed, as before an auction. Its orders did not trade, so an order that would cross
- * <em>waits</em> outside until it no longer does. What a level has beyond its known orders has no name.
+ * <em>waits</em> outside until it no longer does. Size at a level that belongs to no known order is held in unnamed
+ * orders.
  */
 final class ShadowBook {
     final String symbol;
@@ -198,7 +199,9 @@ final class ShadowBook {
         admit(side(buy));
     }
 
-    /** Removes the orders that a taker has passed on its way to a price, whose deletions the recording has missed. */
+    /**
+     * Removes the orders that a taker skipped on its way to a price. The recording must have missed their deletions.
+     */
     void removePassed(boolean takerBuys, long price, List<Execution> executions) {
         List<Order> passed = new ArrayList<>();
         side(!takerBuys).upTo(price, false).forEach(level -> passed.addAll(level.orders));

@@ -15,11 +15,11 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * The books of a recording while its files are read. Like them, it throws {@link IllegalArgumentException} for what
- * cannot be, and the reader adds the place.
+ * The books of a recording while its files are read. Like the books, it throws {@link IllegalArgumentException} for
+ * impossible data, and the reader adds the position in the file.
  */
 final class ShadowMarket {
-    /** They take about 300 MB here, and twice that in a replay. */
+    /** This many resting orders take about 300 MB here, and twice that in a replay. */
     static final int MAX_ORDERS = 1_000_000;
 
     static final int MAX_INSTRUMENTS = 500;
@@ -39,7 +39,7 @@ final class ShadowMarket {
     /**
      * How a format writes an instrument.
      *
-     * @param coarsestTick the tick is this or a part of it, in units of the last decimal
+     * @param coarsestTick the tick size is this value or a divisor of it, in units of the last decimal
      */
     record Notation(String currency, int priceDecimals, int sizeDecimals, long coarsestTick) {
         /** Four decimals, and a tick of a cent or less. */
@@ -93,7 +93,7 @@ final class ShadowMarket {
         time = 0;
     }
 
-    /** Sets the time of the next events. One that is earlier by no more than a tolerance counts as the present. */
+    /** Sets the time of the next events. If it goes back by no more than the tolerance, the current time is kept. */
     void at(long micros, long tolerance) {
         if (micros < 0 || micros >= YEAR_2200) {
             throw new IllegalArgumentException("the time is not in the years 1970 to 2199");

@@ -29,7 +29,7 @@ final class CsvEncoder implements AutoCloseable {
     private final UnaryOperator<String> cell;
     private final int[] maxWholeDigits;
     private final int[] maxDecimals;
-    /** Symbols and names come again and again. Their hash selects a place for the text and for its bytes. */
+    /** A cache of encoded texts, indexed by hash, because symbols and names repeat. */
     private final String[] knownTexts = new String[KNOWN_TEXTS];
 
     private final byte[][] knownBytes = new byte[KNOWN_TEXTS][];
@@ -153,7 +153,9 @@ final class CsvEncoder implements AutoCloseable {
         }
     }
 
-    /** Writes a number with so many digits, which may begin with zeros. Up to seven further bytes are overwritten. */
+    /**
+     * Writes a number with {@code count} digits, which may begin with zeros. Up to seven further bytes are overwritten.
+     */
     private void digits(long number, int count) {
         if (count > Long.BYTES) {
             digits(number / EIGHT_DIGITS, count - Long.BYTES);
@@ -174,7 +176,7 @@ final class CsvEncoder implements AutoCloseable {
         return (tens | ((pairs - tens * 10) << 8)) + 0x3030_3030_3030_3030L;
     }
 
-    /** The number of digits. A bit is 1233/4096 of a digit. */
+    /** The number of decimal digits. 1233/4096 approximates log10(2). */
     private static int length(long number) {
         int least = ((Long.SIZE - Long.numberOfLeadingZeros(number)) * 1233) >>> 12;
         return number >= POWERS[least] ? least + 1 : least;

@@ -38,7 +38,7 @@ public final class TableWriter implements AutoCloseable {
         this.csvFile = format == TableFormat.CSV ? file : file.resolveSibling(file.getFileName() + ".rows");
         this.format = format;
         this.columns = List.copyOf(columns);
-        // No spreadsheet runs the texts of the other formats, so they stay exact.
+        // Only CSV needs protection against spreadsheet formulas. The other formats keep their texts unchanged.
         this.csv = new CsvEncoder(
                 Files.newOutputStream(csvFile), columns.size(), format == TableFormat.CSV ? Csv::cell : Csv::quoted);
         columns.forEach(column -> text(column.name()));

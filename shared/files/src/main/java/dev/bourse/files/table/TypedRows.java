@@ -47,7 +47,7 @@ record TypedRows(Path csv, List<Column> columns, List<Integer> decimals) {
                         query.unwrap(DuckDBPreparedStatement.class).query();
                 ArrowFile arrow = new ArrowFile(file, columns, decimals)) {
             for (long written = 0; written < rows; written += result.chunk().rowCount()) {
-                // The driver ends a query that fails without an exception.
+                // If the query fails, the driver just ends the result and throws no exception.
                 if (!result.nextChunk()) {
                     throw new SQLException("a value after row " + written + " does not fit its column");
                 }

@@ -12,14 +12,14 @@ public final class WideSum {
     /** The largest factor of {@link #average}. */
     public static final long FINE = 10_000;
 
-    /** A number of this size can be multiplied by {@link #FINE}. */
+    /** The largest number that can be multiplied by {@link #FINE} without an overflow. */
     private static final long NARROW = Long.MAX_VALUE / FINE - 1;
 
     private long low;
     private long high;
     private long overflows;
 
-    /** By how many times 2^64 the sum of two longs exceeds {@code left + right}: -1, 0 or 1. */
+    /** The carry of {@code left + right} in units of 2^64: 1 after an overflow, -1 after an underflow, otherwise 0. */
     public static int overflow(long left, long right) {
         long sum = left + right;
         return ((left ^ sum) & (right ^ sum)) < 0 ? Long.signum(right) : 0;
@@ -207,7 +207,7 @@ public final class WideSum {
      * @param count 1 to 10,000
      */
     public long deviation(WideSum sum, long count, long factor) {
-        // The square of the sum is never above the first product.
+        // The square of the sum never exceeds count times the sum of squares, so it fits if that product does.
         boolean productFits = (overflows | high | Math.multiplyHigh(low, 2 * count)) == 0;
         double variance = productFits ? (double) (low * count - sum.low * sum.low) : wideVariance(sum, count);
         return (long) Math.rint(Math.sqrt(variance) * factor / count);

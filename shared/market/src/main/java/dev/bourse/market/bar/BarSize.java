@@ -116,7 +116,7 @@ public record BarSize(BigDecimal amount, Unit unit) implements Comparable<BarSiz
         return amount.longValue() * unit.millis;
     }
 
-    /** Whether this length is a multiple of another one. The calendar decides whether their bounds meet, too. */
+    /** Whether this length is a multiple of another one. Whether their bounds line up also depends on the calendar. */
     public boolean isMultipleOf(BarSize part) {
         return isTime() && part.isTime() && part.unit != Unit.SESSION && nominalMillis() % part.nominalMillis() == 0;
     }

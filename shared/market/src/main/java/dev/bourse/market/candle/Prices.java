@@ -12,7 +12,7 @@ import java.util.function.LongUnaryOperator;
  */
 public record Prices(long open, long high, long low, long close) {
 
-    /** Those of a single trade. */
+    /** The prices of a single trade. */
     public static Prices of(long price) {
         return new Prices(price, price, price, price);
     }
@@ -22,7 +22,7 @@ public record Prices(long open, long high, long low, long close) {
         return new Prices(open, Math.max(high, later.high), Math.min(low, later.low), later.close);
     }
 
-    /** Whether a trade at this price may have set one of the four. */
+    /** Whether a trade at this price may have set the open, high, low or close. */
     public boolean dependOn(long price) {
         return price == open || price == high || price == low || price == close;
     }

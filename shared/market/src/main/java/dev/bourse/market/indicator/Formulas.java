@@ -2,7 +2,7 @@ package dev.bourse.market.indicator;
 
 import dev.bourse.market.bar.Bar;
 
-/** The formulas of all indicators at one bar. {@link FormulaMemory} has the rule that they follow. */
+/** The formulas of all indicators at one bar. {@link FormulaMemory} explains the order of calls that they must keep. */
 final class Formulas {
     private static final double PERCENT = 100;
     /** The value of an oscillator from 0 to 100 if nothing has moved. */
@@ -138,7 +138,7 @@ final class Formulas {
         return lines(memory.wilder(percent(Math.abs(plus - minus), plus + minus, 0), bars), plus, minus);
     }
 
-    /** A move if it exceeds 0 and the opposite one, otherwise 0. Moves that differ only by rounding are equal. */
+    /** Returns the move if it is positive and larger than the opposite move, otherwise 0. Ignores rounding errors. */
     private double dominant(double move, double opposite) {
         double rounding = 4 * Math.ulp(Math.max(Math.abs(high), Math.abs(low)));
         return move <= 0 || move <= opposite + rounding ? 0 : move;

@@ -13,7 +13,8 @@ public record Indicator(IndicatorKind kind, List<Double> parameters) {
     public static final int MAX_REQUESTED = 8;
 
     /**
-     * The number of earlier bars that are read for indicators on request. Usual averages forget their start by then.
+     * The number of earlier bars that are read for indicators on request. After this many bars, typical averages no
+     * longer depend on their first value.
      */
     public static final int WARM_UP_BARS = 1_000;
 

@@ -17,7 +17,7 @@ import java.util.TreeMap;
  * @param quoteDecimals decimals of the quote asset
  * @param lotBaseUnits smallest units of the base asset in one lot
  * @param tickQuoteUnits price step of one lot, in smallest units of the quote asset, times the divisor
- * @param tickDivisors each divisor by the number of the first output that counts with it. Without one, it is 1
+ * @param tickDivisors the divisors, by the number of the first output to which each applies. The default is 1
  */
 public record ExchangeListing(
         int id,
@@ -28,7 +28,7 @@ public record ExchangeListing(
         long tickQuoteUnits,
         NavigableMap<Long, Integer> tickDivisors)
         implements Serializable {
-    /** A value that release 0.2.0 has stored has no divisors. */
+    /** Values stored by release 0.2.0 have no divisors. */
     public ExchangeListing {
         tickDivisors = new TreeMap<>(Objects.requireNonNullElse(tickDivisors, Map.<Long, Integer>of()));
     }
@@ -39,7 +39,9 @@ public record ExchangeListing(
         this(id, symbol, baseDecimals, quoteDecimals, lotBaseUnits, tickQuoteUnits, new TreeMap<>());
     }
 
-    /** This instrument with a divisor from an output on, and without any later one. Output 0 stands for the listing. */
+    /**
+     * A copy in which a divisor applies from an output on, and later divisors are dropped. Output 0 means the listing.
+     */
     public ExchangeListing withDivisor(long output, int divisor) {
         ExchangeListing changed = new ExchangeListing(
                 id,
@@ -60,7 +62,7 @@ public record ExchangeListing(
         return new ExchangeListing(id, next, baseDecimals, quoteDecimals, lotBaseUnits, tickQuoteUnits, tickDivisors);
     }
 
-    /** The divisor with which an output counts. */
+    /** The divisor that applies to an output. */
     public int divisorAt(long output) {
         Map.Entry<Long, Integer> latest = tickDivisors.floorEntry(output);
         return latest == null ? 1 : latest.getValue();

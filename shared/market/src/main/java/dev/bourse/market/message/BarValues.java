@@ -41,7 +41,7 @@ public final class BarValues {
         return input < 0 ? UNKNOWN : values[row * inputs.size() + input];
     }
 
-    /** The values of some rows, after a number of rows in which nothing is known. */
+    /** A copy with {@code unknown} rows of unknown values, followed by the given rows. */
     public BarValues select(int unknown, int... rows) {
         int width = inputs.size();
         if (width == 0) {

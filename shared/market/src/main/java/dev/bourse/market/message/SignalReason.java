@@ -101,7 +101,7 @@ public final class SignalReason {
                         .orElse(" of " + average);
     }
 
-    /** The time in which no price was higher, or for the direction -1 lower. It is rounded down. */
+    /** How far back the price is the highest, or for direction -1 the lowest. The time is rounded down. */
     private Optional<String> span(int direction) {
         if (input(direction > 0 ? DAY_HIGH : DAY_LOW).isPresent()) {
             return Optional.of("the day");

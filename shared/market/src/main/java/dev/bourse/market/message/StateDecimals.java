@@ -7,11 +7,11 @@ import java.math.BigInteger;
 /**
  * Packs the column {@link StateField#DECIMALS}, which tells how the decimals of a record differ from those of its
  * instrument. From the lowest byte on, it has the extra decimals of prices, those of sizes, the decimals that averages
- * lack, and the digits that were cut from the session's volume. The upper half is the value of these digits. Bit 23
- * marks the close of a bar.
+ * lack, and the digits that were cut from the session's volume. The upper 32 bits hold the value of the digits that
+ * were cut. Bit 23 marks the close of a bar.
  */
 public final class StateDecimals {
-    /** The most digits of a volume that the upper half holds. That is enough for 10^9 trades of the largest size. */
+    /** The maximum number of volume digits in the upper 32 bits. That is enough for 10^9 trades of the largest size. */
     private static final int REST_DIGITS = 9;
 
     private static final long CLOSE = 1L << 23;

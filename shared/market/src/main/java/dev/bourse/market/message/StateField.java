@@ -61,7 +61,8 @@ public enum StateField {
     /** Last price of the session before, adjusted for splits and dividends. The first session has none. */
     PREVIOUS_CLOSE,
     /**
-     * For so many whole minutes of the session, all prices were below {@link #LAST}. It is negative if they were above.
+     * The number of whole minutes for which all earlier prices of the session were below {@link #LAST}. Negative if
+     * they were above.
      */
     BREAKOUT_MINUTES,
     /** The volume per minute since the previous minute began, in percent of that of the session's earlier minutes. */

@@ -25,7 +25,8 @@ public final class TickFlags {
 
     /**
      * Kind: a bar of a file begins. The price is its open, and the size its whole volume, unless it has
-     * {@link #NO_VOLUME}. That is not known yet, so the tick only serves to fill orders, and no state takes it.
+     * {@link #NO_VOLUME}. The volume is not known yet at that time, so the tick is only used to fill orders and never
+     * changes a state.
      */
     public static final int BAR_OPENING = 7;
 
@@ -77,7 +78,10 @@ public final class TickFlags {
 
     private TickFlags() {}
 
-    /** One of {@link #TRADE}, {@link #BID}, {@link #ASK}, {@link #CANCEL}, {@link #SPLIT} and {@link #DIVIDEND}. */
+    /**
+     * One of {@link #TRADE}, {@link #BID}, {@link #ASK}, {@link #CANCEL}, {@link #SPLIT}, {@link #DIVIDEND} and
+     * {@code BAR_OPENING}.
+     */
     public static int kind(int flags) {
         return flags & KIND_MASK;
     }

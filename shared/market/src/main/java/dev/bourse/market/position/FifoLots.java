@@ -15,7 +15,7 @@ import java.util.function.Consumer;
  * mistake, which gives the same sum of gains. Not thread-safe.
  */
 public final class FifoLots {
-    /** With so many open lots a trade joins the newest one, and with twice as many a transfer does too. */
+    /** From this many open lots on, a trade is merged into the newest lot. From twice as many on, transfers are too. */
     public static final int MAX_OPEN = 250;
 
     private final LotQueue in = new LotQueue();
@@ -58,9 +58,9 @@ public final class FifoLots {
     }
 
     /**
-     * What a split has cut off the oldest lots. Its money arrives as {@link #income}.
+     * The fractional share that a split removes from the oldest lots. The cash for it arrives as {@link #income}.
      *
-     * @param time that of the oldest lot
+     * @param time the time of the oldest lot
      * @param parts its size in new shares times the old shares of the ratio, negative for a short position
      * @param cost with the same sign
      */
@@ -96,7 +96,7 @@ public final class FifoLots {
     /**
      * Adds a purchase or a sale.
      *
-     * @param id that of the match, which grows from trade to trade, or 0 if it cannot be amended
+     * @param id the match id, which grows from trade to trade, or 0 if the trade cannot be amended
      */
     public void trade(boolean buy, long id, long time, Terms terms) {
         Lot lot = new Lot(id, time, terms.quantity, terms.amount);
@@ -228,7 +228,7 @@ public final class FifoLots {
         }
     }
 
-    /** Takes up to {@code wanted} shares from what a transfer has on one side, and returns their number. */
+    /** Removes up to {@code wanted} of a transfer's shares from one side, and returns how many were removed. */
     private long takeBack(LotQueue side, Transfer original, long time, long wanted) {
         Terms whole = new Terms(Math.abs(original.quantity), original.cost);
         Lot lot = side.find(-original.id);

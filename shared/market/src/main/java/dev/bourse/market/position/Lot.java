@@ -6,7 +6,7 @@ import java.math.BigInteger;
 
 /** Shares that came into an account together, or left it together. Not thread-safe. */
 final class Lot {
-    /** An amount that would be larger stays at this one, so that a sum or a difference of two never wraps. */
+    /** Amounts are capped at this value, so that the sum or difference of two never overflows. */
     static final long MAX_AMOUNT = Long.MAX_VALUE / 2;
 
     /** The ids of the first and the last trade in the lot, the negated id of its transfer, or 0. */

@@ -34,7 +34,7 @@ final class LotQueue {
         advance(0);
     }
 
-    /** Closes a part of the first open lot, and passes the lots of which nothing is left. */
+    /** Closes a part of the first open lot, and moves the cursor past the lots that are used up. */
     void advance(long quantity) {
         used += quantity;
         while (open() > 0 && left() == 0) {

@@ -15,7 +15,7 @@ public sealed interface BookEvent {
 
     /** The position of an order in its queue after a change. */
     enum Place {
-        /** Where it was, with the same price. What it has grown by is at the end of the queue. */
+        /** Unchanged, at the same price. Any added size goes to the end of the queue. */
         KEPT,
         /** At the end of its queue. */
         LAST,

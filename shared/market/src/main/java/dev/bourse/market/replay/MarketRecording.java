@@ -34,7 +34,7 @@ public interface MarketRecording extends AutoCloseable {
     /** All events from the first, in the order of their times. */
     Iterator<BookEvent> events();
 
-    /** A market that never closes, because the recording has had the hours and auctions of its own venue. */
+    /** A calendar that never closes, because the recording already reflects the hours and auctions of its venue. */
     default TradingCalendar calendar() {
         return TradingCalendar.of(TradingCalendar.CONTINUOUS);
     }

@@ -42,7 +42,7 @@ public final class DataVersion {
         return ofCluster;
     }
 
-    /** Sets {@link #ofCluster} for the whole process. Its membership in the cluster does that. */
+    /** Sets {@link #ofCluster} for the whole process. Called by the code that tracks the cluster's members. */
     public static void setOfCluster(int version) {
         ofCluster = require("the cluster", version);
     }

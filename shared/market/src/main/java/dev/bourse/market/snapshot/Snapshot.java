@@ -131,7 +131,7 @@ public abstract class Snapshot {
     }
 
     /** Transfers an immutable value of the same class as the argument, see {@link #value(String, Class, Object)}. */
-    @SuppressWarnings("unchecked") // The class of a T.
+    @SuppressWarnings("unchecked") // The argument's class is that of a T.
     public final <T> T value(String name, T value) {
         Class<?> type = value instanceof Enum<?> constant ? constant.getDeclaringClass() : value.getClass();
         return value(name, (Class<T>) type, value);

@@ -88,7 +88,7 @@ final class CatchUp<B extends Batch> {
         fromOldest = true;
     }
 
-    /** Reads the log until this batch. */
+    /** Reads the log to its end, and expects it to reach at least this batch. */
     void readUpTo(long upTo) {
         requiredUpTo = Math.max(requiredUpTo, upTo);
         readToEnd();

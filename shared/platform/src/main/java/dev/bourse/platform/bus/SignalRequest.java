@@ -13,7 +13,7 @@ import java.util.Optional;
  * @param cause only signals of this tick
  * @param limit most signals
  * @param neutral whether {@linkplain Signal#neutral neutral} signals are wanted too
- * @param earlier only such signals. The history answers with one for each minute
+ * @param earlier only signals of this version and class before this time. The history answers with one for each minute
  */
 public record SignalRequest(
         Optional<String> symbol,

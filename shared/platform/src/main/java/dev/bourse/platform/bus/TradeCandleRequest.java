@@ -17,7 +17,8 @@ import java.util.TreeMap;
  * @param from only candles that start at this time or later, in microseconds
  * @param to only candles that start before this time
  * @param limit most candles. The newest are sent
- * @param factors for each output that made the ticks finer, what converts the prices just before it into present ticks
+ * @param factors for each output that made the tick size finer, the factor that converts prices from just before it
+ *     into current ticks
  * @param formerSymbols the symbols under which older trades are recorded
  * @param splits the trades before each are converted into new shares
  */

@@ -76,7 +76,7 @@ final class ColdStart {
     /**
      * Starts to copy the small maps for the next cluster. Logs and checkpoints are copied by their writers.
      *
-     * @param behind gets each file for as long as it lacks a change
+     * @param behind contains each file while a change of its map is not written yet
      */
     Future<Void> copyMaps(Set<Path> behind) {
         return hasData
@@ -107,7 +107,7 @@ final class ColdStart {
         return null;
     }
 
-    /** Leases show a working cluster, too, even if it has lost the other entry or has started without folders. */
+    /** Whether the loading has ended. Leases prove that too, if the entry was lost or the cluster had no folders. */
     private boolean hasEnded() {
         return progress.containsKey(ENDED)
                 || !node.hazelcast().getMap(ClusterNames.LEASES).isEmpty();
@@ -195,8 +195,8 @@ final class ColdStart {
     }
 
     /**
-     * The content refuses epochs below that of its file. A file of such an owner would count as the older one at the
-     * next start.
+     * Loads a file, and fences its content at the file's epoch. Otherwise an owner with a lower epoch could write a
+     * file that would count as the older one at the next start.
      */
     private static Object read(String map, DiskCopies.Copy copy) throws IOException {
         if (!map.startsWith(HazelcastReplayLog.MAPS)) {

@@ -86,7 +86,7 @@ public final class ConditionChecks {
         return condition.containsKey("engine") || condition.containsKey("class");
     }
 
-    /** A signal that was given counts, even if its engine has been removed since. */
+    /** Checks that a condition's engine and class exist. A met condition stays met, even if its engine was removed. */
     private static void checkSource(JsonObject condition, JsonObject result, AsyncResult<JsonObject> engines) {
         if (!namesSource(condition) || result.getString("status").equals("met")) {
             return;

@@ -84,7 +84,7 @@ final class CopiedMap {
         }
     }
 
-    /** The next cluster loads the file with the last change, which must not be one that lacks changes. */
+    /** Sets the file's time back while it lacks changes, because the next cluster loads the newest file. */
     private void backdate() {
         try {
             if (completeUntil == null) {

@@ -37,7 +37,7 @@ import org.yaml.snakeyaml.nodes.Tag;
 public record MarketFile(String name, String sha256, Map<String, Entry> sections) {
     private static final List<String> SECTIONS = List.of("calendar", "assets", "instruments");
     private static final int MAX_DEPTH = 8;
-    /** Each of the most instruments can refer to shared rules. */
+    /** Enough for every instrument of the largest market to refer to shared rules. */
     private static final int MAX_ALIASES = 200_000;
 
     private static final int MAX_CHARACTERS = 32 << 20;

@@ -29,7 +29,7 @@ public final class Settings {
     private final Map<String, DeclaredSetting> declared = new TreeMap<>();
     private final LinkedHashSet<String> faults = new LinkedHashSet<>();
 
-    /** The reasons by key. A shared value without effect stops no start, but nobody can set one. */
+    /** Why each refused key has no effect. A shared value of such a key does not stop the start, but cannot be set. */
     private final Map<String, String> refused = new TreeMap<>();
 
     private Settings(SettingSources sources) {

@@ -26,7 +26,7 @@ public final class SharedSettings {
         if (key.equals("data.feed") && !namesFeeds(value)) {
             return Optional.of(key + " can only be set to names of feeds remotely. To name a file, " + LOCALLY);
         }
-        // The name of a logger can look like a password with its value.
+        // log.levels is exempt, because a logger's name and level can look like a password parameter.
         boolean secret = !key.equals("log.levels") && !SecretMask.text(value).equals(value);
         return secret
                 ? Optional.of(

@@ -28,7 +28,9 @@ import java.util.function.Consumer;
  * connection is attributed to its address until the server has identified its user. Used on the server's context.
  */
 public final class ConnectionGuard {
-    /** A header of responses to a proxy, with the user whose share the proxy's client may use from now on. */
+    /**
+     * A response header that names the user, so that a proxy can count its client's connection in that user's share.
+     */
     public static final String USER = "Bourse-User";
 
     private static final String KEY = Guarded.class.getName();
@@ -127,7 +129,9 @@ public final class ConnectionGuard {
                             /* consolidateWhenNoReadInProgress= */ true));
         }
 
-        /** Closes as a broken network does. After {@link #abort}, a WebSocket still sends a close frame. */
+        /**
+         * Closes the connection without sending anything. After {@link #abort}, a WebSocket still sends a close frame.
+         */
         public void drop() {
             ChannelHandlerContext first = channel.pipeline().firstContext();
             if (first != null) {
@@ -243,7 +247,7 @@ public final class ConnectionGuard {
         connection.requests--;
         connection.sinceNanos = clock.monotonicNanos();
         if (forwarded && connection.requests == 0 && connections.contains(connection)) {
-            // The proxy uses the connection for other clients.
+            // The proxy reuses the connection for other clients, so it counts for the proxy's address again.
             connections.put(connection, Party.of(connection.peer));
         }
     }

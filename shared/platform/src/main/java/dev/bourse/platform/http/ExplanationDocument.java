@@ -71,7 +71,7 @@ public final class ExplanationDocument {
         return new Api.EngineResult().signal(SignalDocument.of(signal)).inputs(inputs).bytes(HexFormat.of().formatHex(bytes(signal)));
     }
 
-    /** The row of the signal in a batch. */
+    /** The encoded signal, without the header of its batch. */
     private static byte[] bytes(Signal signal) {
         byte[] batch = BatchCodec.encode(new SignalBatch(NO_HEADER, List.of(signal)));
         return Arrays.copyOfRange(batch, HEADER_BYTES, batch.length);

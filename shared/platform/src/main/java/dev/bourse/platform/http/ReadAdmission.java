@@ -22,11 +22,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What each call of reporting and of the history passes: authentication, the rates of its user and its address, their
- * shares of the server, and the audit log. Runs on the server's event loop.
+ * The checks for each call to reporting and to the history: authentication, the rates of its user and its address,
+ * their shares of the server, and the audit log. Runs on the server's event loop.
  */
 public final class ReadAdmission {
-    /** The users of an address who are not verified have together the rate of this many. */
+    /** The unverified users of an address share a rate limit that is this many times that of one user. */
     private static final int USERS_OF_ADDRESS = 4;
 
     private static final int MAX_REMEMBERED = 100_000;
@@ -74,7 +74,7 @@ public final class ReadAdmission {
             AccessToken caller = authenticate(authorization);
             String user = caller.user();
             Address address = ConnectionGuard.of(context).client();
-            // What is refused to a user does not count for the others at the same address.
+            // The user's limit comes first, so that refused calls do not use up the limit of the address.
             byUser.admit(user, clock.monotonicNanos(), left -> RateLimitHeaders.report(left, context.response()));
             if (caller.verified()) {
                 ConnectionGuard.usedBy(context, Party.of(user));
@@ -133,7 +133,7 @@ public final class ReadAdmission {
         return Future.succeededFuture().compose(now -> work.get());
     }
 
-    /** An answer takes memory until the client has read it. */
+    /** Holds the place until the client has read the answer, because the answer takes memory until then. */
     private static void keepUntilRead(FairPool.Place place, RoutingContext context) {
         if (context.response().closed()) {
             place.close();

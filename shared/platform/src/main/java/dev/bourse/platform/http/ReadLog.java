@@ -52,7 +52,7 @@ public interface ReadLog {
 
     /** @param gateway its address, empty if it is unknown */
     static ReadLog at(Vertx vertx, Supplier<Optional<Origin>> gateway) {
-        // An idle connection is not kept until the gateway closes it, which could happen during a request.
+        // Closes idle connections before the gateway does, which could otherwise happen during a request.
         HttpClientAgent http = vertx.createHttpClient(
                 new HttpClientOptions().setConnectTimeout(2_000).setKeepAliveTimeout(2),
                 new PoolOptions().setHttp1MaxSize(32));

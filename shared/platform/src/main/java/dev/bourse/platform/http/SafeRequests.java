@@ -25,7 +25,7 @@ public final class SafeRequests {
         return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD) || method.equals(HttpMethod.OPTIONS);
     }
 
-    /** Sends a request, and again if its connection breaks. A server that is slow or away gets no second one. */
+    /** Sends a request, and again if its connection breaks. It is not repeated if the server is slow or down. */
     public static <T> Future<T> send(Vertx vertx, Supplier<Future<T>> request) {
         return RETRY.call(vertx, SafeRequests::isBrokenConnection, request);
     }

@@ -78,7 +78,7 @@ public final class Schema {
     private final boolean closed;
     private final @Nullable Schema others;
     private final String also;
-    /** The properties in which {@link #convert} can find something. */
+    /** The properties that may contain a time for {@link #convert}. */
     private final List<String> convertible;
 
     private final @Nullable Schema items;

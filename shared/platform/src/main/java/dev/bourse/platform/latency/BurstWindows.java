@@ -11,7 +11,9 @@ public final class BurstWindows {
 
     private static final int SLOTS = 1 << 14;
 
-    /** The low half of a window's number, and its count. One atomic change both reuses a slot and counts. */
+    /**
+     * Each slot has the low 32 bits of its window's number and the count, so one atomic write can reuse it and count.
+     */
     private final AtomicLongArray slots = new AtomicLongArray(SLOTS);
 
     /** Adds items at a time in nanoseconds since 1970. */

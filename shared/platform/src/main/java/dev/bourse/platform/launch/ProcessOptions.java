@@ -29,7 +29,7 @@ record ProcessOptions(
      */
     static ProcessOptions from(Settings settings, Group... groups) {
         boolean standalone = groups.length > 1;
-        // All processes of a market can have the same settings for it, whichever groups they run.
+        // Declares the market's settings in every process, so that all processes can be given the same ones.
         MarketOptions.from(settings);
         return new ProcessOptions(
                 ClusterOptions.from(settings, !standalone),

@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
  * terminal only see that it runs. Not thread-safe.
  */
 final class Watchdog {
-    /** One a second. A process that stops in order may be not live for a moment. */
+    /** Checks run once a second. Several must fail, because a process may briefly fail them during a clean shutdown. */
     static final int FAILED_CHECKS = 10;
 
     private final Health health;
@@ -38,7 +38,10 @@ final class Watchdog {
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> onDeath(health, thread.getName(), failure));
     }
 
-    /** The loops of Bourse go on after an exception, and pools replace their threads. An error ends a loop for good. */
+    /**
+     * Only an {@code Error} makes the process not live. Bourse's loops continue after an exception, and pools replace
+     * their threads.
+     */
     static void onDeath(Health health, String thread, Throwable failure) {
         LoggerFactory.getLogger(Watchdog.class).error("the thread {} has ended", thread, failure);
         if (failure instanceof Error) {

@@ -38,7 +38,7 @@ public final class PartitionLog {
         spareBytes = max;
     }
 
-    /** Accepts any writer again. After a restart of all processes, the epochs begin again at 1. */
+    /** Accepts any writer again, because epochs can begin lower after a restart of all processes. */
     public void forgetEpochs() {
         epoch = 0;
     }
@@ -126,7 +126,10 @@ public final class PartitionLog {
         return readers.read() != Long.MAX_VALUE;
     }
 
-    /** Saves or loads what only matters while the readers live, and so is not in {@link #toBytes}. */
+    /**
+     * Saves or loads the readers' slots and the trim position. They matter only while the readers run, so they are not
+     * in {@link #toBytes}.
+     */
     public void transferReaders(Snapshot snapshot) {
         trimmed = snapshot.number("trimmed", trimmed);
         readers.transfer(snapshot);

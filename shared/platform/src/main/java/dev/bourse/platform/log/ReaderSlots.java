@@ -50,7 +50,7 @@ final class ReaderSlots {
         slots.remove(reader);
     }
 
-    /** Advances the time of the readers that lack entries up to {@code last}. */
+    /** Adds the elapsed time to the silence of each reader that has not read up to {@code last}. */
     void elapse(long writersMillis, long last) {
         long step = Math.clamp(writersMillis - nowMillis, 0, MAX_STEP_MILLIS);
         nowMillis = writersMillis;

@@ -14,7 +14,7 @@ public interface FixSurvey extends Shareable {
     /** Returns the sessions that the query selects. */
     Future<List<FixSessionReport>> answer(SurveyQuery.FixSessions query);
 
-    /** Lets the group answer the queries of a process, until the result is run. */
+    /** Registers the group to answer the queries of a process. Run the result to unregister it. */
     static Runnable register(Vertx process, FixSurvey group) {
         LocalMap<String, FixSurvey> groups = groupsOf(process);
         groups.put("fix", group);

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * and Valkey. Methods block, and are for the main thread of a command.
  */
 public final class RedisDump implements AutoCloseable {
-    /** The processes write these again by themselves. */
+    /** Keys that are not dumped, because the processes write them again by themselves. */
     private static final Pattern PASSING = Pattern.compile(
             "(state|states|signal|signals|cache|survey|configuration:reviews):.*"
                     + "|audit:reader|engines:status|exchange:instruments",
@@ -80,7 +80,7 @@ public final class RedisDump implements AutoCloseable {
         List<String> small =
                 keys().stream().filter(key -> !key.startsWith(PAYLOAD)).toList();
         write(small, folder.resolve("keys" + ENDING));
-        // An engine's payload is stored before the engine, so this later list has all that are needed.
+        // A payload is stored before its engine, so listing payloads last finds one for every dumped engine.
         List<String> payloads =
                 keys().stream().filter(key -> key.startsWith(PAYLOAD)).toList();
         for (String key : payloads) {

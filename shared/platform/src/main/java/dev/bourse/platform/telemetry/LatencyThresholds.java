@@ -17,7 +17,7 @@ import java.util.regex.Pattern;
  * @param general the threshold of all hops without their own
  */
 public record LatencyThresholds(Duration general, Map<FlowHop, Duration> own) {
-    /** The two hops with their own threshold wait for the next update on purpose. */
+    /** Market data and frames have higher thresholds, because they wait for their next update on purpose. */
     public static final LatencyThresholds DEFAULT = new LatencyThresholds(
             Duration.ofMillis(100),
             Map.of(FlowHop.MARKET_DATA, Duration.ofMillis(250), FlowHop.FRAME, Duration.ofMillis(500)));

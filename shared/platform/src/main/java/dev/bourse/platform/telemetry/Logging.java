@@ -70,7 +70,7 @@ public final class Logging {
         for (String library : new String[] {"com.hazelcast", "io.vertx", "io.netty"}) {
             context.getLogger(library).setLevel(Level.WARN);
         }
-        // Arrow logs the buffers that a damaged file leaves open, whose reader already reports the damage.
+        // Arrow logs the buffers that a damaged file leaves open, but the reader already reports the damage.
         context.getLogger("org.apache.arrow").setLevel(Level.OFF);
         // These loggers warn at each start about intended behaviour: no CP subsystem, no other members, and a gauge
         // that Vert.x registers again with each HTTP server.

@@ -37,7 +37,7 @@ public interface Clock {
 
     /**
      * The time of day without its jumps forward since the start of the process. Records are deleted by this time,
-     * because setting a wrong clock right does not bring them back.
+     * because correcting a wrong clock would not bring them back.
      */
     default long retentionMillis() {
         return Math.min(millis(), monotonicMillis());

@@ -85,7 +85,7 @@ final class DebianPackages {
     }
 
     private void apt(List<String> arguments) throws IOException {
-        // It is read after the machine's configuration, whose hooks would change the machine's own cache.
+        // apt reads this file after the machine's configuration, whose hooks would change the machine's cache.
         Path configuration = Files.writeString(state.resolve("apt.conf"), """
             Dir::State::Lists "%1$s/lists";
             Dir::Cache "%1$s";

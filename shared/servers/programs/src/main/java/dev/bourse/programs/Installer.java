@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 public final class Installer {
     /** Written last, so that an interrupted installation does not count. It lists the packages. */
     private static final String COMPLETE = "packages.txt";
-    /** The lock of a file belongs to the whole process, so threads need one of their own. */
+    /** Excludes other threads, which a file lock does not, because it belongs to the whole process. */
     private static final Object THREADS = new Object();
 
     private final Path machine;
@@ -161,7 +161,7 @@ public final class Installer {
                 .flatMap(pattern -> Folders.matching(root, pattern).stream());
         Optional<Path> unpacked = executables(program.names(), folders.toList()).findFirst();
         List<Path> programs = unpacked.isEmpty()
-                // The packages are libraries for a program of the machine.
+                // The packages have only libraries, so the program itself comes from the machine.
                 ? onMachine(program).limit(1).toList()
                 : Folders.matching(unpacked.get().resolveSibling(""), "/*").stream()
                         .filter(Installer::isProgram)
@@ -201,7 +201,7 @@ public final class Installer {
                 : "conda install --channel conda-forge " + String.join(" ", program.conda());
     }
 
-    /** Of a pattern, a person needs only the last name. */
+    /** The Debian packages for a message. An apt pattern is reduced to its last exact name. */
     private static String debianNames(ExternalProgram program) {
         return program.debian().stream()
                 .map(name -> name.replaceFirst(".*exact-name\\((.*?)\\).*", "$1"))

@@ -59,7 +59,7 @@ public final class Programs {
     /** The machine's C++ compiler, set up to find QuickFIX, the engine of the second FIX client of the tests. */
     public static final ExternalProgram QUICKFIX = ExternalProgram.named("quickfix", "g++ with QuickFIX", "g++")
             .answering("", "-fsyntax-only", "-include", "quickfix/FixFieldNumbers.h", "-x", "c++", "/dev/null")
-            // A compiler does not work where it is only unpacked, so a missing one is left to the user.
+            // An unpacked compiler does not work, so the user has to install a missing one.
             .fromDebian("libquickfix-dev", "?and(?installed,?exact-name(g++))");
 
     /** The client of Kubernetes, which builds the overlays. */

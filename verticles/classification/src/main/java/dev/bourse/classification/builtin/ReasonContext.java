@@ -14,7 +14,7 @@ final class ReasonContext {
 
     private ReasonContext() {}
 
-    /** Adds for how long the price is the highest or the lowest. In the first minutes of a day, that says nothing. */
+    /** Adds for how many minutes the price is the highest or the lowest. Less than two minutes are left out. */
     static void ofPrice(StateView state, Scale scale, Rule.Inputs inputs) {
         long minutes = state.value(StateField.BREAKOUT_MINUTES);
         if (minutes == StateField.ABSENT || Math.abs(minutes) < 2) {

@@ -27,7 +27,7 @@ public interface BatchEngine extends AutoCloseable {
         return List.of();
     }
 
-    /** What it reads from the bars of the evaluated instrument, unless that is in the columns of this layout. */
+    /** The bar inputs that it needs for the evaluated instrument, except those that are columns of this layout. */
     default List<BarInput> barInputs(StateLayout layout) {
         return List.of();
     }

@@ -38,7 +38,7 @@ record ModelInput(String name, Optional<String> symbol, String column, Optional<
         return bars.filter(BarWindow.class::isInstance).isPresent();
     }
 
-    /** What the states must bring for this input beside records of this layout. */
+    /** The bar input to request for this model input. Empty if none is needed, or if the layout has it as a column. */
     Optional<BarInput> request(StateLayout layout) {
         return bars.filter(input -> symbol.isEmpty()
                 && !(input instanceof BarIndicator indicator

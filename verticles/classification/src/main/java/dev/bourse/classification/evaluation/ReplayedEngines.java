@@ -27,7 +27,7 @@ import java.util.Set;
  */
 public final class ReplayedEngines {
     private static final int BATCH = 1_024;
-    /** States are evaluated earlier if their windows of bars have this many numbers. */
+    /** A batch is evaluated early if its windows of bars hold more than this many numbers. */
     private static final int MAX_BAR_NUMBERS = 1 << 20;
 
     private static final BatchHeader HEADER = new BatchHeader(0, 0, 0, 0, 0, 0);
@@ -52,7 +52,7 @@ public final class ReplayedEngines {
     @SuppressWarnings("ArrayRecordComponent") // passes the array on and is never compared
     public record ClosedState(Instrument instrument, long[] record) {}
 
-    /** Has the inputs that the engines {@linkplain #barInputs need from the bars}. */
+    /** Supplies the inputs that the engines {@linkplain #barInputs need from the bars}. */
     @FunctionalInterface
     public interface BarSource {
         /** Writes the current value of each input of an instrument, from {@code at} on. */
@@ -82,7 +82,7 @@ public final class ReplayedEngines {
         flush();
     }
 
-    /** What these engines need from the bars beside records of this layout. */
+    /** The bar inputs that these engines need in addition to the columns of this layout. */
     public static List<BarInput> barInputs(List<BatchEngine> engines, StateLayout layout) {
         return engines.stream()
                 .flatMap(engine -> engine.barInputs(layout).stream())
@@ -105,7 +105,7 @@ public final class ReplayedEngines {
      */
     public void addTogether(List<ClosedState> states) {
         int time = StateField.TIME.ordinal();
-        // A close by time has the sequence of the last tick, so only its time tells their signals apart.
+        // A bar that closes by time repeats the last tick's sequence, so only the time tells their signals apart.
         boolean sameTime = size > 0
                 && states.stream()
                         .anyMatch(state -> state.record()[time] == records[(size - 1) * layout.stride() + time]);

@@ -13,8 +13,9 @@ import java.util.List;
  */
 public record EngineOffer(EngineVersion version, boolean ready, boolean compared, List<BarInput> barInputs) {
     /**
-     * This offer for a partition whose states bring these inputs. The version does not start without its own. Beside a
-     * running version it stays ready, so that the states need not wait for that one if it is broken.
+     * This offer as it applies to a partition whose states have these inputs. A version does not start until its inputs
+     * are present. If it replaces a running version, it still counts as ready, so that the states need not wait for the
+     * running one if that is broken.
      */
     public EngineOffer given(List<BarInput> present, List<EngineVersion> running) {
         boolean replaces = running.stream().anyMatch(other -> other.engine().equals(version.engine()));

@@ -202,7 +202,7 @@ public final class PythonModel implements Model {
         return Base64.getEncoder().encodeToString(bytes.array());
     }
 
-    /** After two failures in a row, calls fail at once for some time. So they leave the workers to other engines. */
+    /** After two failures in a row, calls fail at once for some time, which frees the workers for other engines. */
     private synchronized JsonObject call(String request) {
         if (clock.monotonicNanos() < pausedUntilNanos) {
             throw new IllegalStateException(failure);

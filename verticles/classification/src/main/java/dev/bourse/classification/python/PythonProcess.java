@@ -133,7 +133,7 @@ final class PythonProcess implements AutoCloseable {
                 new CompletableFuture<Boolean>().completeOnTimeout(true, limit.toMillis(), TimeUnit.MILLISECONDS);
         var _ = late.thenAccept(isLate -> {
             if (isLate) {
-                // Unlike the process, its handle leaves the standard input open, whose end would come before the stack.
+                // Process.destroy would also close the standard input, and Python would exit before printing its stack.
                 process.toHandle().destroy();
                 after(LAST_WORDS).execute(process::destroyForcibly);
             }

@@ -33,7 +33,7 @@ public final class EngineRegistry {
 
     private static final String ENGINES = "engines";
     private static final String STATUS = "engines:status";
-    /** Names a complete payload as the current version, and deletes the payloads after it. */
+    /** Makes a complete payload the current version, and deletes the payloads in the remaining keys. */
     private static final String PUT = CommandLog.APPEND + "redis.call('HSET', KEYS[1], ARGV[1], ARGV[2]) "
             + "redis.call('PERSIST', KEYS[2]) "
             + "for i = 3, #KEYS do redis.call('UNLINK', KEYS[i]) end";
@@ -182,7 +182,7 @@ public final class EngineRegistry {
                 .anyMatch(stored -> stored.sha256().equals(version.sha256()));
     }
 
-    /** Frees the memory of a payload that does not fit. After other failures, the chunks stay for the next attempt. */
+    /** Deletes the chunks if Redis is out of memory. After other failures, they stay for the next attempt. */
     private <T> Future<T> abandon(EngineVersion version, Throwable failure) {
         if (!(failure instanceof ErrorType error && error.is("OOM"))) {
             return Future.failedFuture(failure);

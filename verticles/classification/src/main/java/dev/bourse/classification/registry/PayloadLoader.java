@@ -66,7 +66,9 @@ public final class PayloadLoader {
         }
     }
 
-    /** A payload of the registry has lost its name. Programs are text, and models begin with a control character. */
+    /**
+     * A payload from the registry has no extension to go by. Programs are text, and models begin with a control byte.
+     */
     private boolean isProgram(String engine, Path file) throws IOException {
         if (!file.toString().endsWith(PayloadFolder.SUFFIX) || factories.knows(engine)) {
             return PythonModel.isSourceFile(file);
@@ -79,7 +81,7 @@ public final class PayloadLoader {
 
     private BatchEngine rules(String engine, Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
-            // The garbage collector ends the mapping after the engine.
+            // The garbage collector unmaps the file once the engine is unreachable.
             return new RuleEvaluator(
                     factories.create(
                             engine, channel.map(FileChannel.MapMode.READ_ONLY, 0, channel.size(), Arena.ofAuto())),

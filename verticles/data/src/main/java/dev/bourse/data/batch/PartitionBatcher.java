@@ -24,7 +24,8 @@ public final class PartitionBatcher {
     private final Map<Integer, Long> newestTrades = new HashMap<>();
     private long[] watermarks;
     /**
-     * Positions of the feeds before the first merged tick. A batch without the merged ticks must not have later ones.
+     * Positions of the feeds before the first merged tick. A batch without the merged ticks must not report later
+     * positions.
      */
     private Map<String, FeedPosition> heldPositions = Map.of();
 

@@ -234,7 +234,7 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
         }
     }
 
-    /** The shared listings may have finer ticks from the abandoned timeline. */
+    /** Removes from the shared listings any tick size changes that belong to the abandoned timeline. */
     @Override
     public void onTimelineBegan(TimelineBeganDecoder event) {
         for (ExchangeListing instrument : List.copyOf(listed.values())) {
@@ -268,7 +268,9 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
         }
     }
 
-    /** An output has at most one tick, so that of the buyer cancels, and that of the seller has the corrected trade. */
+    /**
+     * An output makes at most one tick, so the buyer's output cancels the trade, and the seller's has the correction.
+     */
     @Override
     public void onTradeAmended(TradeAmendedDecoder event) {
         boolean buy = event.side() == Side.BUY;

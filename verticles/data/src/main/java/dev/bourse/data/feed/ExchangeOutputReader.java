@@ -103,7 +103,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
         return missed.get();
     }
 
-    /** A first start takes the present, and has no use for years of old trades. */
+    /** Old outputs are needed only to continue from a position. A first start begins at the present. */
     @Override
     protected boolean keepsRecords() {
         Seek wanted = seek;

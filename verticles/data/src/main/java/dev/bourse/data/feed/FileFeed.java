@@ -197,7 +197,7 @@ public final class FileFeed implements Feed {
                 report.rejected());
     }
 
-    /** The reader names the options of {@code analyse}. */
+    /** Rewrites the options of {@code analyse} in a reader's message as the names of this feed's settings. */
     private static String asSettings(String message) {
         return message.replaceAll("(?<=[ (])--", "--" + FileOptions.PREFIX);
     }

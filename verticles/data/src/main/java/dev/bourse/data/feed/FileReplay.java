@@ -128,7 +128,7 @@ final class FileReplay {
                         () -> {
                             empty.clear();
                             while (!empty.isFull() && cursor.next(empty)) {
-                                // The block has the tick.
+                                // Nothing to do: next() has added the tick to the block.
                             }
                             return empty;
                         },
@@ -181,7 +181,7 @@ final class FileReplay {
             block = null;
             context.context().runOnContext(next -> afterBlock.run());
         }
-        // While the next tick is not due, the last millisecond is complete. That closes the bars which end with it.
+        // If the next tick is later, the current millisecond is complete, which closes the bars that end with it.
         boolean complete = index < current.size() && current.time(index) > time;
         long watermark = ended ? (time / MINUTE + 1) * MINUTE : time + (complete ? 1 : 0);
         after.keySet().forEach(partition -> context.intake().watermark(partition, watermark));

@@ -14,12 +14,12 @@ final class PendingRequests {
     private record Waiting(Awaited awaited, Promise<Boolean> answer) {}
 
     /**
-     * The sequences that a request waits for, of its vendor and of ticks without a sequence. The numbers of losses must
-     * not change in the meantime.
+     * The sequences that a request waits for: that of its vendor, and that of the local vendor, which numbers ticks
+     * without a sequence. If either count of losses changes in the meantime, the ticks count as lost.
      */
     record Awaited(
             Vendor vendor, long sequence, long losses, Vendor localVendor, long localSequence, long localLosses) {
-        /** All ticks up to now, without losses since these numbers. */
+        /** Waits for all ticks so far, given the counts of losses at the start of the request. */
         static Awaited of(Vendor vendor, long losses, Vendor localVendor, long localLosses) {
             return new Awaited(
                     vendor, vendor.lastSequence(), losses, localVendor, localVendor.lastSequence(), localLosses);

@@ -13,10 +13,10 @@ import org.jspecify.annotations.Nullable;
  * A WebSocket to a venue that connects again if it ends, fails or is silent. Runs on the context of the data verticle.
  */
 final class VenueConnection {
-    /** Checks for silence within one timeout. */
+    /** The number of checks for silence within one timeout. */
     private static final int CHECKS = 3;
 
-    /** A connection that has lasted for so many checks resets the pauses. */
+    /** A connection that has lasted for this many checks resets the backoff. */
     private static final int STABLE_CHECKS = 6;
 
     private final Vertx vertx;

@@ -170,7 +170,7 @@ final class VenueSession implements VenueConnection.Listener {
         try {
             events = feed.venue().read(listing, JsonValue.of(ExactJson.parse(bytes)));
         } catch (IllegalArgumentException | Problem invalid) {
-            // The message may have been a change of the book.
+            // Reconnects, because the message may have been a change of the book.
             feed.counters().count(RecordVerdict.MALFORMED, bytes.getBytes(), 0, bytes.length());
             connection.reconnect(String.valueOf(invalid.getMessage()));
             return;
@@ -232,7 +232,7 @@ final class VenueSession implements VenueConnection.Listener {
                 .get(feed.venue().tradesAfter(listing.symbol(), trades.lastId(), trades.lastTime()))
                 .onFailure(failure -> trades.fillFailed())
                 .map(page -> {
-                    // A page for another position would look like a gap in the history.
+                    // Ignores a page that an earlier term requested, because it would look like a gap in the history.
                     recovered.add(isOwner() && asked == term ? trades.fill(page) : 0);
                     return !trades.hasGap();
                 });

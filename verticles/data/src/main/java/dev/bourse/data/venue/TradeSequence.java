@@ -35,7 +35,7 @@ public final class TradeSequence {
     private long newestId;
     private int attempts;
 
-    /** Whether there may be trades from the time without a connection. */
+    /** Whether trades may have been missed while there was no connection. */
     private boolean unsure;
 
     /** Receives the gaps that are skipped. */
@@ -127,7 +127,7 @@ public final class TradeSequence {
         return added;
     }
 
-    /** The stream has reached this id. */
+    /** Records that the venue has a trade with this id. */
     void exists(long id) {
         unsure = false;
         newestId = Math.max(newestId, id);

@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * thread.
  */
 public final class VenueBook {
-    /** So many levels of each side are complete. */
+    /** The number of levels on each side that are known to be complete. */
     public static final int DEPTH = 100;
 
     /** Levels of each side in a requested snapshot. */
@@ -27,7 +27,7 @@ public final class VenueBook {
     private static final int MAX_LEVELS = 200_000;
     private static final int MAX_EARLY_CHANGES = 1_000;
 
-    /** A book that stays crossed for so many changes has a level that no longer exists. */
+    /** A book that stays crossed for this many changes has a level that no longer exists. */
     private static final int MAX_CROSSED = 100;
 
     private final Side bids = new Side(Comparator.reverseOrder());

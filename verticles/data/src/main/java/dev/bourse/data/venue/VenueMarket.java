@@ -165,7 +165,7 @@ public final class VenueMarket {
     /** Null if a number is out of range, which counts as a rejection. */
     private @Nullable LiveTick tick(long time, Level level, int flags) {
         if (time > latest.getAsLong()) {
-            // All further ticks would be late.
+            // A tick from the future would make all further ticks late.
             count(RecordVerdict.TIME_RANGE, instrument.symbol() + " at the time " + time);
             return null;
         }

@@ -113,7 +113,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         }
     }
 
-    /** Notes that the completed bars have changed, or that there is a further one. */
+    /** Notes that a completed bar has changed or was added. */
     final void completedBarsChanged() {
         revision++;
         if (indicators != null) {
@@ -143,7 +143,10 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         return indicators != null;
     }
 
-    /** The end of the newest bar if time ends it, and that is after {@code closedUntil}. Else the largest long. */
+    /**
+     * The end of the newest bar, if it is an open bar of time that ends after {@code closedUntil}. Otherwise
+     * {@code Long.MAX_VALUE}.
+     */
     final long nextClose(long closedUntil) {
         return size.isTime() && !open.isEmpty() && open.getLast().end > closedUntil
                 ? open.getLast().end

@@ -19,7 +19,7 @@ final class ClosedBars {
     private long newestStart;
     private long newestEnd;
     private long newestClose;
-    /** The marks of the bar that is being added, the latest in the lowest bit. */
+    /** One bit for each difference of the bar being added, set if it is not 0. The latest is the lowest bit. */
     private int newMarks;
 
     int size() {

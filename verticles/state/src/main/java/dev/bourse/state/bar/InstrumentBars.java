@@ -133,7 +133,7 @@ public final class InstrumentBars {
         }
     }
 
-    /** The next time at which a bar ends that engines see, or the largest long if there is no such bar. */
+    /** The next time at which one of the engines' bars ends, or {@code Long.MAX_VALUE} if there is none. */
     public long nextClose() {
         long next = Long.MAX_VALUE;
         for (BarSeries series : ofEngines) {

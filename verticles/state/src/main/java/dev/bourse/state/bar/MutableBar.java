@@ -60,7 +60,10 @@ final class MutableBar extends Ohlc {
         }
     }
 
-    /** Adds a trade to a closed bar. That has lost the times of its open and close, so the known trades decide them. */
+    /**
+     * Adds a trade to a closed bar. A closed bar no longer has the times of its open and close, so its prices are
+     * recomputed from the known trades if possible.
+     */
     void insert(ScaledTrade trade, KnownPrices known, long until) {
         add(trade.time(), trade.price(), trade.size(), trade.flags());
         Ohlc all = new Ohlc();

@@ -25,9 +25,7 @@ final class RequestedSeries {
         this.lines = new long[input.columns().size()];
     }
 
-    /**
-     * The rules of an input's series. A window keeps more than it shows, for bars without prices and cancelled ones.
-     */
+    /** The rules of an input's series. A window keeps spare bars, because some have no prices or are cancelled. */
     static BarRules rules(BarInput input) {
         BarRules none = BarRules.DEFAULT.only(List.of());
         return switch (input) {

@@ -31,7 +31,7 @@ final class TimeBars extends BarSeries {
         }
     }
 
-    /** The cancel before it may have removed the bar. */
+    /** Creates the bar if it is missing, because the cancel before this correction may have removed it. */
     @Override
     void insert(ScaledTrade trade, KnownPrices keptTrades) {
         long time = trade.time();
@@ -65,7 +65,7 @@ final class TimeBars extends BarSeries {
             return false;
         }
         for (MutableBar part : bars) {
-            // A bar would be wrong without its first parts.
+            // Skips a bar whose first parts were evicted, because it would be wrong.
             MutableBar bar = intervals.start(part.start) * 1_000 < parts.keptFrom() ? null : barAt(part.start);
             if (bar != null) {
                 bar.merge(part);

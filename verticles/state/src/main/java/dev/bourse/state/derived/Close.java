@@ -18,7 +18,7 @@ public record Close(String symbol, long end, long last, long base, int decimals)
         return BigDecimal.valueOf(last, decimals);
     }
 
-    /** The return since the previous close, rounded towards 0. There is none unless that is positive. */
+    /** The return since the previous close, rounded towards 0. Empty unless that close is positive. */
     Optional<BigDecimal> sessionReturn() {
         BigDecimal from = BigDecimal.valueOf(base, decimals);
         return base > 0

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * quotes allocate nothing once the rings have grown. Used by one thread.
  */
 public final class InstrumentState {
-    /** A derived topic that has no value so long after an interval has not changed in it. */
+    /** If a derived topic has no value this long after an interval, it counts as unchanged in that interval. */
     public static final long TOPIC_MILLIS = 2_000;
 
     /** The year 10000. */
@@ -202,8 +202,8 @@ public final class InstrumentState {
     }
 
     /**
-     * Notes how far the newest tick was behind the watermark when it came, as those of a delayed feed are. The ticks of
-     * a derived topic always follow the watermark, so its bar waits a fixed time for the last one.
+     * Records how far the newest tick was behind the watermark on arrival, as with a delayed feed. The ticks of a
+     * derived topic always come after the watermark, so its bar waits a fixed time for the last one.
      */
     public void arrivedAt(long watermark) {
         if (derived) {
@@ -213,12 +213,12 @@ public final class InstrumentState {
         }
     }
 
-    /** By so many milliseconds the time of this instrument follows the watermark. */
+    /** The milliseconds by which this instrument lags behind the watermark. */
     public long delay() {
         return delay;
     }
 
-    /** The watermark at which the next bar closes that engines see, or the largest long if there is none. */
+    /** The watermark at which the next of the engines' bars closes, or {@code Long.MAX_VALUE} if there is none. */
     public long closingWatermark() {
         long end = bars.nextClose();
         return end > Long.MAX_VALUE - delay ? Long.MAX_VALUE : end + delay;
@@ -325,7 +325,10 @@ public final class InstrumentState {
         return quotes;
     }
 
-    /** A trade that is no longer kept is taken as the cancel describes it, if its bars can contain it. */
+    /**
+     * Applies a cancel. If the trade is no longer kept, the cancel's own values are used, provided that the bars can
+     * contain such a trade.
+     */
     private TickOutcome cancel(ScaledTrade described) {
         assert !barsOnly : "a cancel needs the kept trades";
         Optional<ScaledTrade> kept = trades.find(described);
@@ -379,7 +382,10 @@ public final class InstrumentState {
         }
     }
 
-    /** A formula may restart with each session, so the close of a topic is meaningless. The index starts at 1000. */
+    /**
+     * The previous close of a derived topic: 1000 for the index, and none for others, since a formula may restart with
+     * each session.
+     */
     private long baseOfTopic() {
         return instrument.symbol().equals(Instrument.INDEX) && DataVersion.ofCluster() >= 3
                 ? INDEX_BASE * Decimals.power(scale().price())

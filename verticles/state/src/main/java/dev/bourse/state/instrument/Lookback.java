@@ -7,8 +7,8 @@ import java.util.Arrays;
 
 /**
  * Maximum, minimum, mean and deviation of the {@code length} prices before the newest one, in the order of the ring.
- * Sums are exact. Prices are counted off in blocks of {@code length}, so the window is the end of the last whole block
- * and the start of the next one. The extremes of each end are found once, when a block is whole. So a tick costs the
+ * Sums are exact. Prices are counted off in blocks of {@code length}, so the window is a suffix of the last whole block
+ * and a prefix of the next one. The extremes of each suffix are found once, when a block is whole. So a tick costs the
  * same for any length on average, and needs no branch that depends on its price. Used by one thread.
  */
 final class Lookback {
@@ -17,10 +17,10 @@ final class Lookback {
     private final WideSum sum = new WideSum();
     private int count;
 
-    /** For each end of the last whole block, the places of its maximum and its minimum in the block. */
+    /** For each suffix of the last whole block, the positions of its maximum and its minimum in the block. */
     private char[] places = {};
 
-    /** The prices since that block: their number and extremes. */
+    /** The number of prices since the last whole block, and their extremes. */
     private int started;
 
     private long startHigh;

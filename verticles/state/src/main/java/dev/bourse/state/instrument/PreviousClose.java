@@ -16,7 +16,7 @@ final class PreviousClose {
     private final Ohlc prices = new Ohlc();
     private long start;
     private long dividends;
-    /** The dividends after the last price, which still contains them. */
+    /** The dividends since the last price. They are not subtracted yet, because that price still includes them. */
     private long newDividends;
 
     /** The price, or {@link StateField#ABSENT} in the first session. */
@@ -47,7 +47,7 @@ final class PreviousClose {
         }
     }
 
-    /** Notes a dividend. It lowers the close with the next price, so that it never looks like a move. */
+    /** Records a dividend. It lowers the previous close only at the next price, so that it never looks like a move. */
     void dividend(long amount) {
         newDividends = Math.min(Instrument.MAX_PRICE, newDividends + amount);
     }

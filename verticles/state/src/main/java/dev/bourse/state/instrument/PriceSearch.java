@@ -36,8 +36,8 @@ public final class PriceSearch {
     }
 
     /**
-     * The first price at a level or beyond it. The last price always counts, unless it is older than the one that was
-     * the last just before {@code start}.
+     * The first price at a level or beyond it. The last price always counts, unless it is more than a millisecond older
+     * than {@code start}.
      *
      * @param start earlier prices do not count
      * @param from earlier prices were searched before

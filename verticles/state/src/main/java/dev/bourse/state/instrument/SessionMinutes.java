@@ -12,7 +12,7 @@ import dev.bourse.state.bar.ScaledTrade;
  */
 final class SessionMinutes {
     private static final long MINUTE = 60_000;
-    /** With fewer minutes, no volume is the usual one. */
+    /** The relative volume needs at least this many earlier minutes to compare with. */
     private static final int USUAL_MINUTES = 3;
     /** 100 % in the units of the column. */
     private static final double WHOLE = 1e6;

@@ -22,7 +22,9 @@ final class TickRing {
 
     private final int capacity;
     private final PackedRing ring = new PackedRing(COLUMNS);
-    /** The prices of the dropped ticks in the minute of the newest one. They complete that minute after a cancel. */
+    /**
+     * The prices of the dropped ticks in the minute of the newest dropped one, to recompute that minute after a cancel.
+     */
     private final Ohlc dropped = new Ohlc();
 
     private long droppedMinute = -MINUTE;

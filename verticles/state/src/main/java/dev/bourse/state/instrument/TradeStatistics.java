@@ -46,7 +46,10 @@ final class TradeStatistics implements KnownPrices {
         return session;
     }
 
-    /** Adds a trade. Returns whether its price is the last price now. Of a bar, only the close counts as a trade. */
+    /**
+     * Adds a trade. Returns whether its price is the last price now. For a bar from a file, only the close counts as a
+     * trade.
+     */
     boolean add(long time, long price, long size, int flags) {
         session.add(calendar, time, price, size, flags);
         if (TickFlags.isBarPart(flags)) {
@@ -123,7 +126,7 @@ final class TradeStatistics implements KnownPrices {
         return ringOf(trade.flags()).hasDropped(trade.time());
     }
 
-    /** Removes a trade from all but the session. */
+    /** Removes a trade from the rings and the averages, but not from the session. */
     void remove(ScaledTrade trade) {
         ringOf(trade.flags()).remove(trade);
         if (TickFlags.setsLast(trade.flags())) {

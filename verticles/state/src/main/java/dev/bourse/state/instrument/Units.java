@@ -53,7 +53,7 @@ final class Units {
         return packed;
     }
 
-    /** The units of an average in a unit of price. */
+    /** The factor from units of prices to the finer units of averages. */
     long fine() {
         return fine;
     }

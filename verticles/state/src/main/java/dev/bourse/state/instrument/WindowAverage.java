@@ -51,7 +51,7 @@ final class WindowAverage {
     void add(long time, long price) {
         if (time >= newestFrom + width) {
             boolean nextBucket = totalCount > 0 && time < newestFrom + 2 * width;
-            advance(nextBucket ? newestBucket + 1 : Math.floorDiv(time, width)); // avoided above, since it is slow
+            advance(nextBucket ? newestBucket + 1 : Math.floorDiv(time, width)); // a division is slow
         } else if (time < newestFrom) {
             addLate(Math.floorDiv(time, width), price);
             return;

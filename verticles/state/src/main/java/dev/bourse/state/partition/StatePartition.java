@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The states of one partition's instruments. Used by one thread, except for {@link #counts()}. */
 public final class StatePartition {
-    /** After a second without a batch, data sends an empty one. So many of them are the wait for a derived topic. */
+    /** The wait for a derived topic, counted in the empty batches that data sends after each idle second. */
     private static final int TOPIC_HEARTBEATS = (int) (InstrumentState.TOPIC_MILLIS / 1_000);
 
     private final int partition;
@@ -50,7 +50,7 @@ public final class StatePartition {
     /** The batches in a row that had neither ticks nor a higher watermark, up to {@link #TOPIC_HEARTBEATS}. */
     private int idleBatches;
 
-    /** No such bar closes before this watermark, unless time stands still. */
+    /** None of the engines' bars closes before this watermark, unless the watermark has stopped. */
     private long nextClose;
 
     private int size;

@@ -26,7 +26,7 @@ final class WebSocketTransport implements Transport {
     WebSocketTransport(ServerWebSocket socket, HttpConnection connection) {
         this.socket = socket;
         this.channel = ((ConnectionBase) connection).channel();
-        // Also behind the timer for idle connections, which listens to each write. Acknowledgements reset it.
+        // Writes also bypass the idle timer, which would handle each one. The browser's acknowledgements reset it.
         this.behindEncoder = channel.pipeline().context(IdleStateHandler.class);
     }
 

@@ -73,7 +73,7 @@ public final class Chart {
                 .toList();
     }
 
-    /** Whether the bars of a version that a client has are no longer valid. */
+    /** Whether the chart has restarted since a client's version, so that the client's bars are no longer valid. */
     public boolean restartedAfter(long seen) {
         return seen >= 0 && seen < restartVersion;
     }

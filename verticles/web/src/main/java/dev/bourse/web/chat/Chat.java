@@ -130,7 +130,8 @@ final class Chat {
                     .isPresent();
             if (!queue.room().equals(Room.FLOOR)
                     && (idle || queue.room().members().isEmpty())) {
-                // The newest message goes in a later call than the others, which name former members.
+                // The newest message is deleted last, by a later call, because the older ones still list former
+                // members.
                 List<String> keys = queue.keys();
                 keys.subList(0, Math.max(1, keys.size() - 1)).forEach(cache::remove);
             }

@@ -22,7 +22,7 @@ public record MarketSummary(
 
     private static final long UNCHANGED = 100_000;
 
-    /** The formula of {@link Instrument#INDEX} with the newest prices, in 1/100. That topic has a value a minute. */
+    /** The value of {@link Instrument#INDEX} at the newest prices, in 1/100. The topic itself changes once a minute. */
     public record Index(long level) {
         /** The index is 1000 when all instruments are at their previous close. */
         public long change() {

@@ -23,7 +23,7 @@ public enum RowColumn {
     LOW(StateField.SESSION_LOW),
     /** Volume of the session. */
     VOLUME(StateField.SESSION_VOLUME),
-    /** Number of ticks in the session. */
+    /** Number of trades in the session. */
     TRADES(StateField.SESSION_TRADES),
     /** The decimals of the other columns. */
     DECIMALS(StateField.DECIMALS);

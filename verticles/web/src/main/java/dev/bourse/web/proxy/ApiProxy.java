@@ -46,7 +46,10 @@ public final class ApiProxy {
     private static final int CONNECT_TIMEOUT_MILLIS = 2_000;
     private static final long RESPONSE_TIMEOUT_MILLIS = 30_000;
 
-    /** The gateway's default for the largest body. It refuses a longer one at once, or has a share for its call. */
+    /**
+     * Bodies up to this size are read completely before they are forwarded. It is the gateway's default limit: the
+     * gateway refuses a longer body at once, or limits such calls by a share.
+     */
     private static final int COLLECTED_BYTES = 16_384;
 
     /** Shorter than the time after which any group closes an idle connection. */
@@ -57,7 +60,7 @@ public final class ApiProxy {
     /** Headers by which a client could claim a false address, host name or protocol. */
     private static final Pattern FORWARDED = Pattern.compile("(?i)forwarded|x-forwarded-.*|x-real-ip");
 
-    /** In the context of a call, once it has a connection to its group. */
+    /** A key in the context of a call, set once the call has a connection to its group. */
     private static final String SENT = "sent";
 
     private final Upstreams upstreams;
@@ -139,7 +142,8 @@ public final class ApiProxy {
                     .filter(FORWARDED.asMatchPredicate())
                     .forEach(headers::remove);
             headers.set("X-Forwarded-For", connection.client().toString());
-            // Connection names the headers that a proxy drops, and could name the one above.
+            // The Connection header lists headers for a proxy to drop, so a client could use it to drop
+            // X-Forwarded-For.
             headers.remove(HttpHeaders.CONNECTION);
             if (context.isWebSocket()) {
                 headers.set(HttpHeaders.CONNECTION, HttpHeaders.UPGRADE);
@@ -237,7 +241,10 @@ public final class ApiProxy {
             return context.isWebSocket() && response.getStatusCode() == 101 ? join(context) : response.send();
         }
 
-        /** Status 503 means that nothing was done, so the client would send an order again that may have arrived. */
+        /**
+         * The error for a call without an answer. Status 503 promises that nothing was done, so it is not used if the
+         * call may have changed something. The client would otherwise send an order twice.
+         */
         private Problem unanswered(ProxyContext context) {
             return isSafe(context) || context.get(SENT, Boolean.class) == null
                     ? Problem.of(ErrorCode.UNAVAILABLE, "The group " + group + " does not answer")

@@ -71,7 +71,7 @@ public final class AnalysisApi {
     /** Number of an instrument's signals that are searched for the newest one of each engine. */
     private static final int SIGNALS_OF_STATE = 200;
 
-    /** The number of addresses that it takes to use up the queries to other groups. */
+    /** One address may use at most 1/PARTS of the queries to other groups. */
     private static final int PARTS = 4;
     /** Explanations share the engines with the live market, so only a few run at a time. */
     private static final FairPool.Shares EXPLANATIONS = FairPool.Shares.inParts(8, PARTS);

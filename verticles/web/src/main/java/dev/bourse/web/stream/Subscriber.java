@@ -77,7 +77,7 @@ final class Subscriber {
         }
     }
 
-    /** Sends the signals since the last call. Returns the number of those that left the log before. */
+    /** Sends the signals since the last call. Returns how many were missed because they had left the log. */
     long sendSignals(StreamDocuments documents) {
         if (patterns(Channel.SIGNALS).isEmpty() || connection.isFull()) {
             return 0;

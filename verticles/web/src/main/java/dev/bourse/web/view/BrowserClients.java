@@ -46,9 +46,9 @@ public final class BrowserClients {
      * Different sorted lists of all clients. Each is sorted again and again, on the thread that also forwards orders.
      */
     private static final int MAX_SORTS = 2_000;
-    /** The number of addresses that it takes to use up the sorted lists. */
+    /** One address may use at most a tenth of the sorted lists. */
     private static final int PARTS_OF_SORTS = 10;
-    /** The number of addresses that it takes to use up the charts. */
+    /** One address may use at most a quarter of the charts. */
     private static final int PARTS_OF_CHARTS = 4;
 
     private final MarketView market;

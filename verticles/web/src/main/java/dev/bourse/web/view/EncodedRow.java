@@ -33,7 +33,9 @@ final class EncodedRow {
         }
     }
 
-    /** Writes the row for a client that has its values as they were at a version of the market, or none for 0. */
+    /**
+     * Writes the row as far as it has changed since the market version that the client has seen, which is 0 for none.
+     */
     void write(JsonWriter out, long seen) {
         int end = dayVersion > seen ? endOfDay : signalVersion > seen ? endOfSignal : endOfTick;
         out.begin('[').encoded(json, end).end(']');

@@ -68,7 +68,7 @@ final class JsonWriter {
         return separate().append(value == null ? "null" : value.toPlainString());
     }
 
-    /** Writes a number, or null for {@link StateField#ABSENT}. The usual ones leave no garbage. */
+    /** Writes a number, or null for {@link StateField#ABSENT}. Only negative numbers allocate memory. */
     JsonWriter number(long value) {
         separate();
         if (value < 0) {

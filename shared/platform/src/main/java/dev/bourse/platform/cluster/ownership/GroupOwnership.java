@@ -142,7 +142,7 @@ public final class GroupOwnership {
     private void verified(int partition, long epoch, @Nullable Lease lease) {
         Long now = held.get(partition);
         if (now != null && now == epoch && (lease == null || !lease.isHeldBy(node, epoch))) {
-            // Even an older lease lets another process acquire the partition.
+            // Any lease that is not ours, even an older one, lets another process acquire the partition.
             leaseChanged(partition, new Lease(Long.MAX_VALUE, Lease.NO_OWNER));
         }
     }
@@ -224,7 +224,10 @@ public final class GroupOwnership {
                 });
     }
 
-    /** The returned lease would start the next attempt at once, which only helps if the epoch was too low. */
+    /**
+     * Waits before the next attempt, which the returned lease would start at once. After a rejected epoch it does not
+     * wait, because a higher epoch solves that.
+     */
     private Future<Void> beforeRetry(int partition, Throwable failure) {
         if (failure instanceof ReplayLog.Fenced fenced) {
             fences.put(partition, fenced.successor());
@@ -234,14 +237,15 @@ public final class GroupOwnership {
     }
 
     /**
-     * Logs and checkpoints can know a higher epoch than the lease, which is lost when all processes end, and whose last
-     * change can be lost with one. The time of day is above that epoch only if no clock has been ahead.
+     * The lowest epoch for a new lease. Logs and checkpoints can know a higher epoch than the lease does, because the
+     * lease is lost when all processes end, and its last change can be lost when one dies. The time of day alone is
+     * high enough only if no clock has ever been ahead.
      */
     private long minEpoch(int partition) {
         Lease lease = knownLeases.get(key(group, partition));
         long known = Math.max(lease == null ? 0 : lease.epoch(), fences.getOrDefault(partition, 0L));
         long now = clock.millis();
-        // Far from the clock, a fixed step would repeat: the owner whose change was lost would have the same epoch.
+        // If epochs are far ahead of the clock, a random step avoids the epoch of an owner whose change was lost.
         return Math.max(
                 now, known + 1 + (known > now + EPOCH_STEP ? Jitter.random().nextInt(EPOCH_STEP) : 0));
     }

@@ -128,7 +128,7 @@ public final class DiskMap implements MapStore<Object, Object> {
         return List.copyOf(entries.keySet());
     }
 
-    /** Writes all entries again, with those whose change could not be written. */
+    /** Writes all entries again, including those whose last change could not be written. */
     public synchronized void rewrite() throws IOException {
         file.replace(current());
         records = entries.size();
@@ -141,7 +141,7 @@ public final class DiskMap implements MapStore<Object, Object> {
                 rewrite();
             }
         } catch (IOException failure) {
-            // The next change writes all entries, and so this one.
+            // Forces a full rewrite at the next change, which then includes this one.
             records = Integer.MAX_VALUE / 2;
             throw new UncheckedIOException(failure);
         }

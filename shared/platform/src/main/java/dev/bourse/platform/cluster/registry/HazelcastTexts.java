@@ -15,7 +15,7 @@ public final class HazelcastTexts implements SharedTexts {
     private static final long CHECK_MILLIS = 2_000;
 
     /**
-     * Events are lost without a sign if a member dies. So the map is loaded again after so many checks, or if its size
+     * Events can be lost silently if a member dies. So the map is loaded again after this many checks, or if its size
      * differs.
      */
     private static final int RELOAD_CHECKS = 30;

@@ -41,7 +41,10 @@ final class CopiedReplayLog implements ReplayLog {
             clusterBytes = log.head().bytes();
         }
 
-        /** Another process trims the log. With the same size, the copy drops the same entries. */
+        /**
+         * Appends to the copy. Another process trims the cluster's log, so the copy is limited to that log's size,
+         * which drops the same entries.
+         */
         AppendResult append(List<LogEntry> entries, Optional<LogMark> mark) throws IOException {
             long added = entries.stream().mapToLong(LogEntry::bytes).sum();
             return log.append(epoch, entries, mark, clusterBytes + added, Overflow.DROP_OLDEST);

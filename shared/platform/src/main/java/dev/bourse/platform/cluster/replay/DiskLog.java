@@ -39,7 +39,7 @@ public final class DiskLog implements Closeable {
         written = log.head().last();
     }
 
-    /** Writes a log to a file, in place of what that had. */
+    /** Writes a log to a file, replacing its content. */
     DiskLog(Path path, PartitionLog whole) throws IOException {
         log = whole;
         file = RecordFile.create(path, records());

@@ -31,7 +31,7 @@ public final class LogSerializers {
         addRecord(config, 5, Checkpoints.class);
     }
 
-    /** The form of a log with readers begins with an empty array, which no log is. */
+    /** A log with readers is preceded by an empty array as a marker, since no saved log is empty. */
     private static PartitionLog transferLog(Snapshot snapshot, @Nullable PartitionLog log) {
         byte[] saved = log == null ? null : log.toBytes();
         byte[] first = snapshot.value("log", byte[].class, log != null && log.hasReaders() ? new byte[0] : saved);

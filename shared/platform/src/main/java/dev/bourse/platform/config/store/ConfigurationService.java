@@ -167,7 +167,7 @@ public final class ConfigurationService {
         return after;
     }
 
-    /** Another user was faster. */
+    /** Repeats a change after another user has changed the configuration first. */
     private Future<ChangeResult> again(
             Map<String, Optional<String>> changes, Author author, OptionalLong expected, int tries) {
         return tries > 0
@@ -197,7 +197,7 @@ public final class ConfigurationService {
         return value.flatMap(text -> SharedSettings.refusal(key, text));
     }
 
-    /** The running processes know best. This process speaks for groups that do not run. */
+    /** The faults that the running processes report. This process's review is added if they do not know all keys. */
     private static List<String> faults(
             List<Reviews.Answer> answers, SettingsReview own, Set<String> changed, Set<String> set) {
         Set<String> faults = new LinkedHashSet<>();

@@ -38,9 +38,7 @@ import org.slf4j.LoggerFactory;
 public final class ProcessConfiguration {
     private static final Logger LOG = LoggerFactory.getLogger(ProcessConfiguration.class);
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
-    /**
-     * The start waits for Redis for 40 turns of 50 ms. On a busy machine each turn takes longer, and the answer too.
-     */
+    /** The start polls Redis 40 times at intervals of 50 ms, so that it waits longer on a busy machine. */
     private static final long TURN_MILLIS = 50;
 
     private static final int TURNS = 40;

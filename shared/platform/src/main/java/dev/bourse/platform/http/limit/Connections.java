@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
  * @param <C> type of the connections, with {@code equals} and {@code hashCode}
  */
 public final class Connections<C> {
-    /** Users keep their connections as long as anonymous callers hold more than this part of the table. */
+    /** Users keep their connections as long as anonymous callers hold more than 1/8 of the table. */
     private static final int PART_OF_STRANGERS = 8;
 
     private final int capacity;

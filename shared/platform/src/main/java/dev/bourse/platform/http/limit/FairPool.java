@@ -80,8 +80,8 @@ public final class FairPool {
     }
 
     /**
-     * As {@link #take(Address, Object)}, for a verified user. The verified users of an address have a share beside that
-     * of its other callers, for a pool so small that a few parties could fill it.
+     * As {@link #take(Address, Object)}, for a verified user. The verified users of an address share a quota that is
+     * separate from that of its other callers. Use it for a pool so small that a few parties could fill it.
      */
     public Place takeVerified(Address address, String user) {
         assert !hasQueue() : "the caller could not tell when its turn has come";

@@ -74,7 +74,7 @@ public final class TokenBuckets<K> {
         }
     }
 
-    /** What the last request of the key has left. */
+    /** The quota that remains after the key's last request. */
     public Quota quota(K key, long nowNanos) {
         return bucket(key, nowNanos).quota();
     }

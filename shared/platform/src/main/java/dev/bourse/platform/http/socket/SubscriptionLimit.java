@@ -11,7 +11,7 @@ import java.util.List;
  * @param max subscriptions of any kind
  */
 public record SubscriptionLimit(int max) {
-    /** Each of these costs time and memory for every instrument, and needs no login. */
+    /** Each wildcard subscription costs time and memory for every instrument, and needs no login. */
     static final int MAX_WILDCARDS = 16;
 
     /** @throws Problem if a connection with the present subscriptions may not add this one */
