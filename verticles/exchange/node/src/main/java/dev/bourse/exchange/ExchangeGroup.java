@@ -112,7 +112,10 @@ public final class ExchangeGroup implements Group {
                 });
     }
 
-    /** A forgotten market file must not replace the trading hours of a real market by those of a simulated one. */
+    /**
+     * Returns false if the journal is of another kind of market than the settings. A leftover market file must not
+     * replace a real market's trading hours with a simulated one's.
+     */
     private boolean isMeant(MarketOptions market, SequencerNode node, NodeOptions options) {
         Flag simulated = node.counts().simulated();
         boolean other = market.simulated()

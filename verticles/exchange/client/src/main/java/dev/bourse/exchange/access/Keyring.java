@@ -125,7 +125,10 @@ public final class Keyring {
         return mac.doFinal(bytes);
     }
 
-    /** Returns an HMAC-SHA256 for connections between nodes. Its key is derived from a secret, and serves only that. */
+    /**
+     * Returns an HMAC-SHA256 for connections between nodes. Its key is derived from a secret, and is used for nothing
+     * else.
+     */
     public Mac betweenNodes(ProcessRole role) {
         return mac(new SecretKeySpec(sign(role, Purpose.BETWEEN_NODES, new byte[0]), ALGORITHM));
     }

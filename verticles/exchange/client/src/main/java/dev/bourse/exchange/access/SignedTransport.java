@@ -72,7 +72,7 @@ public final class SignedTransport {
 
     private Set<ProcessRole> admitted(int port) {
         if (ingressPort < 0) {
-            // A node signs with all secrets, so a client can verify it with its own.
+            // A node signs with all secrets, so a client can verify the node's stream with the one secret that it has.
             return EnumSet.of(ProcessRole.GATEWAY, ProcessRole.READER);
         }
         if (port == ingressPort) {

@@ -110,7 +110,7 @@ public final class MarketBook {
         return orders.containsKey(orderId);
     }
 
-    /** Counts the prices in ticks that are finer by a factor. */
+    /** Multiplies all prices by the factor by which the ticks have become finer. */
     public void refine(long factor) {
         orders.values().forEach(order -> order.price *= factor);
         for (boolean buy : SIDES) {

@@ -32,7 +32,7 @@ public record TickSizes(BigDecimal unit, TickTable grid) {
         return grid.ranges().size() > 1;
     }
 
-    /** The fields {@code from} and {@code tickSize} of each range. There is none if every tick is allowed. */
+    /** Returns a row with {@code from} and {@code tickSize} for each range. Empty if every tick is allowed. */
     public List<Map<String, Object>> table() {
         return grid.ranges().stream().map(this::row).toList();
     }

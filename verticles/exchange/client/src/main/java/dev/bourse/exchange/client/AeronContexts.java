@@ -7,13 +7,13 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 
 /**
- * The beginning of each configuration of a media driver or its client. By itself, Aeron measures some timeouts by the
- * time of day, and a client ends the JVM after one of them. With these it uses the {@link RunningTime}.
+ * Base configurations for media drivers and their clients, which measure timeouts by the {@link RunningTime}. By
+ * default, Aeron measures some timeouts by the time of day, and a client ends the JVM when one of them expires.
  */
 public final class AeronContexts {
     /**
-     * A client cannot die without its driver, because they share a process. The clients that Aeron Cluster makes for
-     * itself count pauses in this timeout, whatever clock they are given.
+     * Practically infinite: a client cannot die without its driver, because they share a process. The clients that
+     * Aeron Cluster creates for itself count process pauses towards this timeout, whatever clock they are given.
      */
     private static final long CLIENT_TIMEOUT_NANOS = TimeUnit.DAYS.toNanos(3_650);
 

@@ -92,7 +92,7 @@ final class CommandWindow {
         return clientId;
     }
 
-    /** Returns the id of the timeline on which alone the commands may be applied, or 0 for any. */
+    /** Returns the id of the only timeline on which the commands may be applied, or 0 for any. */
     long timeline() {
         return timeline;
     }

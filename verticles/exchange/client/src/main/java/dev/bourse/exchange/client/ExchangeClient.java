@@ -40,7 +40,7 @@ public final class ExchangeClient implements AutoCloseable {
     private final Loop loop = new Loop();
     private final Runnable leave;
     private final Runnable stop;
-    /** A larger group might never fit into the window. */
+    /** Maximum number of commands in a group. A larger group might never fit into the window. */
     private final int maxTogether;
 
     private final AtomicLong pushedBack = new AtomicLong();
@@ -58,7 +58,7 @@ public final class ExchangeClient implements AutoCloseable {
                 options.transport(aeron), options, queueBytes, listener, ClientRuntime.SYSTEM, Wakeups.of(aeron));
     }
 
-    /** Starts a client that reaches the leader in any way. */
+    /** Starts a client that reaches the leader through the given transport. */
     public static ExchangeClient start(
             SequencerTransport transport,
             ClientOptions options,

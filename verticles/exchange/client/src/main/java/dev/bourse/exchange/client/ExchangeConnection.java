@@ -100,7 +100,7 @@ public final class ExchangeConnection implements AutoCloseable {
                 List.of(OutputSource.local(keys)));
     }
 
-    /** Connects a part of this process that may send commands. A process can have several such connections. */
+    /** Opens a connection with a gateway's role for one component of this process. A process can have several. */
     public static ExchangeConnection remotePart(
             ExchangeAddress address, String group, Duration answerTimeout, Consumer<Throwable> errors) {
         return remote(address, ProcessRole.GATEWAY, ClientFolders.create(group), answerTimeout, errors);

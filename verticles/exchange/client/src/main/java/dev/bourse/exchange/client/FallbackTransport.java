@@ -61,7 +61,8 @@ public final class FallbackTransport implements SequencerTransport {
         }
         if (relayConnecting && connectRelay(messages, now)) {
             LOG.warn("the leader, node {}, does not answer directly, so node {} relays", relay().leader(), node);
-            // The leader refuses a client's older session, so the next direct one must begin after this one.
+            // The leader refuses a client's older session, so the next direct session must be newer than the relayed
+            // one.
             direct.disconnect();
             directAt = now + RETRY_NANOS;
             used = relay();
@@ -103,7 +104,7 @@ public final class FallbackTransport implements SequencerTransport {
         int leader = leader();
         direct.disconnect();
         relay().disconnect();
-        // The node that has just failed this client is the last one to be asked.
+        // Start with the next node, so that the node that has just failed is tried last.
         if (used != null) {
             node = ((isDirect() ? leader : node) + 1) % relays.size();
         }

@@ -29,8 +29,8 @@ import org.slf4j.LoggerFactory;
  * for each such client, and passes batches and answers on unchanged. It stores nothing: after any fault it closes the
  * stream, and the client sends again.
  *
- * <p>It listens on the node's port for commands, which only admits the secret of a gateway. It idles by itself, because
- * it has no client on most days.
+ * <p>It listens on the node's port for commands, which only admits the secret of a gateway. It has its own idle
+ * strategy, because it usually has no client.
  */
 public final class Relay implements Agent, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Relay.class);
@@ -38,7 +38,10 @@ public final class Relay implements Agent, AutoCloseable {
     private static final int FRAGMENTS = 32;
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
-    /** More than one poll of a session can bring, so that a slow client holds up the leader's answers to it. */
+    /**
+     * Free bytes that the stream to a client must have before its session is polled. This is more than one poll can
+     * deliver, so a slow client applies back-pressure to the leader's answers.
+     */
     private static final int ROOM = 64 << 10;
 
     private final Aeron aeron;

@@ -12,7 +12,7 @@ import org.agrona.concurrent.NanoClock;
  * for dead, although none of them was late. Thread-safe.
  */
 public final class RunningTime implements NanoClock, EpochClock {
-    /** So much of each pause counts: enough for an election, but much less than the timeouts inside a process. */
+    /** The part of each pause that is counted: enough for an election, but far below the timeouts inside a process. */
     static final long COUNTED_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private static final long STEP_NANOS = TimeUnit.MILLISECONDS.toNanos(250);

@@ -54,7 +54,7 @@ public final class SequencerSession implements AutoCloseable {
         this(options.transport(aeron), options, listener, ClientRuntime.SYSTEM);
     }
 
-    /** Creates a client that reaches the leader in any way. */
+    /** Creates a client that reaches the leader through the given transport. */
     public SequencerSession(
             SequencerTransport transport, ClientOptions options, AnswerListener listener, ClientRuntime runtime) {
         this.transport = transport;

@@ -3,8 +3,8 @@ package dev.bourse.exchange.client;
 import org.agrona.DirectBuffer;
 
 /**
- * The way of a {@link SequencerSession} to the leader, with one session at a time. Messages keep their order, and any
- * of them can be lost when the leader changes or the session ends. No method blocks. Methods report a broken connection
+ * Connects a {@link SequencerSession} to the leader, with one session at a time. Messages keep their order, and any of
+ * them can be lost when the leader changes or the session ends. No method blocks. Methods report a broken connection
  * with an {@link io.aeron.exceptions.AeronException}. Used by one thread.
  */
 public interface SequencerTransport {

@@ -46,7 +46,10 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     /** Maximum time for queries between two polls for outputs, unless a single query takes longer. */
     private static final long QUERY_NANOS = TimeUnit.MILLISECONDS.toNanos(1);
 
-    /** The cause of an error may pass, as a full disk does. If it stays, each attempt replays all outputs in vain. */
+    /**
+     * Pause before the first restart after an error. The cause may be temporary, such as a full disk. If it is not,
+     * each attempt replays all outputs in vain.
+     */
     private static final long FIRST_RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final long LAST_RETRY_NANOS = TimeUnit.HOURS.toNanos(1);
@@ -210,7 +213,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         return runtime.nanoTime();
     }
 
-    /** Returns the start of a model without a snapshot. This method and those below run on the model's thread. */
+    /** Returns where a model starts if it has no snapshot. This method and those below run on the model's thread. */
     protected ModelStart first() {
         return ModelStart.first();
     }
@@ -276,8 +279,8 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     }
 
     /**
-     * Returns the time until {@link #update} or {@link #work} is due without a new output. They come 20 times a second
-     * anyway.
+     * Returns the time until {@link #update} or {@link #work} is due without a new output. Both are called 20 times a
+     * second anyway.
      */
     protected long dueInNanos() {
         return Long.MAX_VALUE;
@@ -400,7 +403,8 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         }
 
         /**
-         * If the exchange's time is behind this clock, the present shows in outputs that come as fast as time passes.
+         * Returns whether the log's time advances as fast as this clock. That shows that the model has caught up, even
+         * if the exchange's time is behind this clock.
          */
         private boolean keepsPace(long now) {
             long passedMicros = (now - pacedAt) / 1_000;

@@ -141,7 +141,7 @@ public final class ModelSnapshots {
         timelines = history;
     }
 
-    /** Notes that the model starts again, perhaps at an earlier output than its newest snapshot has. */
+    /** Notes that the model starts again, perhaps at an earlier output than that of its newest snapshot. */
     void forget() {
         output = 0;
     }

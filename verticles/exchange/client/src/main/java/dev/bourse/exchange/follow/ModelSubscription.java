@@ -41,10 +41,10 @@ public final class ModelSubscription implements AutoCloseable {
     private static final int AHEAD_TIMES = 4;
 
     private static final long LONGEST_GAP_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** While the exchange lacks outputs of the model, it is asked this often whether it was restored. */
+    /** While the model is ahead of the exchange, the exchange is asked at this interval whether it was restored. */
     private static final long INQUIRY_NANOS = TimeUnit.SECONDS.toNanos(2);
 
-    /** How far the model is. Each start begins with {@link Empty}. */
+    /** The stage of the model's start-up. Each start begins with {@link Empty}. */
     private sealed interface Stage {}
 
     /** The follower has no model yet. */
@@ -53,7 +53,7 @@ public final class ModelSubscription implements AutoCloseable {
     /** The last output of a snapshot is read again and compared, before the model is loaded from it. */
     private record Verifying(SnapshotFile snapshot) implements Stage {}
 
-    /** The snapshot has failed its check. Outputs are left out until it is discarded, at the end of the poll. */
+    /** The snapshot has failed its check. Outputs are skipped until it is discarded, at the end of the poll. */
     private record Rejected(SnapshotFile snapshot, String why) implements Stage {}
 
     /** The model gets the outputs. */
@@ -72,7 +72,7 @@ public final class ModelSubscription implements AutoCloseable {
         CONNECTING,
         /** A node delivers outputs. */
         CONNECTED,
-        /** Outputs are left out, because they may belong to another timeline. It closes at the end of the poll. */
+        /** Outputs are skipped, because they may belong to another timeline. The link closes at the end of the poll. */
         WITHHOLDING
     }
 
@@ -237,7 +237,7 @@ public final class ModelSubscription implements AutoCloseable {
         return state;
     }
 
-    /** Forgets why the follower waits, because it has stopped to poll, for example since another process writes. */
+    /** Clears the reason for waiting when the follower stops polling, for example because another process writes. */
     void suspend() {
         if (awaited != 0 || refusal.isPresent()) {
             awaited = 0;
@@ -341,9 +341,9 @@ public final class ModelSubscription implements AutoCloseable {
     }
 
     /**
-     * Returns false if the reader has missed a comparison, and the exchange does not confirm the model's history. That
-     * happens after each restart of a node, so the connection stays open for the question: it also carries the commands
-     * of a gateway.
+     * Returns false if the reader could not compare its last output on a new connection, and the exchange does not
+     * confirm the model's history. A comparison is missed after each restart of a node, so the connection stays open
+     * during the query: it also carries the commands of a gateway.
      */
     private boolean isOnHistory(FollowedOutputs current) {
         if (!current.takeMissedComparison() || furthestTimelines().all().isEmpty()) {
@@ -372,7 +372,7 @@ public final class ModelSubscription implements AutoCloseable {
         }
     }
 
-    /** The records are ahead of the model until it has read their outputs again. */
+    /** Returns the timelines of the follower's records while these are ahead of the model, and else the model's. */
     private Timelines furthestTimelines() {
         return recorded > known ? ofExchange : timelines;
     }
@@ -421,7 +421,7 @@ public final class ModelSubscription implements AutoCloseable {
     }
 
     /**
-     * Returns a later state whose outputs the records have already, so that nothing is lost if the model skips them.
+     * Returns a later state of the exchange that the records already cover, so the model can skip to it without loss.
      */
     private Optional<ExchangeState> stateInRecords() {
         try {
@@ -450,7 +450,7 @@ public final class ModelSubscription implements AutoCloseable {
         backoff.reset();
     }
 
-    /** @param history has the timelines up to the start, and may have later ones */
+    /** @param history the timelines up to the start. Later ones are ignored */
     private void begin(ModelStart start, Timelines history) {
         follow(history.upTo(start.number()));
         follower.begin(start);
@@ -498,7 +498,7 @@ public final class ModelSubscription implements AutoCloseable {
         }
     }
 
-    /** Begins the model with a snapshot if this is its last output. */
+    /** Loads the model from a snapshot if the received output is the snapshot's last one, and else rejects it. */
     private void verify(SnapshotFile snapshot, long number, DirectBuffer buffer, int offset, int length) {
         long last = snapshot.head().number();
         if (number != last) {
@@ -532,7 +532,7 @@ public final class ModelSubscription implements AutoCloseable {
         if ((lackingNanos > INQUIRY_NANOS || unconfirmed) && inquire(current, now)) {
             return;
         }
-        // A new connection is compared by the last output, but there is none yet.
+        // A new connection is verified by comparing the last output, but there is none to compare yet.
         if (link == Link.CONNECTED
                 && current.end() == 0
                 && current.skipsComparison()

@@ -30,8 +30,8 @@ public interface OutputFollower extends NumberedOutputConsumer {
     }
 
     /**
-     * Returns whether the records go on with a gap, if no archive has the next output. If not, the follower waits for
-     * that output.
+     * Returns whether the records may continue with a gap if no archive has the next output. Otherwise the follower
+     * waits for that output.
      */
     default boolean acceptsGap(long firstMissing) {
         return true;

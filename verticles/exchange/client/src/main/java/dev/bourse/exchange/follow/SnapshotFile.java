@@ -29,10 +29,11 @@ record SnapshotFile(Path path, Head head) {
      * The beginning of the file.
      *
      * @param kind the model's name
-     * @param version that of the last output, so that the earlier build can load it until the exchange switches
+     * @param version version of the last output, so that the previous build can load the file until the exchange
+     *     switches versions
      * @param number number of the last output in the model
      * @param checksum checksum of that output's bytes
-     * @param timelines those of the exchange up to that output
+     * @param timelines the exchange's timelines up to that output
      */
     record Head(String kind, int version, long number, long checksum, Timelines timelines) {
         static Head read(SnapshotReader reader, Path path) {

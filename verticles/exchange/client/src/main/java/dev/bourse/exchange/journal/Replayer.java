@@ -67,7 +67,7 @@ public final class Replayer {
         void beforeCommand(DirectBuffer buffer, int offset, int length, long timestampMicros);
     }
 
-    /** Creates a replayer of which only the state is needed. */
+    /** Creates a replayer that discards the outputs, for callers that only need the state. */
     public Replayer() {
         this(batch -> {});
     }

@@ -3,8 +3,8 @@ package dev.bourse.exchange.journal;
 import dev.bourse.exchange.session.SequencedExchange;
 
 /**
- * The first event of a leader's term. It has one field which the application chooses, and Aeron compares only its bits
- * above the low 16. The low 9 carry the timeline, the next 7 the leader's version.
+ * The first event of a leader's term. The application sets one of its fields, of which Aeron ignores the low 16 bits.
+ * The low 9 bits carry the timeline, and the next 7 the leader's version.
  */
 public final class TermEvent {
     private static final int TIMELINE_BITS = 9;

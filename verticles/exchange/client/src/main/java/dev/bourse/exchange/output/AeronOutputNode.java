@@ -86,7 +86,8 @@ record AeronOutputNode(Aeron aeron, OutputSource source, long timeoutNanos) impl
             handler = newHandler;
             int fragments = replay.poll(assembler, FRAGMENTS);
             if (fragments == FRAGMENTS) {
-                // The archive may wait for room. And more may be here, even if these were only heartbeats.
+                // The archive may be waiting for buffer space. More fragments may be ready, even if these were only
+                // heartbeats.
                 wakeups.wakeCarrier();
                 LockSupport.unpark(Thread.currentThread());
             }

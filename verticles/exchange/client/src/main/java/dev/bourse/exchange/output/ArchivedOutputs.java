@@ -50,7 +50,10 @@ public final class ArchivedOutputs implements FollowedOutputs {
         sequence = new OutputSequence(wanted + 1);
     }
 
-    /** Subscribes to the outputs from a number on. They end somewhere, and the nodes may retain the next one. */
+    /**
+     * Subscribes to the outputs from a number on. The subscription ends with the journal that a node sends, and the
+     * nodes may still retain the outputs after it.
+     */
     public static ArchivedOutputs from(List<JournalAnswer.Node> nodes, long from) {
         return new ArchivedOutputs(nodes, JournalQuery.Kind.JOURNAL, from - 1);
     }
@@ -158,7 +161,7 @@ public final class ArchivedOutputs implements FollowedOutputs {
         try {
             part = open.next();
         } catch (IllegalStateException silent) {
-            // A node that has begun to send has the journal.
+            // A node that had begun to send does have the journal, so it counts as busy.
             busy |= started || !snapshot.isEmpty();
             refuse(String.valueOf(silent.getMessage()));
             return true;

@@ -14,7 +14,7 @@ import org.agrona.concurrent.AgentRunner;
  * so that a simulation can run many clients in one thread and repeat the run.
  */
 public interface ClientRuntime {
-    /** Those of the machine. Safe for all threads. */
+    /** The machine's own clock, random numbers and threads. Thread-safe. */
     ClientRuntime SYSTEM = new ClientRuntime() {
         @Override
         public long nanoTime() {
@@ -58,8 +58,8 @@ public interface ClientRuntime {
     void runOnce(String name, Runnable task);
 
     /**
-     * Lets an agent work on a thread of its own, with pauses while it has nothing to do. Those of a
-     * {@link SleepingAgent} can be longer than the maximum.
+     * Runs an agent on its own thread, which pauses while the agent is idle. The pauses of a {@link SleepingAgent} can
+     * be longer than the maximum.
      *
      * @return stops the agent, and waits until it has closed
      */

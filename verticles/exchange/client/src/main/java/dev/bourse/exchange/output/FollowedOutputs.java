@@ -55,7 +55,10 @@ public interface FollowedOutputs extends AutoCloseable {
         return false;
     }
 
-    /** Returns whether the last poll has reached the newest output. Only a source beside the core can know that. */
+    /**
+     * Returns whether the last poll has reached the newest output. Only a source in the same process as the core can
+     * know that.
+     */
     default boolean hasAll() {
         return false;
     }

@@ -29,7 +29,7 @@ public interface JournalAnswer extends AutoCloseable {
     /**
      * Returns the kind of the next part, or null if it has not arrived yet.
      *
-     * @throws IllegalStateException if the node does not answer, or has stopped to
+     * @throws IllegalStateException if the node does not answer, or has stopped answering
      */
     @Nullable
     Part next();

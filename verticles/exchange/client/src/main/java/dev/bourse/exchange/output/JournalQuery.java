@@ -31,7 +31,7 @@ public record JournalQuery(Kind kind, long output, int stream, String endpoint) 
         TIMELINES,
         /** The newest snapshot that has no later output, and the journal after it. */
         JOURNAL,
-        /** That snapshot alone. */
+        /** The newest snapshot that has no later output, without the journal. */
         STATE_BEFORE,
         /** The oldest snapshot that includes the output. */
         STATE_AFTER

@@ -2,7 +2,7 @@ package dev.bourse.exchange.output;
 
 import org.agrona.DirectBuffer;
 
-/** What an {@link OutputReader} needs of a node: its recorded batches of outputs, from some point on. */
+/** A node as an {@link OutputReader} sees it: a source of recorded batches of outputs. */
 public interface OutputNode {
     /** Returns the name for messages. */
     String name();

@@ -66,7 +66,7 @@ public final class OutputReader implements FollowedOutputs {
                 ClientRuntime.SYSTEM);
     }
 
-    /** Creates a reader of nodes that are reached in any way. */
+    /** Creates a reader of the given nodes, which may use any transport. */
     public OutputReader(List<? extends OutputNode> sources, long from, long timeoutMillis, ClientRuntime runtime) {
         if (sources.isEmpty() || from < 1) {
             throw new IllegalArgumentException(
@@ -165,7 +165,7 @@ public final class OutputReader implements FollowedOutputs {
             gap = taken < 0;
             delivered += Math.max(0, taken);
         } catch (ExchangeReplacedException found) {
-            // Aeron would not throw it to the caller.
+            // Keep the exception for later, because Aeron swallows the exceptions of a handler.
             other = found;
         }
     }

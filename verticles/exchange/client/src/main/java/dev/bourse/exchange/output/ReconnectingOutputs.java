@@ -103,7 +103,7 @@ public final class ReconnectingOutputs implements FollowedOutputs {
         return read;
     }
 
-    /** The nodes may begin exactly where the archive has ended. */
+    /** Also true right after reading from the archive, because the nodes may no longer have the previous output. */
     @Override
     public boolean skipsComparison() {
         return last.number() != next - 1 || next == afterArchive;

@@ -4,10 +4,10 @@ import java.util.function.IntUnaryOperator;
 import org.agrona.concurrent.IdleStrategy;
 
 /**
- * Adds a step to each round of one of Aeron's threads, whose loops call no other code of ours than their pauses.
+ * Adds a step to each round of an Aeron thread. It is an idle strategy, because that is the only hook in Aeron's loops.
  *
  * @param step receives the amount of work in the round, and returns it together with its own
- * @param wakeups learns when the thread waits for another one in the middle of a round
+ * @param wakeups is notified when the thread waits for another one in the middle of a round
  */
 public record AfterRound(IntUnaryOperator step, IdleStrategy pauses, Wakeups wakeups) implements IdleStrategy {
 

@@ -24,7 +24,7 @@ public abstract class SharedAgent implements Agent {
     /** Called once, after the last round. */
     protected void end() {}
 
-    /** Runs a round on another thread than the agent's own, which gets any failure. Returns the amount of work. */
+    /** Runs a round on the calling thread and returns the amount of work. A failure goes to the agent's own thread. */
     public int help() {
         try {
             return failure == null ? tryRound() : 0;

@@ -36,7 +36,7 @@ public final class Wakeups implements AutoCloseable {
     private volatile long pollUntil = System.nanoTime() + POLL_NANOS;
 
     /**
-     * @param carrier wakes the thread that carries the messages of clients on
+     * @param carrier wakes the thread that forwards the messages of clients
      * @param runsClients whether that thread calls {@link #runClients}
      */
     public Wakeups(Runnable carrier, boolean runsClients) {
@@ -50,7 +50,7 @@ public final class Wakeups implements AutoCloseable {
         return known == null ? none() : known;
     }
 
-    /** Returns those of a client's driver. */
+    /** Returns the wake-ups of the driver that an Aeron client uses. */
     public static Wakeups of(Aeron aeron) {
         return of(aeron.context().aeronDirectoryName());
     }
@@ -106,7 +106,7 @@ public final class Wakeups implements AutoCloseable {
         return sleeper(new SleepingIdleStrategy(BACKGROUND_PAUSE_NANOS), () -> BACKGROUND_SLEEP_NANOS);
     }
 
-    /** Announces work whose steps send no wake-ups. */
+    /** Makes all threads poll for a while, for work that sends no wake-ups. */
     public void pollForAWhile() {
         boolean slept = !isPolling();
         pollUntil = System.nanoTime() + POLL_NANOS;

@@ -33,7 +33,7 @@ public final class Accounts {
     private static final long ASSET_MASK = 0xFFFFL << ASSET_SHIFT;
     private static final long LOW = 0xFFFF_FFFFL;
 
-    // These two are above the number of the account.
+    // These two flags are in the status word, above the bits of the account number.
     private static final long REDUCE_ONLY = 1L << 61;
     private static final long WATCHED = 1L << 62;
     // The word of the transfers packs the open deposits, the open withdrawals, the pending give-ups and the freeze.
@@ -76,7 +76,7 @@ public final class Accounts {
         return isFirm(account) ? RejectReason.ACCOUNT_IS_FIRM : checkOpen(account);
     }
 
-    /** Returns why this is no open account or firm, or {@link RejectReason#NULL_VAL} if it is one. */
+    /** Returns why this is not an open account or firm, or {@link RejectReason#NULL_VAL} if it is one. */
     public RejectReason checkOpen(int account) {
         long status = status(account);
         if ((status & OPEN) != 0) {
@@ -97,7 +97,7 @@ public final class Accounts {
         return isKilled(firm(account)) ? RejectReason.FIRM_KILLED : RejectReason.NULL_VAL;
     }
 
-    /** Returns why this is no open and verified account, or {@link RejectReason#NULL_VAL} if it is one. */
+    /** Returns why this is not an open and verified account, or {@link RejectReason#NULL_VAL} if it is one. */
     public RejectReason checkVerified(int account) {
         RejectReason notOpen = checkDeposit(account);
         if (notOpen != RejectReason.NULL_VAL) {
@@ -124,7 +124,9 @@ public final class Accounts {
                 : RejectReason.ACCOUNT_EXISTS;
     }
 
-    /** Opens an account. The capacity is the number of records from which on those of abandoned accounts are used. */
+    /**
+     * Opens an account. Once the number of records has reached the capacity, those of abandoned accounts are reused.
+     */
     public void open(int accountId, int capacity) {
         setStatus(ledger.addAccount(accountId, capacity), OPEN | Kyc.NONE.value());
     }
@@ -164,7 +166,7 @@ public final class Accounts {
         return firm == Ledger.NONE ? 0 : accountId(firm);
     }
 
-    /** Returns the record that counts an account's share of the tables: that of its firm, or its own. */
+    /** Returns the record in which an account's use of the shared tables is counted: its firm's, or else its own. */
     public int holder(int account) {
         return ledger.holder(account);
     }
@@ -174,7 +176,10 @@ public final class Accounts {
         return (int) ledger.get(firm + Ledger.FIRM_ACCOUNTS);
     }
 
-    /** Returns the newest account of a firm, the next older one after an account, and at last {@link Ledger#NONE}. */
+    /**
+     * Iterates a firm's accounts. Given the firm, returns its newest account. Given an account, returns the next older
+     * one, or {@link Ledger#NONE} at the end.
+     */
     public int nextOfFirm(int account) {
         return (int) ledger.get(account + Ledger.NEXT_OF_FIRM);
     }
@@ -255,7 +260,7 @@ public final class Accounts {
         return type == TransferType.WITHDRAWAL ? WITHDRAWALS_SHIFT : 0;
     }
 
-    /** Returns whether the withdrawals of this very account or firm are frozen. */
+    /** Returns whether withdrawals are frozen for this account or firm itself. A wider freeze does not count. */
     public boolean isFrozen(int account) {
         return (ledger.get(account + Ledger.TRANSFERS) & FROZEN) != 0;
     }

@@ -146,7 +146,7 @@ public final class Balances {
         ledger.add(balance + HELD, heldChange);
     }
 
-    /** Adds what an account has gained or lost to the sum of its firm, if it has one. */
+    /** Adds a change of an account's balance to the total of its firm, if it has one. */
     public void addToFirm(int account, int assetId, long change) {
         int firm = accounts.firm(account);
         if (firm != Ledger.NONE) {

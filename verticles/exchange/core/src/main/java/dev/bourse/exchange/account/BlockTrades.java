@@ -35,7 +35,9 @@ public final class BlockTrades {
         }
     }
 
-    /** Converts the lots of an instrument after a split. A sum without a whole lot stays with its account. */
+    /**
+     * Converts the lots of an instrument after a split. A sum of less than one lot is cleared and cannot be allocated.
+     */
     public void split(int instrumentId, LongUnaryOperator newLots) {
         for (int sum = 0; sum < count(); sum++) {
             if ((int) records.get(sum, KEY) >>> 1 == instrumentId) {

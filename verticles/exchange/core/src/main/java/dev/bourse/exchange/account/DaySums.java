@@ -4,9 +4,9 @@ import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.market.snapshot.Snapshot;
 
 /**
- * What was approved without an operator today, for each account or firm, asset and direction. A day is a day in UTC by
- * the time of the log, because transfers do not follow the calendar of a market, and no command can end it early. Times
- * are in microseconds. Not thread-safe.
+ * The amounts of transfers that were approved without an operator today, for each account or firm, asset and direction.
+ * A day is a day in UTC by the time of the log, because transfers do not follow the calendar of a market, and no
+ * command can end it early. Times are in microseconds. Not thread-safe.
  */
 public final class DaySums {
     private static final long DAY_MICROS = 86_400_000_000L;

@@ -71,7 +71,7 @@ public record FeeSchedule(int makerPpm, int takerPpm, long minimum, int minimumA
         return Math.max(0, ppm) / PPM_PER_BPS;
     }
 
-    /** Returns what a fee has in addition to its {@link #wholeBps}. */
+    /** Returns the millionths by which a fee differs from its {@link #wholeBps}. */
     public static int extraPpm(int ppm) {
         return ppm - wholeBps(ppm) * PPM_PER_BPS;
     }

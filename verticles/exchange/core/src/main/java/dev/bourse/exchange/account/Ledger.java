@@ -153,7 +153,7 @@ public final class Ledger {
         abandonedCount++;
     }
 
-    /** Returns whether an account had this number, and has lost its record. */
+    /** Returns whether this number belonged to an account whose record has been reused. */
     boolean isForgotten(int accountId) {
         return forgotten.get(accountId);
     }
@@ -284,7 +284,7 @@ public final class Ledger {
     }
 
     /**
-     * Reads the holding that has the word at an address. An array need not start at a cache line, so both ends count.
+     * Loads the holding that contains an address into the CPU cache. Reads both ends, as it may span two cache lines.
      */
     public long readHoldingAhead(int at) {
         int start = Math.max(0, at - ((at - FIRST) & (HOLDING - 1)));

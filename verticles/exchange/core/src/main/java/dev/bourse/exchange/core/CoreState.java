@@ -48,8 +48,8 @@ import dev.bourse.exchange.snapshot.StateHash;
 import dev.bourse.market.snapshot.Snapshot;
 
 /**
- * All parts of a core, wired layer by layer on top of its tables. A part can only be given those above it in this file,
- * so none is in a cycle. Only the classes of this package see the whole. Not thread-safe.
+ * All parts of a core, wired layer by layer on top of its tables. A part can only depend on the parts declared above it
+ * in this file, so there are no cycles. Only the classes of this package see the whole. Not thread-safe.
  */
 final class CoreState extends CoreTables {
     // Money

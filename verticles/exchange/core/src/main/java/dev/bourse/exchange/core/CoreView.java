@@ -113,7 +113,7 @@ public final class CoreView {
         return state.accounts.ledger().accountEnd();
     }
 
-    /** Returns whether there is an open account with this number. A firm is none. */
+    /** Returns whether there is an open account with this number. False for a firm. */
     public boolean isOpen(int accountId) {
         int account = state.accounts.find(accountId);
         return state.accounts.isOpen(account) && !state.accounts.isFirm(account);
@@ -151,7 +151,7 @@ public final class CoreView {
 
     /**
      * Returns a counter of work. Each output is a step, and so is each order, price level, account or instrument that a
-     * loop goes on to. It is no part of the state, so only differences have a meaning.
+     * loop visits. It is not part of the state, so only differences have a meaning.
      */
     public long steps() {
         return state.numbering.outputNumber + state.store.steps();

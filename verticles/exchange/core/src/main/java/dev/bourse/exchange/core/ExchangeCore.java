@@ -72,7 +72,8 @@ public final class ExchangeCore {
     public void apply(DirectBuffer buffer, int offset, int length, long timestampMicros, OutputConsumer output) {
         state.numbering.beginCommand(timestampMicros, output);
 
-        // What became due while the exchange was down belongs to the new timeline, so it waits for the next command.
+        // Timers that became due while the exchange was down belong to the new timeline, so they wait for the next
+        // command.
         if (state.timers.first() <= state.numbering.timestamp && !state.commands.beginsTimeline(buffer, offset, length)) {
             state.timers.run();
             state.matching.runSlice();

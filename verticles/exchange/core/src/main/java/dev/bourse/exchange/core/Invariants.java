@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
  * </ul>
  */
 final class Invariants {
-    /** With assertions on, a command pays for the check of this many records. */
+    /** With assertions on, this many records are checked per command on average. */
     private static final int RECORDS_PER_COMMAND = 16;
 
     private final CoreState state;
@@ -46,7 +46,10 @@ final class Invariants {
     private final Ledger ledger;
     private final CoreTransfer transfer = new CoreTransfer();
     private final AllocationRecord allocation = new AllocationRecord();
-    /** By the address of a balance: what it must hold, or what a firm must have. By a negated asset: its total. */
+    /**
+     * Expected sums. By the address of a balance: its held amount, or for a firm its total. By a negated asset number:
+     * the sum of all balances in the asset.
+     */
     private final Long2LongHashMap sums = new Long2LongHashMap(0);
 
     private long credit;

@@ -91,7 +91,7 @@ final class Amendments {
                 : reenter(order, flags, price, store.remaining(order));
     }
 
-    /** A stop loss at the band keeps a limit that its owner has chosen. */
+    /** If the owner changes the limit of a stop loss at the band, it becomes an ordinary limit order. */
     private RejectReason reenter(int order, int flags, long price, long left) {
         RejectReason reason = placeable(flags, price);
         if (reason == RejectReason.NONE) {

@@ -31,7 +31,7 @@ final class Auction {
     /** For each side: the level that is being matched. */
     private final int[] matched = new int[2];
 
-    /** For each side: what is left of the quantity that this level displayed at first. */
+    /** For each side: the unfilled part of the quantity that this level displayed when its matching began. */
     private final long[] firstParts = new long[2];
 
     /** For each side: how many parts an iceberg order of this level displays after its first one. */
@@ -118,8 +118,8 @@ final class Auction {
     }
 
     /**
-     * Applies self-trade prevention, and returns whether the rest would trade far from the earlier prices, or would
-     * leave market orders open in an auction that is no extension.
+     * Applies self-trade prevention, and returns whether the auction would then trade far from the earlier prices or,
+     * unless it is a volatility auction, leave market orders unfilled.
      */
     boolean needsExtension() {
         endCall();
@@ -155,7 +155,9 @@ final class Auction {
         return round;
     }
 
-    /** Returns the most parts that all iceberg orders of a level can trade within a volume, at least 1. */
+    /**
+     * Returns the highest number of parts that every iceberg order of a level can trade within a volume, at least 1.
+     */
     private long certainParts(PriceLevels levels, int level, long volume) {
         if (volume >= levels.total(level) - levels.displayed(level)) {
             return OrderRequest.MAX_QUANTITY;

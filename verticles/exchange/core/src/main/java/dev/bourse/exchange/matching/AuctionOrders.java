@@ -66,7 +66,7 @@ final class AuctionOrders {
         int side = flags & SIDE;
         long edge = BookState.key(side, side == Side.BUY.code() ? state.guard.high : state.guard.low);
         edge = Math.max(edge, BookState.limit(collar));
-        // The order that it would trade with may also be beyond the other edge.
+        // Stay behind the best opposite order, which may itself be beyond the other edge of the band.
         long met = BookState.limit(state.sides[side ^ SIDE].bestKey());
         long price = state.guard.inside(Side.of(side), BookState.key(side, Math.max(edge, met + 1)));
         if (price == OrderBook.NO_PRICE) {
@@ -92,7 +92,9 @@ final class AuctionOrders {
         return false;
     }
 
-    /** Lets stop losses at the band, and then the parked orders whose auction this is, join a phase that collects. */
+    /**
+     * When a phase that collects orders begins, enters the stop losses at the band, then the eligible parked orders.
+     */
     void begin() {
         for (int side = 0; side <= SIDE; side++) {
             selected.clear();
@@ -138,7 +140,7 @@ final class AuctionOrders {
         return changed;
     }
 
-    /** Takes out of the book what an auction has left, before a change to the continuous or the closed phase. */
+    /** Removes the auction orders that are left in the book, before a change to the continuous or the closed phase. */
     void end(Phase to) {
         boolean search = state.mayHaveAuctionOrders;
         state.mayHaveAuctionOrders = false;
@@ -176,7 +178,7 @@ final class AuctionOrders {
         }
     }
 
-    /** Cancels the parked orders whose auction the day did not have, and returns their number. */
+    /** Cancels the parked orders whose auction did not take place today, and returns their number. */
     int endDay() {
         return cancelParked(state.phase == Phase.CONTINUOUS, /* others= */ true, CancelReason.END_OF_DAY);
     }
@@ -204,7 +206,7 @@ final class AuctionOrders {
         entry.rest(order, flags & ~NO_LIMIT, quantity);
     }
 
-    /** Adds the orders that have all of some flags, and are not suspended, to the selected ones. */
+    /** Adds the orders that have all of these flags, and are not suspended, to the selection. */
     private void select(PriceLevels levels, int flags) {
         for (int level = levels.best(); level != 0; level = levels.after(level)) {
             for (int order = levels.head(level); order != 0; order = levels.behind(order)) {

@@ -27,10 +27,13 @@ final class BookState {
     /** The orders that wait for their auction or are suspended, indexed by {@link Side#code}. */
     final PriceLevels[] parked;
 
-    /** False if no order in {@link #sides} changes with an auction. It saves a search, and is no state. */
+    /**
+     * False if no order in {@link #sides} changes with an auction. It only saves a search, and is not part of the
+     * state.
+     */
     boolean mayHaveAuctionOrders;
 
-    /** The opening or closing auction that a halt or a further auction has not let end yet, otherwise CONTINUOUS. */
+    /** The opening or closing auction that a halt or a further auction prolongs, otherwise CONTINUOUS. */
     Phase prolonged = Phase.CONTINUOUS;
 
     Phase phase = Phase.CONTINUOUS;
@@ -143,7 +146,7 @@ final class BookState {
         return otherOfEvent.set(order, price, remaining);
     }
 
-    /** Returns whether the running or halted auction is the opening or the closing one, and CONTINUOUS for neither. */
+    /** Returns the opening or the closing auction if it is running or prolonged, and otherwise CONTINUOUS. */
     Phase call() {
         if (phase == Phase.PRE_OPEN || phase == Phase.OPENING_AUCTION) {
             return Phase.OPENING_AUCTION;

@@ -34,7 +34,7 @@ public final class Budget {
         return left <= 0 || blocked;
     }
 
-    /** Returns whether the last call could pay for more work, even if the budget is blocked. */
+    /** Returns whether the last call has budget left. A block is ignored. */
     public boolean hasLeft() {
         return left > 0;
     }

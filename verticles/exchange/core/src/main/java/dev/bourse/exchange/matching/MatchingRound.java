@@ -35,7 +35,9 @@ final class MatchingRound {
         this.store = store;
     }
 
-    /** Starts a round for at most this quantity among the oldest orders of a side's best level, at least one. */
+    /**
+     * Starts a round that divides at most this quantity among the oldest orders (one or more) of a side's best level.
+     */
     void start(MatchingPolicy policy, PriceLevels side, int oldest, long quantity) {
         long displayed = read(side, side.best(), oldest);
         left = Math.min(quantity, displayed);
@@ -104,7 +106,10 @@ final class MatchingRound {
         return displayed;
     }
 
-    /** Each order loses less than a lot by rounding and is not filled, so one more lot each is enough and fits. */
+    /**
+     * Divides pro rata. Rounding down costs each order less than a lot and fills none, so the remainder can be handed
+     * out one lot at a time.
+     */
     private void divide(long displayed) {
         long remainder = left;
         for (int i = 0; i < count; i++) {

@@ -226,8 +226,8 @@ public final class OrderBook {
     }
 
     /**
-     * Goes on, with a new budget, where a call has spent its {@link #budget}: paused orders trade, and the stop orders
-     * that the last price reaches trigger. Does nothing outside the continuous phase.
+     * Continues, with a new budget, the work of a call that has spent its {@link #budget}: paused orders trade, and the
+     * stop orders that the last price reaches trigger. Does nothing outside the continuous phase.
      */
     public void resume() {
         state.budget.renew();
@@ -256,7 +256,7 @@ public final class OrderBook {
         state.policy = policy;
     }
 
-    /** Returns the allowed prices. The caller checks those of orders, and the book rounds those that it computes. */
+    /** Returns the allowed prices. The caller checks order prices, and the book rounds the prices that it computes. */
     public TickTable grid() {
         return state.grid;
     }

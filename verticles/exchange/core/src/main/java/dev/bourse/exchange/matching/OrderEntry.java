@@ -135,7 +135,7 @@ final class OrderEntry {
         }
     }
 
-    /** Returns whether the collar has ended a sweep before a price that a volatility auction would accept. */
+    /** Returns whether the collar stopped a sweep, although a volatility auction would accept the next price. */
     private boolean meetsGap(int flags) {
         int other = (flags & OrderFlags.SIDE) ^ OrderFlags.SIDE;
         return sweep.end() == Sweep.End.DONE

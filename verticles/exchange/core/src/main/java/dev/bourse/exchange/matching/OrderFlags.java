@@ -15,7 +15,9 @@ final class OrderFlags {
     /** The order has an expiry time and is in the expiry queue. */
     static final int EXPIRES = 1 << 5;
 
-    /** The order has met the end of a {@link Budget}. It is also {@link #WAITING}, but for no stop price. */
+    /**
+     * The order was paused because the {@link Budget} was spent. It is also {@link #WAITING}, but not for a stop price.
+     */
     static final int PAUSED = 1 << 13;
 
     /** The order waits outside the book for its auction, or is {@link #isSuspended suspended}. */

@@ -75,7 +75,7 @@ public final class OrderStore {
     /** A round for each {@link Side#code}. The books share them, because each command finishes its rounds. */
     final MatchingRound[] rounds = {new MatchingRound(this), new MatchingRound(this)};
 
-    /** The books share its tables too. */
+    /** Also shared by all books. */
     final AuctionSelfTrades selfTrades = new AuctionSelfTrades(this);
 
     /** For {@link AuctionOrders} of all books. */
@@ -194,7 +194,7 @@ public final class OrderStore {
         return levels.readAhead(level) + readAny((int) levels.levels[level + LevelPool.ENDS] + BEHIND);
     }
 
-    /** The links of an order that is in no queue can be anything. */
+    /** Reads a word at any address, because the links of an order that is in no queue can have any value. */
     private long readAny(int at) {
         return at >= 0 && at < records.length ? records[at] : 0;
     }

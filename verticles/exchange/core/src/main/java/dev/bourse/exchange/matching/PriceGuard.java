@@ -115,7 +115,10 @@ public final class PriceGuard {
         return worst(side, market(side));
     }
 
-    /** Returns the same for another market price, for example the stop price of an order that will trigger there. */
+    /**
+     * Returns the worst allowed price around another market price, for example the stop price of an order that will
+     * trigger there.
+     */
     public long worst(Side side, long around) {
         if (collarBps == 0 || around == OrderBook.NO_PRICE) {
             return OrderBook.NO_PRICE;
@@ -212,7 +215,7 @@ public final class PriceGuard {
             PriceLevels other = side == Side.BUY ? sells : buys;
             return other.best() == 0 ? market : BookState.key(side.opposite().code(), other.bestKey());
         }
-        // A quote only widens the collar, so that nobody can lock others out of the last price.
+        // A quote only widens the collar, so that nobody can use a quote to keep others from trading at the last price.
         if (buys.best() != 0 && market < ~buys.bestKey()) {
             return side == Side.BUY || state.store.version() < 3 ? ~buys.bestKey() : market;
         }

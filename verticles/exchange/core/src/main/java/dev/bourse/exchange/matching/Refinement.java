@@ -6,7 +6,7 @@ import static dev.bourse.exchange.matching.OrderStore.STOP_PRICE;
 
 import dev.bourse.exchange.account.Money;
 
-/** Counts the prices of a book in finer ticks. Each order keeps its place, and the listener is not notified. */
+/** Converts the prices of a book to finer ticks. Each order keeps its place, and the listener is not notified. */
 final class Refinement {
     private final BookState state;
     private final OrderStore store;

@@ -31,7 +31,7 @@ final class Stops {
         }
     }
 
-    /** Triggers what the last price reaches, and lets paused orders go on. The phase must be continuous. */
+    /** Triggers the stops that the last price reaches, and resumes paused orders. The phase must be continuous. */
     void triggerAtLastPrice() {
         if (state.lastPrice == OrderBook.NO_PRICE) {
             // Self-trade prevention can spend a budget without a trade.

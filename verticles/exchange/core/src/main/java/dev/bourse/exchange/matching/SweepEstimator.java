@@ -16,12 +16,11 @@ final class SweepEstimator {
     private final WideSum value = new WideSum();
 
     /**
-     * The number of orders that the last estimate visited. The sweep costs at least this much, and so cannot get
-     * further.
+     * The number of orders that the last estimate visited. This is a lower bound for the sweep's cost in the budget.
      */
     private long met;
 
-    /** The hidden parts that the last estimate may need. The sweep pays at most this more. */
+    /** The number of hidden parts that the last estimate may need. They add at most this much to the sweep's cost. */
     private long parts;
 
     /** Whether the last estimate stopped at the end of the budget. */
@@ -145,7 +144,10 @@ final class SweepEstimator {
         return displayed;
     }
 
-    /** Returns the hidden quantity of a level. Each iceberg order counts as if it had to supply all that is wanted. */
+    /**
+     * Returns the hidden quantity of a level. Each iceberg order counts as if it had to supply the whole wanted
+     * quantity.
+     */
     private long readHidden(PriceLevels other, int level, OrderRequest request, long wanted) {
         long sum = 0;
         int order = other.total(level) == other.displayed(level) ? 0 : other.head(level);

@@ -18,7 +18,7 @@ public record TickTable(List<Range> ranges) {
     public static final int MAX_RANGES = 20;
 
     /**
-     * The prices from one on, up to the start of the next range.
+     * A range of prices, which ends where the next range starts.
      *
      * @param from lowest price
      * @param step each price is a multiple of it
@@ -57,8 +57,8 @@ public record TickTable(List<Range> ranges) {
     }
 
     /**
-     * Returns whether the ranges ascend from 0, each begins on its own grid and on the one before, and all fit a
-     * message.
+     * Returns whether the ranges ascend from 0, each starts at a multiple of its own step and of the previous step, and
+     * all fit into a message.
      */
     public boolean isValid() {
         Range before = new Range(-1, 1);
@@ -116,7 +116,7 @@ public record TickTable(List<Range> ranges) {
         return below == price ? price : Math.max(below, below + step(price));
     }
 
-    /** Returns the nearest price of the grid, and of two the higher one. A price above 0 stays above 0. */
+    /** Rounds a price to the nearest one on the grid, and up in a tie. A price above 0 stays above 0. */
     public long nearest(long price) {
         long below = floor(price);
         long above = ceil(price);

@@ -43,10 +43,10 @@ import org.agrona.MutableDirectBuffer;
  * <p>This class only adds the methods that convert a value into fields.
  */
 public final class CommandWriter extends CommandEncoders {
-    /** In place of the number of a new asset or instrument, lets the core choose it. */
+    /** Pass this as the number of a new asset or instrument to let the core choose the number. */
     public static final int NEXT_ID = 0;
 
-    /** In place of the number of an instrument, lets a mass cancel apply to all. */
+    /** Pass this as the instrument number to apply a mass cancel to all instruments. */
     public static final int ALL_INSTRUMENTS = CancelAllOfAccountEncoder.instrumentIdNullValue();
 
     /** Keeps the current limit or price. */
@@ -197,7 +197,9 @@ public final class CommandWriter extends CommandEncoders {
                 .symbol(symbol);
     }
 
-    /** Sets the tick table of an instrument, in the ticks of a divisor. That is the present one or a multiple of it. */
+    /**
+     * Sets the tick table of an instrument. It uses the given divisor, which is the current one or a multiple of it.
+     */
     public int setTicks(long correlationId, int instrumentId, int tickDivisor, TickTable table) {
         SetTicksEncoder ticks = setTicks(correlationId).instrumentId(instrumentId).tickDivisor(tickDivisor);
         for (int row = 0; row < TickTable.MAX_RANGES; row++) {

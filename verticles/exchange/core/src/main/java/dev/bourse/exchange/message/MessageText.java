@@ -11,7 +11,7 @@ import org.agrona.sbe.MessageDecoderFlyweight;
  * each field. It allocates, so it is for tools and tests. Not thread-safe.
  */
 public final class MessageText {
-    /** The end of most rejections, which says nothing. Version 2 has the null value there. */
+    /** Matches the empty rule fields at the end of most rejections. Version 2 has the null value there. */
     private static final Pattern NO_RULE = Pattern.compile(" rule=(0|255) field= .*");
 
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();

@@ -34,7 +34,7 @@ public final class SessionCommands {
         this.epoch = epoch;
     }
 
-    /** Takes a session. {@code importedId} is 0 for a logon. */
+    /** Claims a session. {@code importedId} is 0 for a logon. */
     public static byte[] claim(long correlationId, long owner, long key, int importedId, int maxSessions) {
         byte[] command = new byte[HEADER + ClaimSessionEncoder.BLOCK_LENGTH];
         new ClaimSessionEncoder()
@@ -69,7 +69,9 @@ public final class SessionCommands {
         return command;
     }
 
-    /** Cuts the next entry into parts. Zeros fill both kinds of bytes up to whole words. */
+    /**
+     * Splits the next entry into commands. The published and the kept bytes are each padded with zeros to whole words.
+     */
     public List<byte[]> write(byte[] published, byte[] kept, boolean checkpoint, int stream) {
         int firstKept = Math.ceilDiv(published.length, Long.BYTES);
         int end = firstKept + Math.ceilDiv(kept.length, Long.BYTES);

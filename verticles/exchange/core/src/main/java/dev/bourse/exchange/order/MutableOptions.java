@@ -41,7 +41,7 @@ public final class MutableOptions implements OrderOptions {
         System.arraycopy(other.values, 0, values, 0, values.length);
     }
 
-    /** Counts the options in ticks that are finer by a factor. */
+    /** Converts the options to ticks that are finer by a factor. */
     public void refine(long factor) {
         for (OrderField option : OrderField.OPTIONS) {
             set(option, get(option) * (option.countsTicks() ? factor : 1));

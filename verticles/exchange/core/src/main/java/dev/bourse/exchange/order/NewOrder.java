@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An order as it is placed: its instrument, its client order id, and a value for each {@link OrderField}. Every API
- * fills one, it alone writes the command, and the readers of the outputs get it back. Immutable.
+ * builds one, only this class writes its command, and readers of the outputs rebuild it. Immutable.
  *
  * <pre>
  * NewOrder.of(instrumentId).side(Side.SELL).price(ticks).quantity(lots).set(OrderField.MINIMUM_QUANTITY, 5).build()
@@ -171,7 +171,10 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
                 && OrderField.ALL.stream().allMatch(field -> get(field) == accepted.get(field) || mayDiffer(field));
     }
 
-    /** The core calculates the quantity for an amount, and a missing stop price of a trailing stop. */
+    /**
+     * Returns whether a repeated order may differ in a field: the connection, and the values that the core calculates
+     * (the quantity for an amount, and a missing stop price of a trailing stop).
+     */
     private boolean mayDiffer(OrderField field) {
         return field == OrderField.CONNECTION_ID
                 || (field == OrderField.QUANTITY && amount() != 0 && quantity() == 0)

@@ -192,7 +192,7 @@ public enum OrderField {
     public static final List<OrderField> OF_CLIENTS =
             ALL.stream().filter(field -> field.unit != Unit.INTERNAL).toList();
 
-    /** The options that are prices. A trailing distance is none, since it need not be on the grid. */
+    /** The options that are prices. A trailing distance does not count, since it need not be on the grid. */
     public static final List<OrderField> PRICES_OF_OPTIONS =
             ALL.stream().skip(AMOUNT.ordinal()).filter(OrderField::isPrice).toList();
 

@@ -46,7 +46,9 @@ public final class OrderIntent {
     /** Whether the order will wait for an auction, or for the end of the running one. Its admission sets this. */
     public boolean inAuction;
 
-    /** Whether the order is an exit whose position other orders need. Its admission sets this. */
+    /**
+     * Whether the order is an exit that starts suspended, because other orders need its position. Set by its admission.
+     */
     public boolean suspended;
 
     /** Reads a command. Returns false if an enumeration has an unknown code. */

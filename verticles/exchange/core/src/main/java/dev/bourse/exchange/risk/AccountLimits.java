@@ -105,7 +105,7 @@ public final class AccountLimits {
         return stricter(in(account + Ledger.LIMITS, word), in(ofFirm(account), word));
     }
 
-    /** An account without a firm gets a set of zeros, and so does not wait for its third cache line. */
+    /** For an account without a firm, returns a shared set of zeros, which avoids loading its third cache line. */
     private int ofFirm(int account) {
         return ledger.get(account + Ledger.FIRM) == Ledger.NONE ? Ledger.NONE : account + Ledger.FIRM_LIMITS;
     }

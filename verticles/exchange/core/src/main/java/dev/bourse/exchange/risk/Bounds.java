@@ -16,7 +16,8 @@ import dev.bourse.exchange.protocol.BoundsSetDecoder;
  */
 public record Bounds(long minOrderValue, int maxIcebergParts, int maxTrailingStops, int maxTrades, int maxRoundOrders) {
     /**
-     * The bounds of a new instrument. The core does not know what its quote asset is worth, so any value is allowed.
+     * The bounds of a new instrument. The core does not know what its quote asset is worth, so orders have no minimum
+     * value.
      */
     public static final Bounds DEFAULT = new Bounds(0, 100, 20, 1_000, 100);
 

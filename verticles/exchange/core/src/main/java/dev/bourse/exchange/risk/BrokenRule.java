@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 /**
  * The rule that a rejected order has broken, as the core has reported it.
  *
- * @param value that of the field, in its unit, or 0 if the rule does not depend on it
+ * @param value the value of the field, in its unit, or 0 if the rule does not depend on it
  * @param bound what the {@linkplain OrderRule rule} compares it with, or 0
  */
 public record BrokenRule(RejectReason reason, OrderRule rule, OrderField field, long value, long bound) {
@@ -28,7 +28,7 @@ public record BrokenRule(RejectReason reason, OrderRule rule, OrderField field, 
                         .map(field -> new BrokenRule(event.reason(), rule, field, event.value(), event.bound())));
     }
 
-    /** Returns the same with its prices higher by some ticks. */
+    /** Returns a copy whose prices are shifted by a number of ticks. */
     public BrokenRule shifted(long ticks) {
         boolean boundIsPrice = rule.sentence().contains("{bound}");
         return field.isPrice()

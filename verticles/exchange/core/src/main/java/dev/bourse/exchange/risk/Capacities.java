@@ -60,7 +60,7 @@ public final class Capacities {
         listener.accept(this);
     }
 
-    /** Sets those of the two capacities for client order ids that are not 0. Call {@link #set} afterwards. */
+    /** Sets the two capacities for client order ids. 0 keeps a capacity. Call {@link #set} afterwards. */
     public void setIds(int newIdsPerSecond, int newIdSeconds) {
         idsPerSecond = newIdsPerSecond == 0 ? idsPerSecond : newIdsPerSecond;
         idSeconds = newIdSeconds == 0 ? idSeconds : newIdSeconds;

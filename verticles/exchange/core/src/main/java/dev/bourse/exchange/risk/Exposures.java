@@ -50,7 +50,7 @@ public final class Exposures {
         return exposure;
     }
 
-    /** Returns the sum of the exposures of the account's firm, or {@link #NONE} if it has no firm. */
+    /** Returns the address of the exposure of the account's firm, or {@link #NONE} if it has no firm. */
     public int ofFirm(int exposure) {
         return (int) ledger.get(exposure + OF_FIRM);
     }

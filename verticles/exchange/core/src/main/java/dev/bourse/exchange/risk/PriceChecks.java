@@ -32,8 +32,8 @@ import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
  */
 public final class PriceChecks {
     /**
-     * How far above its sale the exit of a short sale may buy. The collateral is half more than the proceeds, which
-     * leaves a tenth of them for the fees.
+     * How far above the sale's price the exit of a short sale may buy, in percent. The collateral is 150 percent of the
+     * proceeds, which leaves 10 percent for fees.
      */
     public static final int MAX_COVER_PERCENT = 40;
 

@@ -16,11 +16,11 @@ public final class Shares {
     /** A holder with fewer entries may use the reserve. */
     public static final int FEW = 16;
 
-    /** An account may have an eighth of what is free, which is a tenth of an empty table. */
+    /** An account may have an eighth of the free space. Alone, it can fill a tenth of the table. */
     public static final int OF_ACCOUNT = 8;
-    /** A firm may have half of what is free, which is 29 percent of an empty table. */
+    /** A firm may have half of the free space. Alone, it can fill 29 percent of the table. */
     public static final int OF_FIRM = 2;
-    /** Where entries expire within seconds, a holder may have as much as is free, which is 44 percent. */
+    /** For entries that expire within seconds: a holder may have as much as is free. Alone, it can fill 44 percent. */
     public static final int OF_RATE = 1;
     /** A limit that an operator has set replaces the share, but does not open the reserve. */
     public static final int GRANTED = 0;

@@ -54,7 +54,10 @@ public final class CommandStreams {
         held = 0;
     }
 
-    /** Takes a {@code SessionChanged}. The commands of requests travel directly behind the entry that stores them. */
+    /**
+     * Handles a {@code SessionChanged}. The commands for FIX requests directly follow the entry that stores the
+     * requests.
+     */
     void onSessionChanged(DirectBuffer output, int offset) {
         held = output.getInt(
                 offset + Messages.HEADER + SessionChangedDecoder.streamEncodingOffset(), ByteOrder.LITTLE_ENDIAN);

@@ -19,10 +19,12 @@ import org.agrona.concurrent.UnsafeBuffer;
  * thread-safe.
  */
 final class OutputChecksums {
-    /** Outputs of one message at most, so that it fits into one frame of the cluster. */
+    /** Maximum number of checksums in one message, so that it fits into one frame of the cluster. */
     private static final int FULL = 256;
 
-    /** If the journal confirms nothing, as in a benchmark, older checksums are forgotten. */
+    /**
+     * Maximum number of unconfirmed checksums. Older ones are dropped if the journal confirms none, as in a benchmark.
+     */
     private static final int MAX_KEPT = 1 << 20;
 
     private static final int PREFIX = MessageHeaderEncoder.ENCODED_LENGTH + ChecksumsEncoder.BLOCK_LENGTH;
@@ -72,7 +74,7 @@ final class OutputChecksums {
         }
     }
 
-    /** Proposes the checksums that are left. Even without any, the message names the leader's build. */
+    /** Proposes the remaining checksums. The message is sent even without any, because it names the leader's build. */
     void propose() {
         proposal.wrapAndApplyHeader(message, 0, header)
                 .firstNumber(proposed + 1)

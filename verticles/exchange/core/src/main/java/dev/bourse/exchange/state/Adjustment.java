@@ -37,7 +37,7 @@ public record Adjustment(long newShares, long oldShares, long priceCut) {
         return scale(before, newShares, oldShares, oldShares - 1);
     }
 
-    /** Converts a limit for quantities, which stays at least 1. The limits 0 and -1 are no quantities, and stay. */
+    /** Converts a quantity limit, to no less than 1. The special values 0 and -1 are unchanged. */
     public long limit(long before) {
         return before < 1 ? before : Math.max(1, quantity(before));
     }
@@ -47,7 +47,9 @@ public record Adjustment(long newShares, long oldShares, long priceCut) {
         return scale(before, oldShares, newShares, 0) - priceCut;
     }
 
-    /** Converts a price at which a trade took place, for statistics. It stays at least 1, and 0 stays for none. */
+    /**
+     * Converts the price of a past trade for statistics, to no less than 1. The value 0, for no price, is unchanged.
+     */
     public long pastPrice(long before) {
         return before < 1 ? before : Math.max(1, price(before));
     }

@@ -8,7 +8,7 @@ import java.util.stream.Stream;
 
 /**
  * The latest amendment of each side of the trades that were cancelled or corrected. The core has this table, and a
- * reader that adds each amendment has an equal one. Not thread-safe.
+ * reader that adds each amendment gets an identical copy. Not thread-safe.
  */
 public final class AmendedTrades {
     /** Maximum number of trades. A further one replaces the oldest. */

@@ -29,7 +29,7 @@ public record ExchangeCollateral(
         return Math.max(0, minimum(required, shortValue) - collateral - available);
     }
 
-    /** Returns the same with another limit. */
+    /** Returns a copy with another limit. */
     public ExchangeCollateral withLimit(long other) {
         return new ExchangeCollateral(other, shortValue, orderValue, required, collateral, uncovered);
     }

@@ -38,7 +38,7 @@ public interface ExchangeStateVisitor {
     /** Receives the rules of the previous instrument. */
     default void rules(InstrumentRules rules) {}
 
-    /** Receives a corporate action in any state, sorted by id. The instruments before have their present symbols. */
+    /** Receives a corporate action in any state, sorted by id. Instruments were visited with their current symbols. */
     default void action(CorporateAction action) {}
     /** Receives the durations of the previous instrument. */
     default void durations(int instrument, AuctionDurations durations) {}
@@ -70,7 +70,7 @@ public interface ExchangeStateVisitor {
     /** Receives the unallocated trades of all block accounts, which must not be changed. */
     default void unallocated(BlockTrades trades) {}
 
-    /** Receives an allocation, sorted by id. These are all pending allocations and the latest others. */
+    /** Receives an allocation, sorted by id. These are all pending allocations and the latest finished ones. */
     default void allocation(Allocation allocation) {}
 
     /** Receives an entry of {@link AmendedTrades}. */
@@ -82,7 +82,7 @@ public interface ExchangeStateVisitor {
     /** Receives the short sales of an account in a currency, sorted by account. */
     default void collateral(int account, int asset, ExchangeCollateral collateral) {}
 
-    /** Receives a transfer, sorted by id. These are all open transfers and the latest others. */
+    /** Receives a transfer, sorted by id. These are all open transfers and the latest finished ones. */
     default void transfer(ExchangeTransfer transfer) {}
 
     /**

@@ -17,8 +17,8 @@ import dev.bourse.exchange.protocol.Side;
 public record ExchangeTrade(long match, long time, int instrument, Party buyer, Party seller) {
 
     /**
-     * Whether an execution is the one of its match's two that counts as the trade: that of the resting order, or that
-     * of the seller in an auction, where both rest.
+     * Returns whether this is the one of a match's two executions that counts as the trade. That is the maker's, or in
+     * an auction the seller's.
      */
     public static boolean isCountedBy(ExecutedDecoder event) {
         return event.liquidity() == Liquidity.MAKER

@@ -64,7 +64,7 @@ public record TickHistory(int listed, List<Change> changes) {
         return changes.isEmpty() ? listed : changes.getLast().divisor;
     }
 
-    /** Returns the divisor with which an output counts. */
+    /** Returns the divisor that applies to the prices in an output. */
     public int divisorAt(long output) {
         for (int i = changes.size() - 1; i >= 0; i--) {
             if (changes.get(i).output <= output) {

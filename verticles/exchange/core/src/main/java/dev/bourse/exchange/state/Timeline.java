@@ -11,7 +11,7 @@ import dev.bourse.exchange.protocol.TimelineBeganDecoder;
  * @param fork the last output of the timeline before, or 0. The next output is this timeline's {@code TimelineBegan}
  */
 public record Timeline(int number, long id, long fork) {
-    /** The highest number. It leaves half of all order ids to the orders themselves. */
+    /** The highest timeline number. The offsets of all timelines then use at most half of the range of order ids. */
     public static final int MAX_NUMBER = 500;
 
     /** The timeline of a core that has not started one yet. */
@@ -35,13 +35,13 @@ public record Timeline(int number, long id, long fork) {
         return number <= 1 ? 0 : (number - 1) * step + id % (step / 4);
     }
 
-    /** Returns the id of something that is known by a number, such as that of its output on this timeline. */
+    /** Converts a counter, such as an output number on this timeline, into an id by adding the timeline's offset. */
     public long idOf(long count) {
         return count + offset(ID_STEP);
     }
 
     /**
-     * Returns how far a counter with few numbers jumps when this timeline follows another one. That is the difference
+     * Returns how far a counter with a small range jumps when this timeline follows another one. That is the difference
      * of their {@link #offset}s, but never more than half of the numbers that are left.
      */
     public int jump(Timeline before, int step, int left) {

@@ -37,11 +37,11 @@ public record Timelines(List<Timeline> all) {
     /** Where a stored position lies, seen from a history. */
     public sealed interface Place {}
 
-    /** The stored outputs are those of the history, as far as it has got. */
+    /** The stored outputs belong to this history, as far as it is known. */
     public record OnHistory() implements Place {}
 
     /**
-     * A restore has left the branch of the position behind.
+     * The position is on a branch that a restore has abandoned.
      *
      * @param fork the last output that both have in common. The stored ones after it are lost
      */

@@ -90,7 +90,7 @@ public record ArchiveContents(
     }
 
     /**
-     * Reads the list of files. Of a running node, it has what is committed. Blocks.
+     * Reads the list of files. For a running node, it covers only the committed journal. Blocks.
      *
      * @param path an archive, an index of an archive, or the directory of a node
      */
@@ -231,8 +231,8 @@ public record ArchiveContents(
     }
 
     /**
-     * Reads all files, and returns what is intact. Of a damaged file of the journal, these are the messages before the
-     * damage, and those from a position on at which a message is known to begin. Blocks.
+     * Reads all files, and returns what is intact. From a damaged journal file, it keeps the messages before the
+     * damage, and resumes at each position where a message is known to begin. Blocks.
      *
      * @param others further journals, whose ends are such positions
      * @param faults receives a sentence for each file that is missing or damaged

@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a journal from its files into a {@link Replayer}. The static methods prove a journal in this way, or find a
+ * Reads a journal from its files into a {@link Replayer}. The static methods verify a journal in this way, or find a
  * point in it. Methods block. Not thread-safe.
  */
 public final class ArchiveReplay implements AutoCloseable {

@@ -152,7 +152,7 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
         return new ArchiveSubscription(archive, begin, first, outputNumber);
     }
 
-    /** A replay needs no other connection after a failure, because the same failure would follow. */
+    /** Does not reconnect after a failure, because a new replay would fail in the same way. */
     @Override
     public FollowedOutputs lasting(long first) {
         return open(first);

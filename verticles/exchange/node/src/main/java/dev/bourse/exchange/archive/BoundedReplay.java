@@ -62,7 +62,7 @@ public final class BoundedReplay {
     }
 
     /**
-     * The same with a look at the state.
+     * Passes on the outputs up to the end of a range, and also shows the state there.
      *
      * @param atEnd receives the exchange at the end of the range, which is only valid during the call. Some outputs may
      *     follow it

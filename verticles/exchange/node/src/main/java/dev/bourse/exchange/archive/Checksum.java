@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * The CRC-32C of the beginning of an archived file. The last file of a journal is replaced by longer ones, for which an
- * older checksum stays true.
+ * The CRC-32C of the beginning of an archived file. The last file of a journal is replaced by longer versions, for
+ * whose beginning an older checksum stays valid.
  *
  * @param length number of bytes that it covers
  */

@@ -41,7 +41,9 @@ public final class Damage extends IOException {
         return position;
     }
 
-    /** Returns where the message before that frame begins. Its header may be the cause, so a repair begins here. */
+    /**
+     * Returns the start of the message before the invalid frame. A repair begins there, as its header may be the cause.
+     */
     public long from() {
         return from;
     }

@@ -24,7 +24,10 @@ public record JournalHead(Timelines timelines, List<Fork> forks, long end, long 
     public static final JournalHead NONE = new JournalHead(Timelines.NONE, List.of(), 0, 0);
 
     private static final String FILE = "head";
-    /** The head that a restore or a copy has left. It keeps the forks if a loss of power tears the other one. */
+    /**
+     * The file with the head that a restore or a copy has written. It keeps the forks if a power failure tears the
+     * other.
+     */
     private static final String RESTORED = "head-restored";
 
     private static final String KIND = "bourse-head";
@@ -140,7 +143,10 @@ public record JournalHead(Timelines timelines, List<Fork> forks, long end, long 
                                 + forks.getLast().position());
     }
 
-    /** Returns whether the one journal is the beginning of the other. Two restores can have chosen the same number. */
+    /**
+     * Returns whether one journal is a prefix of the other. Equal timeline numbers are not enough, because two restores
+     * can choose the same number.
+     */
     public boolean isOnSameTimeline(JournalHead other) {
         boolean bothBegan = hasBegun() && other.hasBegun();
         boolean bothKnow = forks.isEmpty() == other.forks.isEmpty();

@@ -177,7 +177,7 @@ public final class PastJournal implements AutoCloseable {
         void run() throws IOException;
     }
 
-    /** Reads files, which are fetched for that time if only a command can read them. */
+    /** Reads files. Files that only a command can read are fetched first and deleted afterwards. */
     private void use(List<Segment> files, Reading reading) throws IOException {
         List<Segment> remote =
                 files.stream().filter(each -> each.file().startsWith(fetched)).toList();

@@ -35,7 +35,7 @@ final class RecordedMessages implements AutoCloseable {
 
     private ByteBuffer bytes = ByteBuffer.allocate(0);
     private NodeFiles.Segment segment;
-    /** What the fragments so far show of how they were sent. */
+    /** The stream's parameters, as far as the fragments read so far reveal them. */
     private int termLength;
 
     private int mtu;
@@ -58,8 +58,8 @@ final class RecordedMessages implements AutoCloseable {
     /**
      * Reads parts of a recording, and fails if one of them is damaged.
      *
-     * @return what the fragments show, if the parts are a whole recording. The length of a term is 0 if there is one
-     *     only
+     * @return the geometry that the fragments reveal, if the parts are a whole recording. The term length is 0 if there
+     *     is only one term
      */
     static CatalogEntry.Geometry check(List<NodeFiles.Segment> parts) throws IOException {
         try (RecordedMessages messages =
@@ -142,7 +142,7 @@ final class RecordedMessages implements AutoCloseable {
                     + segment.file());
         }
         if (segment.layout().isEmpty()) {
-            // Its headers were compared with a catalog before it got its checksum.
+            // Its checksum is enough, because the headers were compared with a catalog before it was computed.
             segment.check();
         }
         try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.READ)) {

@@ -102,7 +102,7 @@ public final class RestoredNode {
         return terms;
     }
 
-    /** The archive does not keep how a snapshot was sent, but its fragments show it. */
+    /** The archive does not store a snapshot's term length and MTU, so they are derived from its fragments. */
     private void addSnapshot(List<Segment> parts, int stream) throws IOException {
         long length = parts.getLast().end();
         CatalogEntry.Geometry seen = RecordedMessages.check(parts);

@@ -57,7 +57,7 @@ final class DamageWatch {
     }
 
     /**
-     * Does the work of one tick. Every ten seconds it returns damage that only a new start repairs, if there is any.
+     * Does the work of one tick. Every ten seconds it returns damage that only a restart can repair, if there is any.
      */
     @Nullable
     Damage tick(NodeComponents.Progress progress, ScrubOptions options) throws IOException {
@@ -204,7 +204,7 @@ final class DamageWatch {
                 : null;
     }
 
-    /** A new leader can replace the journal behind the committed position. */
+    /** Limits the journal to its committed part, because a new leader can replace the rest. */
     private static CatalogEntry committed(CatalogEntry recording, NodeComponents.Progress progress) {
         return recording.isJournal()
                 ? recording.between(recording.start(), Math.min(recording.stop(), progress.committed()))

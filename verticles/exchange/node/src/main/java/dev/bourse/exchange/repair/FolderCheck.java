@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * that the next check accepts or repairs again. Not thread-safe.
  */
 final class FolderCheck {
-    /** The outputs after a snapshot are written later than it, give or take this much. */
+    /** Tolerance for file times: the outputs after a snapshot were written no earlier than this before the snapshot. */
     private static final long SLACK_MILLIS = 60_000;
 
     private final NodeFolder folder;
@@ -38,9 +38,9 @@ final class FolderCheck {
     /**
      * The state of a directory.
      *
-     * @param inventory null if the directory is empty, or if it is not known any more how far its journal went
+     * @param inventory null if the directory is empty, or if the end of its journal is no longer known
      * @param damage what keeps the node from starting
-     * @param outputs damage to the recorded outputs, which can be made again
+     * @param outputs damage to the recorded outputs, which can be regenerated
      */
     record Finding(
             @Nullable Inventory inventory,

@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * Replaces a node's journal, snapshots and outputs by those of another node, which goes on trading.
  *
  * <p>The copy grows in the folder {@code fetching}, and a crash leaves nothing but that. When it is complete and has
- * passed the check of a start, the folder is renamed to {@code fetched}. From then on each start completes the exchange
- * of the folders. Not thread-safe. Methods block.
+ * passed the start-up check, the folder is renamed to {@code fetched}. From then on each start completes the swap of
+ * the folders. Not thread-safe. Methods block.
  */
 final class FolderCopy {
     private static final String FETCHING = "fetching";
@@ -33,8 +33,8 @@ final class FolderCopy {
     private final LongConsumer fetched;
 
     /**
-     * @param complete whether the copy fails if a file of the source is damaged. Otherwise it goes without a damaged
-     *     snapshot, and begins after damage to the journal or the outputs
+     * @param complete whether the copy fails if a file of the source is damaged. Otherwise it omits a damaged snapshot,
+     *     and begins after any damage in the journal or the outputs
      * @param fetched receives the number of bytes that have arrived, piece by piece
      */
     FolderCopy(Member self, Peer source, boolean complete, LongConsumer fetched) {

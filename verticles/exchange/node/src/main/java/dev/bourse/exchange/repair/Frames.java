@@ -100,7 +100,7 @@ final class Frames {
         }
         while (size > 0) {
             advance(frames, at, size);
-            // Of a long padding there is only the header.
+            // For a long padding frame, the bytes contain only its header.
             at += size > CHUNK ? HEADER_LENGTH : size;
             size = size > CHUNK ? 0 : sizeAt(frames, at, length);
         }

@@ -80,7 +80,7 @@ record Inventory(List<RecordingLogEntry> entries, List<CatalogEntry> recordings,
         return snapshots;
     }
 
-    /** Returns the same without the entries of snapshots that were deleted, which no other node needs. */
+    /** Returns this inventory without the entries of snapshots that were deleted, which no other node needs. */
     Inventory current() {
         List<RecordingLogEntry> kept = new ArrayList<>(terms());
         snapshots().forEach(snapshot -> kept.addAll(snapshot.parts()));

@@ -4,7 +4,7 @@ import io.aeron.cluster.ElectionState;
 
 /** The components of a node that use its files: archive, consensus module and service. They can run many times. */
 public interface NodeComponents {
-    /** Starts the parts. Blocks. */
+    /** Starts the components. Blocks. */
     void launch();
 
     /** Stops the components, so that their files can be changed. Blocks. */

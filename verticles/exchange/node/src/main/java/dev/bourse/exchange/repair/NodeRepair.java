@@ -17,22 +17,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides when the {@link NodeComponents} of a node run. Before they start, it checks the node's files and asks the other nodes.
- * If the node lacks something, it fetches that first, and until then the node neither votes nor counts for a majority.
- * While the parts run, it checks the files in the background, and stops the parts if the node needs a copy after all.
+ * Decides when the {@link NodeComponents} of a node run. Before they start, it checks the node's files and asks the
+ * other nodes. If the node lacks something, it fetches that first, and until then the node neither votes nor counts for
+ * a majority. While the components run, it checks the files in the background, and stops the components if the node
+ * needs a copy after all.
  *
- * <p>It works on one thread, twice a second. It counts these ticks and not time, so a pause of the process is no
+ * <p>It works on one thread, twice a second. It counts these ticks and not time, so a pause of the process causes no
  * timeout. Thread-safe.
  */
 public final class NodeRepair implements AutoCloseable {
     static final int TICKS_A_SECOND = 2;
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeRepair.class);
-    /** For so long, a damaged node stays to let others repair their files from it, and waits for a leader. */
+    /** How long a damaged node stays up so that others can repair their files from it, and waits for a leader. */
     private static final int PATIENCE_TICKS = 15 * TICKS_A_SECOND;
 
     private static final int RETRY_TICKS = 3 * TICKS_A_SECOND;
-    /** A node that applies nothing for so long, although there is a leader, fetches a copy. */
+    /** A node that applies nothing for this long, although there is a leader, fetches a copy. */
     private static final int STUCK_TICKS = 60 * TICKS_A_SECOND;
 
     private static final long CLOSE_SECONDS = 30;
@@ -48,7 +49,7 @@ public final class NodeRepair implements AutoCloseable {
     private volatile @Nullable PeerServer server;
     private volatile @Nullable Peer source;
     private volatile @Nullable Running running;
-    /** Null while the parts run, and while the files are checked or replaced. */
+    /** Null while the components run, and while the files are checked or replaced. */
     private volatile @Nullable Checked checked;
 
     private volatile String activity = "checking its files";
@@ -104,7 +105,7 @@ public final class NodeRepair implements AutoCloseable {
         return counts;
     }
 
-    /** Returns whether the parts run. If not, the node waits for the others or fetches from them. */
+    /** Returns whether the components run. If not, the node waits for the others or fetches from them. */
     public boolean isRunning() {
         return running != null;
     }
@@ -170,7 +171,7 @@ public final class NodeRepair implements AutoCloseable {
         }
     }
 
-    /** @param patient whether it may take long. If not, it launches the parts or does nothing */
+    /** @param patient whether this call may take long. If not, it launches the components or does nothing */
     private void prepare(boolean patient) throws IOException {
         Checked state = checked == null ? check() : checked;
         if (self.members() == 1) {
@@ -387,7 +388,7 @@ public final class NodeRepair implements AutoCloseable {
                 self.node(), condition, NodeReport.Role.NONE, 0, JournalHead.ofNode(self.directory()), found.inventory());
     }
 
-    /** One run of the parts. */
+    /** One run of the components. */
     private final class Running {
         private final RunningFolder lists;
         private final DamageWatch damage;
@@ -423,7 +424,7 @@ public final class NodeRepair implements AutoCloseable {
                     rejoin();
                 }
             } catch (IOException | UncheckedIOException passing) {
-                // A full or broken disk ends the node through its other parts.
+                // A full or broken disk ends the node through its other components.
                 LOG.debug("node {} cannot look at its files", self.node(), passing);
             }
         }

@@ -123,7 +123,7 @@ final class Patch {
                     ? Optional.of(new Original(journal, from, to))
                     : Optional.empty();
         }
-        // Snapshots of two nodes say the same, but need not have the same bytes. So they are replaced as a whole.
+        // Snapshots of two nodes have the same state but may differ in their bytes, so they are replaced as a whole.
         return own.entries().stream()
                 .filter(part -> part.isSnapshot() && part.recording() == recording.id())
                 .flatMap(part -> theirs.entries().stream()

@@ -16,7 +16,8 @@ import java.util.Set;
 import javax.crypto.Mac;
 
 /**
- * A TCP connection between two nodes. It does not use Aeron, so that it works before a node's other parts can start.
+ * A TCP connection between two nodes. It does not use Aeron, so that it works before a node's other components can
+ * start.
  *
  * <p>Each side sends a greeting with a random number, and then signs both greetings with each of its three secrets. So
  * both learn which secrets differ, and no secret is sent. Messages flow only if both have the same secret of a node.

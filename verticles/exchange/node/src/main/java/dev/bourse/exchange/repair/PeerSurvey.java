@@ -180,7 +180,10 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
                 : copy;
     }
 
-    /** A node that serves will reach any end that was seen a moment ago, unless that was never committed. */
+    /**
+     * A serving node is always a valid source: it will reach any journal end seen a moment ago, unless that end was
+     * never committed.
+     */
     private Copy copy(List<NodeReport> candidates, Inventory.End least, NodeReport own) {
         List<Integer> sources = candidates.stream()
                 .filter(report -> report.canRun()

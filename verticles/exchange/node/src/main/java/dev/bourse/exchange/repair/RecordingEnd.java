@@ -102,7 +102,7 @@ final class RecordingEnd {
         int from = 0;
         int to = SECTOR - (int) (position % SECTOR);
         while (from < length) {
-            // A frame may well end with zeros, but then a later frame in that sector would not be zero.
+            // An intact frame may also end with zeros, but then a later frame in the same sector would not be zero.
             if (Frames.isZero(frame, from, Math.min(to, frame.length))) {
                 return true;
             }

@@ -34,7 +34,7 @@ final class RunningFolder {
         this.components = components;
     }
 
-    /** Returns what the node has at this moment, or null if it has no journal yet. */
+    /** Returns the node's current inventory, or null if it has no journal yet. */
     synchronized @Nullable Inventory inventory() throws IOException {
         readLog(false);
         long term = lastTerm();
@@ -75,12 +75,12 @@ final class RunningFolder {
         }
     }
 
-    /** Makes the next start look at a file of outputs. */
+    /** Records damage in a file of outputs, so that the next start checks that file. */
     synchronized void note(Damage damage) throws IOException {
         seal.note(damage.recording(), damage.position());
     }
 
-    /** From now on it touches no file, because the node has stopped and they may be replaced. */
+    /** Stops all access to the files, because the node has stopped and they may be replaced. */
     synchronized void close() {
         closed = true;
     }

@@ -135,8 +135,8 @@ final class Seal {
     }
 
     /**
-     * Does the same for the term of the node's last vote. Too low a term could let it vote twice, and too high a term
-     * would spread to all nodes.
+     * Checks the term of the node's last vote, and restores it if it is damaged. Too low a term could let it vote
+     * twice, and too high a term would spread to all nodes.
      *
      * @param term the last term in the recording log
      * @param stopped whether the node does not run, so that its file can be replaced

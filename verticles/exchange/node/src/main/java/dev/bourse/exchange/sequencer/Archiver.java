@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 final class Archiver {
     private static final Logger LOG = LoggerFactory.getLogger(Archiver.class);
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(10);
-    /** For so long it is no failure that another node holds the lock of a shared archive. */
+    /** Another node may hold the lock of a shared archive for this long before that counts as a failure. */
     private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
 
     private static final int TRIES_AT_THE_END = 40;
@@ -33,7 +33,7 @@ final class Archiver {
     private final NodeOptions options;
     private final SequencerCounts counts;
     private final @Nullable JournalArchive archive;
-    /** Has the forks, which only a restore changes. */
+    /** The head at the start. It supplies the forks, which only a restore changes. */
     private final JournalHead atStart;
 
     private volatile JournalHead stored;
@@ -64,7 +64,7 @@ final class Archiver {
         }
     }
 
-    /** The service sets these in the opposite order, so the head has all commands up to its time. */
+    /** The service writes the position before the time, so the head includes all commands up to its time. */
     private JournalHead head() {
         long time = counts.time.get();
         long position = counts.position.get();
@@ -77,7 +77,7 @@ final class Archiver {
         return archive != null && interval > 0 && System.nanoTime() - archivedAt >= interval;
     }
 
-    /** Returns whether all that is applied is archived now, or the node has no archive. */
+    /** Archives the journal. Returns true if everything applied is now archived, or if the node has no archive. */
     synchronized boolean archive() {
         return System.nanoTime() - retryAt >= 0 && update();
     }
@@ -113,7 +113,7 @@ final class Archiver {
         return false;
     }
 
-    /** A gap never closes, so it counts for a day only. */
+    /** A gap in the archive never closes, so it is reported for one day only. */
     private void noteGap(ArchiveContents archived) {
         List<ArchiveContents> stretches = archived.stretches();
         boolean recent = stretches.size() > 1

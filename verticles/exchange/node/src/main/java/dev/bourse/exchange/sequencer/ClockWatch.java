@@ -87,7 +87,7 @@ final class ClockWatch {
         }
     }
 
-    /** Call it after a start or a repair. These make no checks, and would otherwise pass for a sleep. */
+    /** Call this after a start or a repair. No checks run during those, so they would otherwise look like a sleep. */
     void resume() {
         long now = clock.monotonicNanos();
         checkedUptime += now - checkedAt;

@@ -25,7 +25,7 @@ final class ExchangeClock implements ClusterClock {
     /** A machine that wakes up may need the network before it sets its clock. */
     private static final long WAKING_NANOS = TimeUnit.MINUTES.toNanos(1);
 
-    /** A follower that is further ahead of the log has a wrong clock, and does not wait for more samples. */
+    /** A follower that is further ahead of the log than this has a wrong clock, and corrects its time at once. */
     private static final long LAG_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private static final int SAMPLES = 5;
@@ -104,7 +104,7 @@ final class ExchangeClock implements ClusterClock {
             nanos = micros * 1_000;
             samples = 0;
         } else if (live && !leading) {
-            // Each time is as old as this node lags. The youngest of several is the best.
+            // Each sample includes this node's lag, so the smallest lead of several samples is the most accurate.
             minLead = samples == 0 ? lead : Math.min(minLead, lead);
             samples = (samples + 1) % SAMPLES;
             nanos -= samples == 0 ? minLead : 0;

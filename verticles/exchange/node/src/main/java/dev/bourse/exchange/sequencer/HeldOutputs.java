@@ -5,9 +5,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Keeps a follower of another build than the leader's from showing readers a market that never was. Its outputs wait
- * until the journal has verified them, which takes a second at most. The same build needs no such proof, so outside of
- * an upgrade nothing waits. Used by the service's thread only.
+ * Keeps a follower whose build differs from the leader's from publishing outputs that the leader never produced. Its
+ * outputs wait until the journal has verified them, which takes a second at most. The same build needs no such check,
+ * so outside of an upgrade nothing waits. Used by the service's thread only.
  */
 final class HeldOutputs implements OutputSink {
     private final OutputSink sink;
@@ -17,7 +17,7 @@ final class HeldOutputs implements OutputSink {
 
     private record Batch(long first, int outputs, DirectBuffer bytes) {}
 
-    /** @param verified the last output that needs no proof */
+    /** @param verified the last output that needs no verification */
     HeldOutputs(OutputSink sink, long verified) {
         this.sink = sink;
         this.verified = Math.max(verified, sink.recordedBefore());
@@ -54,7 +54,7 @@ final class HeldOutputs implements OutputSink {
         return sink.recordedBefore();
     }
 
-    /** Returns whether outputs wait for their proof. */
+    /** Returns whether outputs are waiting to be verified. */
     boolean isHolding() {
         return !held.isEmpty();
     }

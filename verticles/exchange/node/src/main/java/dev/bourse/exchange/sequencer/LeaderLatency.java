@@ -31,7 +31,10 @@ final class LeaderLatency {
         match = telemetry.hop("match");
     }
 
-    /** The time of day, by the clock of the other hops. Agrona's is up to 1 ms off, which is more than a hop takes. */
+    /**
+     * Returns the time of day from the clock that the other hops use. Agrona's clock is up to 1 ms off, which is more
+     * than a hop takes.
+     */
     long now() {
         long monotonic = System.nanoTime();
         if (monotonic - comparedAt >= COMPARE_NANOS) {

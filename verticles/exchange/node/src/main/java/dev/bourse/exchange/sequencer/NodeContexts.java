@@ -49,8 +49,8 @@ final class NodeContexts {
     private static final long DRIVER_TIMER_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /**
-     * Aeron refuses a journal with another major number, so that never changes again. Builds before the first release
-     * had lower ones.
+     * Aeron refuses a journal with another major version, so this must never change again. Builds before the first
+     * release had lower ones.
      */
     private static final int VERSION = SemanticVersion.compose(11, 0, 0);
 
@@ -150,7 +150,7 @@ final class NodeContexts {
                 .logChannel(log)
                 .snapshotChannel("aeron:ipc?alias=snapshot|term-length=" + CLIENT_TERM)
                 .replicationChannel("aeron:udp?endpoint=" + host + ":0")
-                // This thread may be the one that runs the archive, also while it waits for it.
+                // The waiting thread may be the one that runs the archive, so it must keep running it while it waits.
                 .archiveContext(archiveClient(keys).idleStrategy(pauses.ofConsensus()))
                 .authenticatorSupplier(() -> new ChallengeAuthenticator(keys, ProcessRole.GATEWAY))
                 // For requests to take snapshots or backups. Nodes do this without requests.
@@ -170,8 +170,8 @@ final class NodeContexts {
     }
 
     /**
-     * Each restore votes on a stream of its own. A node from before it has the longer journal, so it would win an
-     * election and bring the abandoned branch back.
+     * Each restore gets its own stream for votes. A node from before the restore has the longer journal, so it would
+     * otherwise win an election and bring the abandoned branch back.
      */
     private static int consensusStream(JournalHead head) {
         return ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT + (int) (head.origin() % 1_000_000_007);

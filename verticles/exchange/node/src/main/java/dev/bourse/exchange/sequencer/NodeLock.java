@@ -43,7 +43,7 @@ final class NodeLock {
         }
     }
 
-    /** Deletes the mark files. The caller has the lock, and runs none of Aeron's parts. */
+    /** Deletes the mark files. The caller has the lock, and runs none of Aeron's components. */
     static void deleteMarks(Path directory) {
         try {
             for (String mark : MARKS) {

@@ -39,7 +39,7 @@ final class NodeMaintenance implements AutoCloseable {
     });
     private long purgedAt;
     private long journalPurgedAt;
-    /** Outputs that the previous check found. A slow reader can delay the deletion of some of them. */
+    /** Outputs that the previous check selected for deletion. A slow reader can delay the deletion of some of them. */
     private List<Purge.Deletion> due = List.of();
 
     /** @param counts has the last output in the newest snapshot, and receives the state of the archive */
@@ -73,7 +73,7 @@ final class NodeMaintenance implements AutoCloseable {
         });
     }
 
-    /** Runs a task twice a second, also after it has failed. An executor would drop it without a word. */
+    /** Runs a task twice a second, also after it has failed. An executor alone would silently stop a failed task. */
     void repeat(Runnable task) {
         Runnable guarded = () -> {
             try {
@@ -97,12 +97,15 @@ final class NodeMaintenance implements AutoCloseable {
         }
     }
 
-    /** Archives the rest of the journal. Call it after the node has stopped to apply commands. */
+    /** Archives the rest of the journal. Call it after the node has stopped applying commands. */
     void archiveRest() {
         archiver.archiveRest();
     }
 
-    /** Without an archive, the outputs are the only source of records that are not written yet. */
+    /**
+     * Returns the last output that may be deleted. Without a readable archive, readers in this process have no other
+     * source for the records that they have not written yet.
+     */
     private long lastPurgeable() {
         long needed = options.journal().readsArchive() ? Long.MAX_VALUE : counts.neededOutput.getAsLong();
         return Math.min(counts.snapshotOutput(), Math.max(0, needed - 1));

@@ -153,7 +153,7 @@ final class NodeThreads implements AutoCloseable {
         if (work == 0) {
             return wakeups.runClients();
         }
-        // The service limits the rate of a node, so it leaves the clients to the consensus while it has commands.
+        // The service is a node's bottleneck, so while it has commands, the consensus thread runs the clients.
         wakeCarriers();
         return work;
     }

@@ -27,16 +27,18 @@ final class PacedDriver extends AgentInvoker {
         nextAt = clock.nanoTime();
     }
 
-    /** Adds a step to each call. The archive makes one after it has replayed, and before it waits for the disk. */
+    /**
+     * Adds a step to each call. The archive calls the driver after it has replayed, and before it waits for the disk.
+     */
     void onEachCall(Runnable action) {
         step = action;
     }
 
     /**
      * Ends the pause after the first round without work. The thread may sleep after its next round, and only the driver
-     * tells publishers of the room that is free.
+     * tells publishers about freed buffer space.
      *
-     * @param work that of driver and archive
+     * @param work the amount of work that driver and archive have done
      */
     void endRound(int work) {
         if (worked && work == 0) {

@@ -14,7 +14,7 @@ import java.util.function.LongSupplier;
 final class RepeatedErrors {
     private static final Duration PERIOD = Duration.ofMinutes(1);
     private static final int BEGINNING = 60;
-    /** Further kinds count as one. */
+    /** Maximum number of error kinds that are tracked separately. All further kinds count as one. */
     private static final int MAX_KINDS = 100;
 
     private final LongSupplier nanoTime;

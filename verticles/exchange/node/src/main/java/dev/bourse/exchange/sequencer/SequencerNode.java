@@ -47,8 +47,8 @@ import org.slf4j.LoggerFactory;
  * service, as {@link NodeThreads} describes. Maintenance threads delete old data and monitor the disk.
  *
  * <p>Starting blocks until the journal is being applied, unless the node must first wait for the others or fetch from
- * them. Its {@link NodeRepair} decides that, and can also stop and launch the parts later. The node serves clients after a
- * leader was elected. If it cannot continue, it ends and reports the reason once. Thread-safe.
+ * them. Its {@link NodeRepair} decides that, and can also stop and launch the components later. The node serves clients
+ * after a leader was elected. If it cannot continue, it ends and reports the reason once. Thread-safe.
  */
 public final class SequencerNode implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(SequencerNode.class);
@@ -362,7 +362,10 @@ public final class SequencerNode implements AutoCloseable {
         }
     }
 
-    /** Holds the lock of {@link #closeComponents}, so that a part which fails early unmaps nothing under the rest. */
+    /**
+     * Holds the lock of {@link #closeComponents}, so that a component that fails early cannot unmap memory that the
+     * others are still using.
+     */
     private synchronized void launch(ClusteredService service) {
         if (closed) {
             throw new IllegalStateException("the node was closed");

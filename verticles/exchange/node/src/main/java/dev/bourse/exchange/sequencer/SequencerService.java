@@ -369,7 +369,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     private AgentTerminationException stop(RuntimeException reason) {
         AgentTerminationException end = new AgentTerminationException(reason);
         stopped = end;
-        // The reason must be known before the end is.
+        // Report the reason before the service ends, so that it is known by then.
         startedCluster().context().errorHandler().onError(reason);
         return end;
     }
@@ -381,9 +381,9 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     }
 
     /**
-     * A wrong state must not replace the last right snapshot and the journal after it, which alone can repair it. The
-     * cluster drops a snapshot that fails. The node goes on, because a fault of the code would end all nodes at once,
-     * and no operator could stop the market or freeze withdrawals.
+     * A corrupt state must not replace the last good snapshot and the journal after it, which are the only way to
+     * repair it. The cluster drops a snapshot that fails. The node goes on, because a fault of the code would end all
+     * nodes at once, and no operator could stop the market or freeze withdrawals.
      */
     private void requireInvariants() {
         Optional<String> violation = exchange.view().violation();

@@ -37,7 +37,8 @@ final class TransportAgent extends SharedAgent {
 
     /**
      * @param archive an archive that invokes the driver, unless that has its own thread
-     * @param isArchiveThread whether the calling thread is the one for the archive, which refuses a second one
+     * @param isArchiveThread whether the calling thread is the archive's thread. The archive refuses calls from a
+     *     second thread
      */
     TransportAgent(MediaDriver mediaDriver, Archive archive, Wakeups wakeups, BooleanSupplier isArchiveThread) {
         this.isArchiveThread = isArchiveThread;

@@ -20,8 +20,8 @@ import dev.bourse.exchange.state.Adjustment;
  * Nothing in the state changes. Not thread-safe.
  *
  * <p>Prices are rounded down, so that no buy needs more money and no stop loss comes nearer. Only the prices at which
- * an order offers to sell are rounded up. A dividend lowers what would otherwise trade because of it: the limits of
- * buys, and the stops of sells.
+ * an order offers to sell are rounded up. A dividend only lowers the prices that the price drop would otherwise reach:
+ * the limits of buys, and the stops of sells.
  */
 final class AdjustedOrder {
     /** The order of the last {@link #calculate}, with its new terms. */
@@ -55,7 +55,7 @@ final class AdjustedOrder {
         high = book.lastPrice == OrderBook.NO_PRICE ? Long.MAX_VALUE : Math.max(book.lastPrice, book.tradedHigh);
     }
 
-    /** Converts a price of the market, which stays at least the lowest price. Anything but a price stays as it is. */
+    /** Converts a market price, to no less than the lowest price. Values that mean "no price" are unchanged. */
     long marketPrice(long before) {
         return before < 1 || before == Long.MAX_VALUE ? before : Math.max(ceil(1), floor(adjustment.price(before)));
     }
@@ -136,7 +136,7 @@ final class AdjustedOrder {
             image.stopPrice = newStop;
         } else if (image.paused) {
             image.price = down(image.price);
-            // Without a limit, the book keeps the collar there, with all bits inverted.
+            // For a paused order without a limit, the stop price field has its collar, with all bits inverted.
             image.stopPrice = image.type == OrderType.STOP ? ~marketPrice(~image.stopPrice) : 0;
         } else {
             image.price = upInSplit(image.price);
@@ -148,7 +148,9 @@ final class AdjustedOrder {
         }
     }
 
-    /** The stop loss stays above the sale, and takes its limit along. The sale must still pay for its exit. */
+    /**
+     * Keeps the stop loss above the sale's price, and moves its limit with it. The sale must still pay for its exit.
+     */
     private void adjustBracketOfSale(long entry, long newEntry) {
         long stopLoss = options.stopLossPrice();
         long limit = options.stopLossLimitPrice();
@@ -177,7 +179,7 @@ final class AdjustedOrder {
         return before == 0 ? 0 : Math.max(1, after);
     }
 
-    /** A stop that the market had not reached stays above it, however the two are rounded. */
+    /** Converts a buy's stop price. If it was above the market price, it stays above it despite rounding. */
     private long buyStop(long stop) {
         long after = downInSplit(stop);
         return stop > high ? Math.max(after, ceil(marketPrice(high) + 1)) : after;

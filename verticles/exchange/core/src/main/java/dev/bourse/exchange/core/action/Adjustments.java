@@ -72,7 +72,7 @@ public final class Adjustments {
     
     
 
-    /** What a holder gets: more or fewer units of the asset, and money. A short account has the other signs. */
+    /** A holder's change in units of the asset and in money. The signs are reversed for a short position. */
     private record Entitlement(int account, BigInteger units, BigInteger money) {}
 
     public Adjustments(
@@ -133,9 +133,9 @@ public final class Adjustments {
     }
 
     /**
-     * Lets an action take effect that has passed {@link #check}.
+     * Applies an action that has passed {@link #check}.
      *
-     * @param announce runs after all that is cancelled, and before all that is adjusted
+     * @param announce runs after all cancellations and before all adjustments
      */
     void apply(CoreInstrument named, CorporateAction action, Runnable announce) {
         Terms terms = action.terms();
@@ -153,7 +153,7 @@ public final class Adjustments {
         announce.run();
         books.forEach(book -> adjustInstrument(action, book));
         instrumentsOf(named).forEach(settlement::finalizeTrades);
-        // What is held must fit into the balance after each step.
+        // The held amount must never exceed the balance, so balances grow before their orders and shrink after them.
         if (!ofAsset.isReverse()) {
             entitlements.forEach(each -> book(named, action, each));
         }

@@ -44,9 +44,9 @@ public final class CorporateActions {
     private final ActionOutputs outputs;
     private final TreeMap<Long, CorporateAction> all = new TreeMap<>();
     private final TreeMap<Long, CorporateAction> scheduled = new TreeMap<>();
-    /** The instrument of each symbol that it had before, or will get by a scheduled action. */
+    /** Maps each former symbol, and each symbol that a scheduled action will assign, to its instrument. */
     private final Map<String, Integer> reservedSymbols = new HashMap<>();
-    /** The asset of each symbol that it had before. */
+    /** Maps each former symbol of an asset to that asset. */
     private final Map<String, Integer> formerAssets = new HashMap<>();
 
     public CorporateActions(
@@ -179,7 +179,10 @@ public final class CorporateActions {
                 : RejectReason.INVALID_SYMBOL;
     }
 
-    /** 6 for 4 is 3 for 2, and a split concerns the asset, whichever of its instruments was named. */
+    /**
+     * Returns whether an action has the same effect as these terms. Splits are compared by ratio (6 for 4 equals 3 for
+     * 2) and by asset, whichever of its instruments was named.
+     */
     private static boolean hasEffect(CorporateAction action, CoreInstrument instrument, Terms terms) {
         Terms own = action.terms();
         return (terms.kind() == ActionKind.SPLIT && own.kind() == ActionKind.SPLIT)

@@ -29,7 +29,7 @@ public final class BoundChecks {
         this.shortAdmission = shortAdmission;
     }
 
-    /** @param value value of the order in quote units. For a market order, this is what the book has for it */
+    /** @param value value of the order in quote units. For a market order, the value that it can trade in the book */
     RejectReason checkNew(OrderIntent order, int account, CoreInstrument instrument, long value) {
         if (value < instrument.bounds().minOrderValue()
                 && !(order.isMarket() && isEnoughAtMarket(instrument, order.quantity))
@@ -48,7 +48,8 @@ public final class BoundChecks {
     }
 
     /**
-     * What stays open after a change must be allowed as a new order. An iceberg order can always be reduced, though.
+     * The open quantity after a change must meet the bounds for a new order. An iceberg order can always be reduced,
+     * though.
      *
      * @param price the price at which the order is valued after the change, or 0 if it has none
      * @param lots open quantity after the change
@@ -92,7 +93,7 @@ public final class BoundChecks {
         return peak < minPeak ? RejectReason.MIN_DISPLAY_QUANTITY : RejectReason.NULL_VAL;
     }
 
-    /** A market order is not too small only because the book is thin. */
+    /** Values a market order at the market price, so that a thin book does not make it too small. */
     private static boolean isEnoughAtMarket(CoreInstrument instrument, long lots) {
         long market = instrument.book.guard().market();
         long value = market < 1 ? Money.OVERFLOW : instrument.value(market, lots);
@@ -100,7 +101,8 @@ public final class BoundChecks {
     }
 
     /**
-     * Nobody is left with a remainder that cannot be sold or covered. An account can have only one such order.
+     * Returns whether an order closes the whole position. It may then be below the minimum value, so that nobody is
+     * left with a remainder that cannot be sold or covered. An account can have only one such order.
      *
      * @param order the order that is changed, or -1
      */

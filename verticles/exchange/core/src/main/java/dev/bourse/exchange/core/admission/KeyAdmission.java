@@ -115,7 +115,7 @@ public final class KeyAdmission {
                         before.type == OrderType.MARKET && buy ? after.highestPrice() : after.price(),
                         options.ocoLimitAt(after.stopPrice())));
         if (reason == RejectReason.NULL_VAL && version.since(3)) {
-            // The filled part counts, or an order could be filled up again and again.
+            // Include the filled quantity, or repeated replaces could top an order up without limit.
             reason = checkOrderValue(times(instrument, ofLot, after.quantity()));
         }
         return reason == RejectReason.NULL_VAL
@@ -138,7 +138,9 @@ public final class KeyAdmission {
                 : checkPrice(instrument, !buy, options.stopLossLimitPrice(), options.stopLossPrice());
     }
 
-    /** The collar lies around the last trade, because anybody can move a quote. For a stop, that is its stop price. */
+    /**
+     * The collar is centred on the last trade, because anybody can move a quote. For a stop, it is on the stop price.
+     */
     private RejectReason checkPrice(CoreInstrument instrument, boolean buy, long limit, long stopPrice) {
         if (collarBps == 0) {
             return RejectReason.NULL_VAL;

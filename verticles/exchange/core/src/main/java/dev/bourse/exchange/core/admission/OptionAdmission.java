@@ -19,8 +19,8 @@ import dev.bourse.exchange.risk.PriceChecks;
 import dev.bourse.exchange.risk.Violation;
 
 /**
- * Admits the options of a new order, and calculates what they leave open: the quantity for an amount of money, and the
- * first stop price of a trailing stop. Not thread-safe.
+ * Admits the options of a new order, and calculates the values that follow from them: the quantity for an amount of
+ * money, and the first stop price of a trailing stop. Not thread-safe.
  */
 public final class OptionAdmission {
     private final Accounts accounts;

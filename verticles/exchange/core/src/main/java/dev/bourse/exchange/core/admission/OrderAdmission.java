@@ -264,7 +264,9 @@ public final class OrderAdmission {
                 : reason;
     }
 
-    /** The holder's orders on both sides count, but not more than the side has. */
+    /**
+     * Checks the holder's share of one side. Its orders on both sides count, up to the number of orders on that side.
+     */
     private RejectReason checkRoom(CoreInstrument instrument, Side side, int holder) {
         int reserved = instrument.hasTriggers() ? instrument.triggers().reservedForExits(side) : 0;
         int used = instrument.book.orderCount(side) + instrument.book.waitingCount(side) + reserved;
@@ -333,7 +335,10 @@ public final class OrderAdmission {
         return instrument.value(order.stopPrice, order.quantity);
     }
 
-    /** Before the first price, a buy may name any funds, and holds all that it can if nothing hints at a price. */
+    /**
+     * Before the first price, a buy may name any funds. If it names none and the book has no quote either, it holds the
+     * whole available balance.
+     */
     private long valueInAuction(OrderIntent order, CoreInstrument instrument) {
         long price = instrument.auctionPrice(order.buy);
         long funds = order.funds;
@@ -374,7 +379,7 @@ public final class OrderAdmission {
         return order.buy ? checkMoney(order, instrument, value) : checkShares(order, instrument, base);
     }
 
-    /** A sell may use the shares that only exits hold. */
+    /** A sell may also use shares that exits hold, because exits can be suspended. */
     private RejectReason checkShares(OrderIntent order, CoreInstrument instrument, int base) {
         held = order.suspended ? 0 : instrument.baseUnits(order.quantity);
         if (held < 0) {

@@ -246,7 +246,7 @@ public final class OrderCommands {
         return reason;
     }
 
-    /** Exits only give way to a change that the book will accept, because a rejected command changes nothing. */
+    /** Suspends exits only for a change that the book will accept, because a rejected command must change nothing. */
     private void makeRoom(CoreInstrument instrument, int order, long moreLots) {
         int account = orders.account(order);
         if (moreLots > 0

@@ -197,7 +197,10 @@ public final class ReplaceAdmission {
                 : reason;
     }
 
-    /** As for a new order, the stop price gives the value if there is no limit, and without both the market does. */
+    /**
+     * Returns the price at which the order is valued: as for a new order, its limit, else its stop price, else the
+     * market price.
+     */
     private long valuedAt(CoreInstrument instrument) {
         if (highestPrice != 0) {
             return highestPrice;
@@ -235,7 +238,9 @@ public final class ReplaceAdmission {
         return OptionAdmission.checkExit(options, quantity, instrument);
     }
 
-    /** Without a stop price in the command, the order starts from the last price, and takes its limit along. */
+    /**
+     * If the command has no stop price, the new trail starts from the last price, and the limit moves with the stop.
+     */
     private RejectReason followNewTrail(
             ReplaceOrderDecoder command, CoreInstrument instrument, boolean buy, OrderOptions options) {
         long last = instrument.book.lastPrice();
@@ -351,7 +356,7 @@ public final class ReplaceAdmission {
         return buy ? RejectReason.INSUFFICIENT_FUNDS : RejectReason.INSUFFICIENT_SHARES;
     }
 
-    /** An order that only repeats its prices can be reduced wherever the market has gone, but it cannot grow there. */
+    /** An order whose prices do not change can be reduced even outside the collar, but cannot grow there. */
     private boolean needsCollar(ReplaceOrderDecoder command, OrderTerms terms, long moreLots) {
         return version.since(3)
                 ? price != terms.price || stopPrice != terms.stopPrice || moreLots > 0

@@ -59,7 +59,7 @@ public final class ShortAdmission {
      * Checks a short sale.
      *
      * @param lots open quantity
-     * @param value that of {@link ShortPositions#saleValue}
+     * @param value the result of {@link ShortPositions#saleValue}
      */
     RejectReason checkSale(int account, CoreInstrument instrument, int order, long lots, long value) {
         
@@ -68,7 +68,7 @@ public final class ShortAdmission {
         if (accounts.isReduceOnly(account)) {
             return RejectReason.REDUCE_ONLY;
         }
-        // What an account keeps its collateral in cannot be owed as well.
+        // An account cannot sell short an asset in which it keeps collateral.
         if (sums == null || sums.limit == 0 || positions.collateral(account, instrument.baseAssetId) != null) {
             return RejectReason.SHORT_SALES_NOT_ALLOWED;
         }

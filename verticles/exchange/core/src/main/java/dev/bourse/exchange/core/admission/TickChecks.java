@@ -7,7 +7,7 @@ import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.protocol.RejectReason;
 
 /**
- * Checks that a command counts in the present ticks of its instrument, and that its prices are on the grid. Each check
+ * Checks that a command uses the current ticks of its instrument, and that its prices are on the grid. Each check
  * returns the reason for a rejection, or NULL_VAL. Not thread-safe.
  */
 final class TickChecks {
@@ -19,7 +19,7 @@ final class TickChecks {
         return present ? RejectReason.NULL_VAL : RejectReason.TICKS_CHANGED;
     }
 
-    /** Returns the step that the price has missed, after a rejection. */
+    /** After a rejection, returns the step of which the price was not a multiple. */
     long step() {
         return step;
     }

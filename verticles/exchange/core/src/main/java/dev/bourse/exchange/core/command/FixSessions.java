@@ -21,8 +21,8 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2LongCounterMap;
 
 /**
- * What FIX sessions must remember, as words that the core does not interpret. It keeps the last checkpoint of each
- * session and the entries after it. Sent messages only pass through into the outputs.
+ * The durable state of FIX sessions, as 8-byte words that the core does not interpret. It keeps the last checkpoint of
+ * each session and the entries after it. Sent messages only pass through into the outputs.
  *
  * <p>A claim gives a session a new epoch, and only that epoch can write. Memory is allocated when a session is created
  * or grows, and for a checkpoint. Not thread-safe.
@@ -34,7 +34,7 @@ public final class FixSessions {
 
     private static final int UNIT_WORDS = 4_096;
     private static final int SHARE_DIVISOR = 4;
-    /** What a session counts for while it is empty. */
+    /** The number of words that each session is charged in addition to its data. */
     private static final int SESSION_WORDS = 512;
 
     private static final long UNUSED_MICROS = 90L * 24 * 3_600 * 1_000_000;
@@ -57,7 +57,9 @@ public final class FixSessions {
         long usedMicros;
         int part;
         int partsOfEntry;
-        /** The words of complete entries, and after them up to {@link #end} those of the next one. */
+        /**
+         * The number of words in complete entries. The words from there to {@link #end} belong to an unfinished entry.
+         */
         int complete;
 
         int end;
@@ -72,7 +74,7 @@ public final class FixSessions {
         this.numbering = numbering;
     }
 
-    /** No session can be created until those of version 2 are here, since it might be one of them. */
+    /** Blocks new sessions until those of version 2 are imported, since a new session might be one of them. */
     public void awaitImport() {
         importDue = true;
     }
@@ -113,7 +115,7 @@ public final class FixSessions {
         return RejectReason.NULL_VAL;
     }
 
-    /** An id also names streams of commands, so a new session must not get that of a forgotten one. */
+    /** A session's id also identifies its command stream, so a new session must not reuse the id of a forgotten one. */
     public static int idOf(long firstEpoch) {
         return (int) ((firstEpoch * 0x9E3779B97F4A7C15L) >>> 33);
     }
@@ -171,7 +173,7 @@ public final class FixSessions {
         return refuse(refusal, command.sessionId(), command.epoch(), command.stream());
     }
 
-    /** A checkpoint that frees memory is always taken, and so is an import. */
+    /** A checkpoint that frees memory is always accepted, and so is an import. */
     private boolean mayAppend(Kept session, WriteSessionDecoder command) {
         int entry = session.end - session.complete + command.words() - command.published();
         return hasRoom(session.name)

@@ -44,7 +44,7 @@ public final class TickCommands {
         this.settlement = settlement;
     }
 
-    /** Returns the reason for a rejection, or NULL_VAL. The table counts in the ticks of the new divisor. */
+    /** Returns the reason for a rejection, or NULL_VAL. The table is expressed in the ticks of the new divisor. */
     RejectReason set(CoreInstrument instrument, int divisor, TickTable table) {
         OrderBook book = instrument.book;
         int factor = divisor / instrument.tickDivisor;
@@ -88,7 +88,10 @@ public final class TickCommands {
         });
     }
 
-    /** An order whose value would overflow does not fit either, so that nobody can block the change. */
+    /**
+     * Returns whether an order's prices fit the new table. An order whose value would overflow counts as not fitting,
+     * so that nobody can block the change.
+     */
     private boolean fits(CoreInstrument instrument, OrderImage order, int factor, TickTable table) {
         long maxPrice = Money.MAX / factor / instrument.tickQuoteUnits / (order.filled + order.remaining());
         maxPrice = factor == 1 ? Long.MAX_VALUE : maxPrice;

@@ -37,9 +37,9 @@ import java.util.List;
 /**
  * Cancels and corrects trades. Not thread-safe.
  *
- * <p>To store each trade for two days would cost every order memory and time. So the command brings the trade as it was
- * matched, which the gateway copies from the outputs, and the core stores only what it has amended. Whatever a command
- * claims, it only moves amounts between accounts, and creates none.
+ * <p>To store each trade for two days would cost every order memory and time. So the command contains the trade as it
+ * was matched, which the gateway copies from the outputs, and the core stores only what it has amended. Whatever a
+ * command claims, it only moves amounts between accounts, and creates none.
  */
 public final class TradeAmendments {
     /** The highest value and fee, so that no sum of them wraps. */
@@ -60,7 +60,7 @@ public final class TradeAmendments {
     private final AmendedTrades amended = new AmendedTrades();
     private final MarketOutputs marketOutputs;
 
-    /** What happens to one side. */
+    /** The change to one side of a trade. */
     private record Change(Party party, boolean buy, int account, long previousId, Terms before, Terms after) {
         long lots() {
             return after.quantity() - before.quantity();
@@ -144,7 +144,7 @@ public final class TradeAmendments {
         return reason;
     }
 
-    /** Lets the trades from now on be amended, which version 2 could not do. */
+    /** Called at the switch from version 2, which had no amendments. Only later trades can be amended. */
     public void begin() {
         for (CoreInstrument instrument : instruments.all()) {
             instrument.trades.begin(settlement.lastMatch(), instrument.book.lastPrice());
@@ -200,7 +200,7 @@ public final class TradeAmendments {
                 && isAmount(Math.abs(terms.fee()));
     }
 
-    /** A trade is remembered for as long as it can be amended, so that nothing goes back twice. */
+    /** An amendment is kept for as long as its trade can be amended, so that no trade is reversed twice. */
     private boolean hasRoom(long match) {
         return amended.replacedBy(match)
                 .map(oldest -> instruments.get(oldest.instrument()).trades.check(oldest.match())
@@ -264,7 +264,10 @@ public final class TradeAmendments {
                 : reason;
     }
 
-    /** The sums of a block account must contain the trade, and no value or fee may stay there without a quantity. */
+    /**
+     * Returns whether a block account's unallocated sums contain the trade. Removing it must not leave a value or a fee
+     * without a quantity.
+     */
     private boolean isUnallocated(Change side, CoreInstrument instrument) {
         long key = BlockTrades.key(side.party.account(), instrument.id, side.buy);
         long lots = blockTrades.lots(key) - side.before.quantity();
@@ -301,7 +304,10 @@ public final class TradeAmendments {
                 : RejectReason.INSUFFICIENT_FUNDS;
     }
 
-    /** What a short seller lacks becomes a short position or a debt, which {@link Margins} secures. */
+    /**
+     * Returns whether a balance may go below zero. A short seller's shortfall becomes a short position or a debt, which
+     * {@link Margins} secures.
+     */
     private boolean mayOwe(int account, CoreInstrument instrument) {
         return accounts.accountId(account) == Accounts.EXCHANGE
                 || shortPositions.owes(account)

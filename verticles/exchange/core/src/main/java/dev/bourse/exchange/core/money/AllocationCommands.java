@@ -125,7 +125,7 @@ public final class AllocationCommands {
         return reason;
     }
 
-    /** Cancels the pending give-ups of an asset before its split, because they name old shares. */
+    /** Before a split, cancels the asset's pending give-ups, because their quantities are in old shares. */
     public void cancelGiveUps(int assetId) {
         for (ClientId reference : allocations.pending().values()) {
             if (allocations.find(reference, allocation) && instrument().baseAssetId == assetId) {

@@ -34,8 +34,8 @@ public final class BalanceAdjustments {
     }
 
     /**
-     * Changes a balance and the sum of the account's firm, unless both changes are 0. It checks nothing. What an issuer
-     * gives or takes also changes the total of the asset. The adjustments for any other cause must add up to 0.
+     * Changes a balance and the sum of the account's firm, unless both changes are 0. It checks nothing. A split or a
+     * dividend also changes the total of the asset. The adjustments for any other cause must add up to 0.
      *
      * @param account the address of the account
      * @param instrument null for collateral, which secures the positions in all instruments
@@ -76,7 +76,7 @@ public final class BalanceAdjustments {
                 .cause(cause));
     }
 
-    /** Lets the exits and the collateral of an account follow a balance that has changed without an order. */
+    /** Notes that a balance has changed without an order, so that the account's exits and collateral are adjusted. */
     void changed(int account, int assetId) {
         exitPositions.changed(account, assetId);
         shortPositions.balanceChanged(account, assetId);

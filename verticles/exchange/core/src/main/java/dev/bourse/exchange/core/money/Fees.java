@@ -99,8 +99,8 @@ public final class Fees {
     }
 
     /**
-     * Returns the most that a new buy of a value can cost, or {@link Money#OVERFLOW}. Only one with a limit can become
-     * a maker.
+     * Returns the maximum cost of a new buy of this value, including its fee, or {@link Money#OVERFLOW}. Only a buy
+     * with a limit can become a maker.
      */
     public long cost(int account, CoreInstrument instrument, long value, boolean hasLimit) {
         FeeSchedule fees = of(account, instrument);
@@ -143,7 +143,7 @@ public final class Fees {
         long rest = orders.feeRest(order);
         long fee = fee(value, ppm, rest);
         if (fee < -maxRebate) {
-            // The rest stays, or a buy could need more for its next execution than it holds.
+            // Keep the rounding remainder unchanged, or a buy could need more for its next execution than it holds.
             return -maxRebate;
         }
         // The result is exact even if the products wrap.
@@ -192,7 +192,7 @@ public final class Fees {
                 : schedules.getOrDefault(accounts.accountId(accounts.holder(account)), instrument.fees);
     }
 
-    /** A sell pays no more than it yields, and owes the remainder at its next execution. */
+    /** Applies the minimum fee. A sell pays at most its proceeds, and owes the remainder at its next execution. */
     private long chargeMinimum(int order, long value, long byRate) {
         long due = withMinimum(order, byRate);
         long fee = orders.isBuy(order) ? due : Math.min(due, value);

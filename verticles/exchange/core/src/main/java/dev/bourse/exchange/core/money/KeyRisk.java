@@ -17,9 +17,9 @@ import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * What API keys with a limit for the day have used: the value of their trades in this day of UTC, and of their open
- * orders. Open orders count, so that those of many days cannot trade on one. A key has a record only while it has used
- * something. Values are in quote units. Not thread-safe.
+ * Tracks how much of its daily limit each API key has used: the value of its trades in the current UTC day, and of its
+ * open orders. Open orders count, so that orders placed over many days cannot all trade on one day. A key has a record
+ * only while it has used something. Values are in quote units. Not thread-safe.
  */
 public final class KeyRisk {
     private static final long DAY_MICROS = 86_400_000_000L;
@@ -36,7 +36,7 @@ public final class KeyRisk {
         long traded;
     }
 
-    /** What an open order takes from its key. */
+    /** The part of its key's daily limit that an open order uses. */
     private static final class Charge {
         long keyId;
         long open;

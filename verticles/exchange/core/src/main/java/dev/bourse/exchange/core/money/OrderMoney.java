@@ -74,7 +74,7 @@ public final class OrderMoney {
         return value;
     }
 
-    /** Counts the limit of an order, and what it has prepaid, in ticks that are finer by a factor. */
+    /** Converts an order's limit and its prepaid amount to ticks that are finer by a factor. */
     public void refine(int order, int factor) {
         orders.setPrice(order, orders.price(order) * factor);
         setPrepaid(order, (long) prepaid.get(order) * factor);
@@ -128,7 +128,8 @@ public final class OrderMoney {
     }
 
     /**
-     * Returns the price for which a market buy holds after a change: that of a new order if it grows, else as before.
+     * Returns the price at which a market buy's held amount is calculated after a change: the price for a new order if
+     * it grows, and otherwise the same as before.
      */
     public long priceAtMarket(CoreInstrument instrument, int order, long lotsBefore, long lots) {
         long ofNew = lots > lotsBefore ? instrument.auctionPrice(true) : 0;

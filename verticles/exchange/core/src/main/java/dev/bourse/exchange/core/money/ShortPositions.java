@@ -53,8 +53,8 @@ public final class ShortPositions {
     private final ArrayDeque<ShortPosition> unused = new ArrayDeque<>();
 
     /**
-     * Two words by the number of an order: the open lots and the value of a short sale, or the lots that a buy covers
-     * and what it may take from the collateral. They are 0 for other orders.
+     * Two words for each order, indexed by its number. For a short sale: its open lots and its value. For a buy: the
+     * lots that it covers and the amount that it may take from the collateral. Both are 0 for other orders.
      */
     private long[] parts = {};
 
@@ -146,7 +146,7 @@ public final class ShortPositions {
     }
 
     /**
-     * Returns the value of a short sale, or {@link Money#OVERFLOW}. It is that at the best price that the sale can
+     * Returns the value of a short sale, or {@link Money#OVERFLOW}. The sale is valued at the best price that it can
      * expect, whatever its limit.
      */
     public static long saleValue(CoreInstrument instrument, long limit, long stopPrice, long lots) {
@@ -156,7 +156,7 @@ public final class ShortPositions {
                 Math.max(Math.max(limit, stopPrice), Math.max(bid, book.guard().market())), lots);
     }
 
-    /** Returns how many lots of a buy cover what no other buy covers. The order is -1 if it is new. */
+    /** Returns how many lots of a buy cover owed shares that no other buy covers. The order is -1 if it is new. */
     public long coveredBy(ShortPosition position, CoreInstrument instrument, int order, long lots) {
         long left = position.lots() - position.coverLots + lots(order);
         return position.instrument.id == instrument.id ? Math.clamp(left, 0, lots) : 0;
@@ -216,7 +216,7 @@ public final class ShortPositions {
         return value == Money.OVERFLOW ? amount(order) : value;
     }
 
-    /** Takes lots from an order: those of a trade at a price, or all that were open with the price 0. */
+    /** Reduces an order's open lots, after a trade at a price or because the order has ended. The price is then 0. */
     public void reduced(CoreInstrument instrument, int order, long lots, long price) {
         int account = orders.account(order);
         ShortPosition position = find(account, instrument.baseAssetId);
@@ -339,7 +339,10 @@ public final class ShortPositions {
         setPart(position, order, covered, credit(position, covered, lots, orders.held(order)));
     }
 
-    /** The exit of a bracket covers its lots even if other buys do, because it cannot be refused for lack of money. */
+    /**
+     * Counts a bracket's exit as covering its lots even if other buys do too, as it cannot be rejected for lack of
+     * money.
+     */
     private void coverAsExit(ShortPosition position, int order, long lots) {
         long covered = Math.min(lots, position.lots());
         setPart(position, order, covered, credit(position, covered, lots, orders.held(order)));
@@ -389,7 +392,10 @@ public final class ShortPositions {
         }
     }
 
-    /** Lets a position follow its balance. New shares are worth a price, or the market price if that is 0. */
+    /**
+     * Updates a position from its balance. Newly owed shares are valued at the price, or at the market price if it is
+     * 0.
+     */
     public void follow(ShortPosition position, long price) {
         long units = Math.max(0, -free(position));
         if (units > position.units) {
@@ -434,7 +440,7 @@ public final class ShortPositions {
         position.countedRequired = required;
     }
 
-    /** Returns the base units that are held for nothing but short sales. They are below 0 if the account owes some. */
+    /** Returns the available base units, not counting the holds of short sales. Negative if the account owes shares. */
     public long free(ShortPosition position) {
         return balances.available(position.balance) + saleUnits(position);
     }
@@ -443,7 +449,7 @@ public final class ShortPositions {
         return position.saleLots * position.instrument.lotBaseUnits;
     }
 
-    /** Saves or loads the limits, the collateral, the positions, and what each order has to do with them. */
+    /** Saves or loads the limits, the collateral, the positions, and each order's part in them. */
     public void transfer(Snapshot snapshot) {
         if (snapshot.isLoading()) {
             owners.clear();

@@ -255,7 +255,9 @@ public final class TransferCommands {
         }
     }
 
-    /** Cancels the transfers of an asset that no bank has claimed before its split, because they name old shares. */
+    /**
+     * Before a split, cancels the asset's transfers that no bank has claimed, because their amounts are in old shares.
+     */
     public void cancelUnsent(int assetId) {
         transfers.openIn(assetId).forEach((id, reference) -> {
             if (transfers.find(reference, id, transfer) && transfer.state != TransferState.SENT) {
@@ -265,8 +267,8 @@ public final class TransferCommands {
     }
 
     /**
-     * Converts the approval limit of an asset after its split, and the transfers that a bank has claimed. One that is
-     * left without a whole unit fails.
+     * Converts the approval limit of an asset after its split, and the transfers that a bank has claimed. A transfer
+     * whose amount rounds down to 0 fails.
      */
     public void split(int assetId, Adjustment split) {
         long limit = assets.approvalLimit(assetId);
@@ -295,7 +297,7 @@ public final class TransferCommands {
         return reason;
     }
 
-    /** Gives the transfer that was found its next state. */
+    /** Moves the current transfer to its next state. */
     private void move(ClientId reference, int account, TransferState next, ClientId reason) {
         transfer.state = next;
         transfer.changeTime = numbering.timestamp;

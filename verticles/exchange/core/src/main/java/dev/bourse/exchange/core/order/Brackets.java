@@ -22,9 +22,9 @@ import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.exchange.risk.Exposures;
 
 /**
- * Places the exit orders of brackets. A <em>bracket</em> order is a buy or a short sale. What it has traded goes into
- * an exit order, before any other command can use the shares or the proceeds. That needs no budget, since there is at
- * most one exit for each trade. What only closes a position needs no exit. Not thread-safe.
+ * Places the exit orders of brackets. A <em>bracket</em> order is a buy or a short sale. Its traded lots go into an
+ * exit order, before any other command can use the shares or the proceeds. That needs no budget, since there is at most
+ * one exit for each trade. Lots that only close a position need no exit. Not thread-safe.
  */
 public final class Brackets {
     private final Accounts accounts;
@@ -93,7 +93,7 @@ public final class Brackets {
 
     /**
      * Reads an open exit into {@link #terms}, and returns whether it can take further lots. The collateral of a short
-     * sale only pays for the prices of its bracket, so an exit whose limit was raised takes none.
+     * sale only pays for the prices of its bracket, so an exit whose limit was raised takes no more lots.
      */
     private boolean canJoin(CoreInstrument instrument, ContingentOrder bracket, int open, long lots) {
         instrument.book.find(bracket.exitId, terms);

@@ -16,8 +16,8 @@ import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.TickTable;
 
 /**
- * The stops that a book cannot handle itself. Those that the budget has no room for wait in the {@link Backlog}. Not
- * thread-safe.
+ * Handles the stops that a book cannot handle itself. Once the budget is spent, the remaining ones wait in the
+ * {@link Backlog}. Not thread-safe.
  *
  * <ul>
  *   <li>A <em>one-cancels-other</em> order is one order with one held amount. It rests as a limit order, and becomes
@@ -71,7 +71,7 @@ public final class ContingentStops {
                 && !book.budget().isSpent();
     }
 
-    /** Lets the stop leg take over. That of a suspended exit waits until {@link Exits} has made room for it. */
+    /** Switches an order to its stop leg. For a suspended exit, this waits until {@link Exits} has made room for it. */
     void switchLegs(CoreInstrument instrument, ContingentOrder order) {
         if (order.suspended) {
             instrument.triggers().queueOf(order).remove(order);

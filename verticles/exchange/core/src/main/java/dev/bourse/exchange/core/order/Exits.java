@@ -32,24 +32,26 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets exit orders follow their position. An exit is the order that a bracket has placed, or an order that may only
- * reduce. Not thread-safe.
+ * Keeps exit orders in line with their position. An exit is the order that a bracket has placed, or an order that may
+ * only reduce. Not thread-safe.
  *
  * <p>The book must never offer a share twice, because its estimates and auctions count on each order. So an exit whose
  * shares another order needs is <em>suspended</em>: it leaves the book and holds no shares, but keeps its quantity and
  * its prices. It resumes when the shares are free again. If the market reaches one of its prices first, it takes them
  * back. Whenever the position gets smaller, so do its exits.
  *
- * <p>The <em>room</em> of a side is the part of the position that no order but a suspended one would close. A buy keeps
- * its money while it is suspended, so that it can always resume.
+ * <p>The <em>room</em> of a side is the part of the position that no active order would close. A buy keeps its money
+ * while it is suspended, so that it can always resume.
  *
- * <p>One order can change the positions of many accounts, so their exits only follow while the budget lasts. The others
- * are <em>deferred</em> to later slices. That is safe for a suspended exit, which shrinks before it resumes. Exits that
- * are not suspended and exceed their position, alone or with other orders, are <em>uncovered</em>. They come first, and
- * block the budget of their book until then, so that they cannot trade.
+ * <p>One order can change the positions of many accounts, so their exits are only adjusted while the budget lasts. The
+ * others are <em>deferred</em> to later slices. That is safe for a suspended exit, which shrinks before it resumes.
+ * Exits that are not suspended and exceed their position, alone or with other orders, are <em>uncovered</em>. They are
+ * adjusted first. Until then they block the budget of their book, so that they cannot trade.
  */
 public final class Exits {
-    /** Only this many of the oldest exits of a position give way, and no account can place more itself. */
+    /**
+     * Only this many of a position's oldest exits can be suspended, and an account cannot place more than this itself.
+     */
     public static final int MAX_ORDERS = 100;
 
     /** The key of uncovered exits among the deferred ones. */
@@ -57,7 +59,7 @@ public final class Exits {
 
     private static final int NO_ORDER = -1;
 
-    /** To go through this many orders costs one of the budget. */
+    /** Visiting this many orders costs one unit of the budget. */
     private static final int STEPS_PER_COST = 4;
 
     private final VersionInForce version;
@@ -102,7 +104,7 @@ public final class Exits {
         this.stops = stops;
     }
 
-    /** Keeps the exits from trading whose positions an auction has reduced, and which have not followed yet. */
+    /** Keeps exits from trading if an auction has reduced their position and they have not been adjusted yet. */
     void deferUncovered(CoreInstrument instrument) {
         coverChanged(instrument, /* hasBudget= */ false);
     }
@@ -124,7 +126,7 @@ public final class Exits {
         }
     }
 
-    /** Lets no exit of the current book be uncovered if an auction ends, because that cannot wait for slices. */
+    /** Covers all uncovered exits of the current book before an auction ends, because that cannot wait for slices. */
     public void beforePhase(CoreInstrument instrument, Phase to) {
         boolean uncrosses =
                 instrument.book.phase() != Phase.CONTINUOUS && (to == Phase.CONTINUOUS || to == Phase.CLOSED);
@@ -149,8 +151,8 @@ public final class Exits {
     }
 
     /**
-     * Checks a new order that may only reduce, and decides whether it begins suspended. A stop loses nothing by that,
-     * so it never displaces another exit. Returns the reason for a rejection, or NULL_VAL.
+     * Checks a new order that may only reduce, and decides whether it begins suspended. A stop order loses nothing by
+     * being suspended, so it never displaces another exit. Returns the reason for a rejection, or NULL_VAL.
      */
     public RejectReason admit(OrderIntent order, int account, CoreInstrument instrument) {
         if (order.quantity > position(account, instrument, order.buy)) {
@@ -221,7 +223,7 @@ public final class Exits {
         }
     }
 
-    /** Suspends exits, oldest first, until they have some lots together or none is left. Returns their lots. */
+    /** Suspends exits, oldest first, until they add up to this many lots or none is left. Returns the freed lots. */
     private long suspend(PositionExits exits, long lots, int order) {
         long freed = 0;
         ContingentOrder exit = exits.oldest;
@@ -264,7 +266,7 @@ public final class Exits {
                 return true;
             }
         }
-        // A trade wakes one limit of a position only. Two of them would otherwise displace each other without end.
+        // A trade wakes only one suspended limit order per position. Two would otherwise displace each other forever.
         triggers.clearExecutions();
         long ofBuys = trades ? Math.max(high, book.lastPrice()) : Long.MIN_VALUE;
         long ofSells = trades ? -Math.min(low, book.lastPrice()) : Long.MIN_VALUE;
@@ -319,7 +321,10 @@ public final class Exits {
         return exits.activeLots - position(exits.account, exits.instrument, exits.buy);
     }
 
-    /** Exits that are deferred already keep their turn. No price wakes them, since their nearest may have changed. */
+    /**
+     * Defers exits to a later slice. Exits that are already deferred keep their turn. No price wakes deferred exits,
+     * since their nearest price may have changed.
+     */
     private void defer(PositionExits exits) {
         PriceTriggers triggers = exits.instrument.triggers();
         triggers.suspendedStops.get(exits.side()).remove(exits.stop);
@@ -335,7 +340,7 @@ public final class Exits {
         instrument.book.budget().setBlocked(instrument.triggers().deferredExits.firstKey() == UNCOVERED);
     }
 
-    /** Does only what lets the book trade again, so that suspended exits cannot prolong the block. */
+    /** Does only the work that unblocks the book, so that suspended exits cannot prolong the block. */
     private void coverFirst(CoreInstrument instrument) {
         PositionExits exits = instrument.triggers().deferredExits.first().exits;
         visit(exits);
@@ -343,7 +348,10 @@ public final class Exits {
         defer(exits);
     }
 
-    /** Suspends uncovered exits. Some of those that cannot be suspended shrink, but never for another order. */
+    /**
+     * Suspends uncovered exits. Exits that cannot be suspended are reduced to the position, but never to make room for
+     * another order.
+     */
     private void cover(PositionExits exits) {
         suspend(exits, Math.max(excess(exits), -room(exits.account, exits.instrument, exits.buy)), NO_ORDER);
         ContingentOrder exit = exits.oldest;
@@ -356,7 +364,7 @@ public final class Exits {
         }
     }
 
-    /** Pays for going through the exits that can be suspended. */
+    /** Charges the budget for visiting the exits that can be suspended. */
     private void visit(PositionExits exits) {
         pay(exits.instrument, Math.min(exits.count, MAX_ORDERS));
     }
@@ -366,7 +374,7 @@ public final class Exits {
         instrument.book.budget().spend(steps / STEPS_PER_COST);
     }
 
-    /** Each change of an exit marks its position as changed again, so that what is left follows in the next round. */
+    /** Adjusts the exits of a position. Each change marks the position again, so remaining work is done next round. */
     private void follow(PositionExits exits, long reachedStop) {
         if (exits.deferred.isQueued()) {
             exits.instrument.triggers().deferredExits.remove(exits.deferred);
@@ -400,14 +408,17 @@ public final class Exits {
         }
     }
 
-    /** After a trade, the room is no longer known, and brackets must get their shares first. */
+    /**
+     * Returns whether no trade is pending. After a trade, the room is unknown, and brackets must get their shares
+     * first.
+     */
     private static boolean isQuiet(PositionExits exits) {
         return !exits.instrument.triggers().hasTrades();
     }
 
     /**
-     * No exit is larger than the position. The exits of brackets stand for different shares, so the same holds for
-     * their sum. The suspended ones shrink first, because it is their shares that were sold.
+     * Reduces each exit to at most the position. The exits of brackets stand for different shares, so their sum must
+     * fit too. Suspended exits shrink first, because it is their shares that were sold.
      */
     private void shrink(PositionExits exits) {
         long position = position(exits.account, exits.instrument, exits.buy);
@@ -482,8 +493,8 @@ public final class Exits {
     }
 
     /**
-     * Cancels the orders that are no exits, newest first, until they have some lots together, and returns their lots.
-     * Only the first {@link #MAX_ORDERS} may overdraw the budget.
+     * Cancels orders other than exits, newest first, until they add up to this many lots. Returns the freed lots. Only
+     * the first {@link #MAX_ORDERS} may overdraw the budget.
      */
     private long cancelOthers(PositionExits exits, long lots) {
         Budget budget = exits.instrument.book.budget();
@@ -506,7 +517,7 @@ public final class Exits {
         return freed;
     }
 
-    /** Returns the open lots of the account's orders on the same side that are no exits. */
+    /** Returns the open lots of the account's orders on the same side that are not exits. */
     private long lotsOfOthers(PositionExits exits) {
         return open(exits.exposure, exits.buy) - exits.activeLots - exits.suspendedLots;
     }
@@ -554,7 +565,9 @@ public final class Exits {
         return first;
     }
 
-    /** A limit needs a trade beyond it. One at the limit may have filled orders that were ahead in the queue. */
+    /**
+     * A limit order wakes only for a trade beyond its limit. A trade at the limit may have filled orders ahead of it.
+     */
     private long key(PositionExits exits, ContingentOrder exit, boolean byStop) {
         read(exits, exit);
         if (byStop) {

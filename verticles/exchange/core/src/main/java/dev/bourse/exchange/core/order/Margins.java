@@ -23,11 +23,12 @@ import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SetShortLimitDecoder;
 
 /**
- * Keeps what accounts owe secured. During a command, orders and balances change as for any account, and
- * {@link ShortPositions} notes it. At its end, {@link #settle} marks positions, moves money to or from the collateral,
- * and decides who may only reduce. Nothing can spend the proceeds of a sale in between. Not thread-safe.
+ * Keeps short positions and debts secured by collateral. During a command, orders and balances change as for any
+ * account, and {@link ShortPositions} notes it. At its end, {@link #settle} marks positions, moves money to or from the
+ * collateral, and decides who may only reduce. Nothing can spend the proceeds of a sale in between. Not thread-safe.
  *
- * <p>Only a {@link Accounts#isWatched watched} account gets here, so the orders of others pay for one comparison.
+ * <p>Only a {@link Accounts#isWatched watched} account gets here, so the orders of other accounts cost only one
+ * comparison.
  */
 public final class Margins {
     private final Assets assets;
@@ -164,7 +165,10 @@ public final class Margins {
         }
     }
 
-    /** So an account that may only reduce has no other orders. The exits of brackets never cover more than is owed. */
+    /**
+     * Cancels short sales and buys that do more than cover, newest first, until the account is covered. The exits of
+     * brackets stay, because they never cover more than is owed.
+     */
     private void cancelUntilCovered(ShortAccount owner) {
         for (int order = accounts.newestOrder(owner.account); order >= 0 && isUncovered(owner); ) {
             int older = orders.older(order);

@@ -176,7 +176,7 @@ public final class MassCancels {
         return ended;
     }
 
-    /** The search ends with the last order that it cancels, so a repeated command costs nothing. */
+    /** The search stops once no matching order is left, so a repeated command costs nothing. */
     private long cancel(int account, int instrumentId, Sides sides, CancelReason reason) {
         long cancelled = 0;
         if (accounts.isFirm(account)) {
@@ -189,7 +189,8 @@ public final class MassCancels {
             return cancelled;
         }
         int order = hasOrders(account, instrumentId, sides) ? accounts.newestOrder(account) : -1;
-        // Nothing counts the orders of one side in all instruments, so such a search ends where the last one began.
+        // No counter has the orders of one side across all instruments, so this search stops where the previous one
+        // began.
         long searched = order >= 0 && instrumentId == ANY_INSTRUMENT && sides != Sides.BOTH
                 ? orders.markSearched(order, sides == Sides.BUY)
                 : 0;

@@ -9,9 +9,9 @@ import dev.bourse.exchange.core.table.ExitPositions;
 import dev.bourse.exchange.core.table.PriceTriggers;
 
 /**
- * What follows when a book has matched orders and triggered its own stops: the stops that it does not know, the exits
- * of brackets, and the exits of the positions that have changed. Each of them can trade again, so they go round until
- * nothing is left or the budget is spent. Not thread-safe.
+ * Runs the steps that follow after a book has matched orders and triggered its own stops: contingent stops, the exits
+ * of brackets, and the exits of changed positions. Each step can cause new trades, so they repeat until nothing is left
+ * or the budget is spent. Not thread-safe.
  */
 public final class Matching {
     private final VersionInForce version;
@@ -45,7 +45,7 @@ public final class Matching {
         this.brackets = brackets;
     }
 
-    /** Lets the contingent orders of an instrument follow its trades. What has no budget goes to the backlog. */
+    /** Updates an instrument's contingent orders after its trades. Work beyond the budget goes to the backlog. */
     public void afterMatching(CoreInstrument instrument) {
         if (instrument.hasTriggers()) {
             followTrades(instrument);

@@ -162,7 +162,7 @@ public final class Settlement implements MatchListener {
         instrument.trades.convert(matches, instrument.book.lastPrice());
     }
 
-    /** Leaves out the ids of this many matches. */
+    /** Skips this many match ids. */
     public void skipIds(long skipped) {
         matches += skipped;
     }

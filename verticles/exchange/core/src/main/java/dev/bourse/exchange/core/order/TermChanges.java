@@ -18,9 +18,9 @@ import dev.bourse.exchange.risk.OrderRule;
 import dev.bourse.exchange.risk.Violation;
 
 /**
- * The new peak, expiry, trail and bracket of the current replace command. It can change those that an order has, and
- * adds none. They are checked first, and apply when the book reports the replace, because the book can still reject it.
- * All values are 0 between two commands. Not thread-safe.
+ * The new peak, expiry, trail and bracket of the current replace command. A replace can change these terms if the order
+ * has them, but cannot add one. The new values are checked first, and apply when the book reports the replace, because
+ * the book can still reject it. All values are 0 between two commands. Not thread-safe.
  */
 public final class TermChanges {
     private final OutputNumbering numbering;
@@ -29,7 +29,7 @@ public final class TermChanges {
     private final ContingentOrders contingent;
     private final Violation violation;
 
-    /** The trail and the bracket of the command. The check removes what the order has already. */
+    /** The trail and the bracket of the command. The check clears the values that do not change. */
     private final MutableOptions changed = new MutableOptions();
     /** All options of the order after the change. */
     private final MutableOptions after = new MutableOptions();
@@ -37,7 +37,7 @@ public final class TermChanges {
     private long peak;
     private long expireTime;
     private boolean triggerAtOnce;
-    /** Whether the command has a value for a term, which may be the one that the order has. */
+    /** Whether the command has a value for any term, even if it equals the order's current value. */
     private boolean named;
     /** The number of the order that waits for {@link #replaced}, or -1. */
     private int pending = -1;

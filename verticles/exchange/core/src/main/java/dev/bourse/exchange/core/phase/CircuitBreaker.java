@@ -137,7 +137,7 @@ public final class CircuitBreaker {
         }
     }
 
-    /** Leaves a running halt to an operator, who has ended it or made it their own. */
+    /** Gives up control of a running halt, because an operator has ended it or taken it over. */
     public void release() {
         if (halting) {
             halting = false;

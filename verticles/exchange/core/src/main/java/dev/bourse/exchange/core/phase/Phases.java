@@ -28,7 +28,7 @@ import java.util.concurrent.TimeUnit;
  * for anybody to take.
  */
 public final class Phases {
-    /** In place of the time of a change that waits neither for a random end nor for an extension. */
+    /** Passed as the time of a change that must wait neither for a random end nor for an extension. */
     public static final long AT_ONCE = Long.MIN_VALUE;
 
     private final VersionInForce version;
@@ -195,7 +195,9 @@ public final class Phases {
         return changed;
     }
 
-    /** A closing auction whose time has passed gets that of a reopening auction. */
+    /**
+     * If a closing auction's end has passed during the halt, the auction runs for the duration of a reopening auction.
+     */
     private void resume(CoreInstrument instrument, Phase due, boolean immediately) {
         boolean closes = instrument.closesAfterAuction;
         moveOrExtend(instrument, !immediately && reopens(instrument, due) ? Phase.REOPENING_AUCTION : due);

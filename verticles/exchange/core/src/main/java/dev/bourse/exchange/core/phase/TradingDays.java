@@ -77,7 +77,7 @@ public final class TradingDays {
         boolean ends = lastOfDate && market.opened;
         long due = ends ? Phases.AT_ONCE : schedule.time(0);
         market.date = schedule.date(0);
-        // The end of the date before is missing if the calendar was changed.
+        // Also needed here, because the previous date has no end transition if the calendar was changed.
         actions.beginDate(market.id, market.date);
         outputs.transitioned(market, 0);
         schedule.remove(0);
@@ -113,7 +113,7 @@ public final class TradingDays {
         }
     }
 
-    /** Moves a market and its instruments to a phase. The time is that of {@link Phases#schedule}. */
+    /** Moves a market and its instruments to a phase. The time is passed to {@link Phases#schedule}. */
     public void enter(Market market, Phase phase, long due) {
         market.phase = phase;
         for (int i = 0; i < instruments.count(); i++) {

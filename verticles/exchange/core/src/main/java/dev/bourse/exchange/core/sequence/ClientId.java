@@ -86,8 +86,8 @@ public final class ClientId {
     }
 
     /**
-     * Returns 64 bits that stand for the characters of the id. Only fingerprints of the same account are compared, so
-     * nobody can disturb another account by choosing an id.
+     * Returns a 64-bit hash of the characters of the id. Only fingerprints of the same account are compared, so nobody
+     * can disturb another account by choosing an id.
      */
     public long fingerprint() {
         return mix(

@@ -81,7 +81,9 @@ public final class VersionInForce {
         return RejectReason.NULL_VAL;
     }
 
-    /** Cuts the output at the start of a buffer to the fields of the version in force. Returns its block length. */
+    /**
+     * Truncates the output at the start of a buffer to the fields of the version in force. Returns its block length.
+     */
     public int narrow(MutableDirectBuffer output, int blockLength) {
         if (version == MessageHeaderEncoder.SCHEMA_VERSION) {
             return blockLength;

@@ -11,7 +11,7 @@ public final class AllocationRecord {
     public int accountId;
     /** The account or firm that the command named. */
     public int addresseeId;
-    /** The addressee, until a firm books a give-up to one of its accounts. */
+    /** The receiver. It equals the addressee until a firm books a give-up to one of its accounts. */
     public int receiverId;
 
     public int instrumentId;

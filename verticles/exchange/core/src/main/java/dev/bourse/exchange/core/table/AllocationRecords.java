@@ -14,7 +14,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** All pending allocations and the latest others, by the references that block accounts chose. Not thread-safe. */
+/**
+ * All pending allocations and the latest finished ones, by the references that block accounts chose. Not thread-safe.
+ */
 public final class AllocationRecords {
     private static final int ID = ClientId.WORDS;
     private static final int ADDRESSEE = ID + 1;

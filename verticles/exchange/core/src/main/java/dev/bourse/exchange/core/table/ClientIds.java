@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  * repetition is never missed.
  */
 public final class ClientIds {
-    /** Default number of further ids that a table keeps, although it may forget them. */
+    /** Default number of ids that a table keeps in addition to those that it must remember. */
     public static final int DEFAULT_KEPT = 100_000;
     /** Means that there is no entry. */
     public static final int NONE = -1;
@@ -37,7 +37,7 @@ public final class ClientIds {
     private static final long LOW = 0xFFFF_FFFFL;
     private static final int PAGE_BITS = 10;
     private static final int PAGE = 1 << PAGE_BITS;
-    /** An eighth of the ring may be forgotten, so the search for such an entry takes eight steps on average. */
+    /** At least an eighth of the ring's entries can be reused, so finding one takes eight steps on average. */
     private static final int SPARE_SHIFT = 3;
 
     private final OutputNumbering numbering;
@@ -55,7 +55,7 @@ public final class ClientIds {
     private int open;
     /** Changes whenever the number of entries has doubled, whatever memory this node has reserved. */
     private long seed;
-    /** The seed with which the index was built. It is no state. */
+    /** The seed with which the index was built. It is not part of the state. */
     private long indexSeed;
 
     private ClientIds(OutputNumbering numbering, @Nullable Retention retention, int words, int kept) {
@@ -94,7 +94,7 @@ public final class ClientIds {
         return index.find(id, hash(id.fingerprint, id.account()));
     }
 
-    /** Returns whether the account at this address may add an id now. The capacity is that of a period. */
+    /** Returns whether the account at this address may add an id now. The capacity is in ids per period. */
     public boolean admits(int account, int capacity) {
         return retention == null || (retention.admits(account, capacity) && needed() < ClientIdIndex.MAX_ENTRY / 4 * 3);
     }

@@ -41,7 +41,7 @@ public final class Collateral {
         return Math.max(0, amount - ShortPosition.margin(orderValue));
     }
 
-    /** Transfers all but the sums, which follow from the positions. */
+    /** Saves or loads everything except the sums, which follow from the positions. */
     public void transfer(Snapshot snapshot) {
         limit = snapshot.number("short limit", limit);
         amount = snapshot.number("collateral", amount);

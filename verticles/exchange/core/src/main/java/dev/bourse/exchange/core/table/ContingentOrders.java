@@ -77,7 +77,7 @@ public final class ContingentOrders {
         }
     }
 
-    /** Follows an execution, after which a bracket has unprotected lots. */
+    /** Updates an order after an execution. For a bracket order, the traded lots become unprotected. */
     public void executed(int number, long lots) {
         ContingentOrder order = get(number);
         setLots(order, order.lots - lots);
@@ -106,7 +106,7 @@ public final class ContingentOrders {
         }
     }
 
-    /** Counts the prices of an order in ticks that are finer by a factor. */
+    /** Converts the prices of an order to ticks that are finer by a factor. */
     public void refine(CoreInstrument instrument, int number, long factor) {
         ContingentOrder order = get(number);
         order.options.refine(factor);

@@ -36,10 +36,10 @@ public final class CoreInstrument {
      */
     public final long tickQuoteUnits;
 
-    /** Is multiplied when the ticks become finer, like all prices of the instrument. */
+    /** Multiplied by the same factor as all prices of the instrument when its ticks become finer. */
     public int tickDivisor = 1;
 
-    /** The divisors so far. Once there are several, commands must name theirs. */
+    /** The divisors so far. Once there are several, each command must state the divisor that it uses. */
     public TickHistory tickHistory = TickHistory.of(1);
 
     /** Whether the prices of commands need {@code TickChecks}. Plain instruments only pay for one comparison. */
@@ -63,7 +63,7 @@ public final class CoreInstrument {
 
     public AuctionDurations durations = AuctionDurations.DEFAULT;
 
-    /** The instrument in the index of the circuit breaker, or null if it is no member. */
+    /** The instrument's entry in the circuit breaker's index, or null if it is not a member. */
     public @Nullable IndexMember indexMember;
 
     /** Whether the instrument is permanently delisted. */
@@ -92,7 +92,9 @@ public final class CoreInstrument {
     /** Null until the first order with options, so that plain orders only pay for one comparison. */
     private @Nullable PriceTriggers triggers;
 
-    /** What an instrument is listed with. The instrument has copies, which save orders an access. */
+    /**
+     * The terms of a listing. The instrument copies them into its own fields, which saves each order a memory access.
+     */
     public record Listing(
             int id,
             int marketId,
@@ -175,8 +177,9 @@ public final class CoreInstrument {
 
     /**
      * Returns the price in ticks at which a new market order for an auction is valued. That is the market price for a
-     * sell. A buy must be able to pay a fifth more, so that nobody gets its priority without its risk. Before the first
-     * price, the higher of the best bid and the best ask stands in for it, and without them the result is 0.
+     * sell. A buy must be able to pay a fifth more, so that nobody gets a market order's priority without bearing its
+     * price risk. Before the first price, the higher of the best bid and the best ask stands in for it, and without
+     * them the result is 0.
      */
     public long auctionPrice(boolean buy) {
         long known = book.guard().market();

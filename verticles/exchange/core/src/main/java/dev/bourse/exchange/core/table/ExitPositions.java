@@ -6,8 +6,8 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The table of all positions that have exit orders. It only notes which of them have changed, because that happens
- * while a book is at work, and no order can be touched then. Not thread-safe.
+ * The table of all positions that have exit orders. It only notes which of them have changed, because changes happen
+ * during a call of a book, when no order may be modified. Not thread-safe.
  */
 public final class ExitPositions {
     private final OrderRecords orders;
@@ -73,7 +73,7 @@ public final class ExitPositions {
         return instrument;
     }
 
-    /** Notes that the exits of a position have to be looked at. */
+    /** Marks the exits of a position as changed, so that they are checked again. */
     public void changed(PositionExits exits) {
         if (!exits.changed) {
             exits.changed = true;
@@ -131,7 +131,7 @@ public final class ExitPositions {
         unused.push(exits);
     }
 
-    /** Returns the last exits of the same account and asset that have a lower rank, or null. */
+    /** Returns the predecessor by rank in the list of the same account and asset, or null. */
     private @Nullable PositionExits before(PositionExits exits) {
         PositionExits before = null;
         PositionExits at = byAsset.get(key(exits.account, exits.instrument.baseAssetId));

@@ -66,7 +66,8 @@ public final class Expiries {
 
     /** Returns the earliest expiry time, or {@link Long#MAX_VALUE}. */
     public long first() {
-        // An ended order must not count. Saving removes it, so a replay that saves nothing would apply one tick more.
+        // Skip ended orders. Saving a snapshot removes them, so a replay without snapshots would otherwise apply one
+        // tick more.
         while (size > 0 && !applies(0)) {
             pop();
         }
@@ -131,7 +132,7 @@ public final class Expiries {
         removeRepeated();
     }
 
-    /** An order that got its earlier time back is in the heap twice. */
+    /** Removes duplicates. An order whose expiry was changed back to an earlier value is in the heap twice. */
     private void removeRepeated() {
         int kept = 0;
         for (int i = 0; i < size; i++) {

@@ -47,7 +47,7 @@ public final class Holdings {
     public int exposure(int account, CoreInstrument instrument) {
         int accountId = accounts.accountId(account);
         if (accounts.isBlock(account) && exposures.find(accountId, instrument.holding) == Exposures.NONE) {
-            // A trade cannot be refused, so its two sums take their room now.
+            // A trade cannot be rejected later, so reserve the sums for buys and for sells now.
             blockTrades.add(BlockTrades.key(accountId, instrument.id, true), 0, 0, 0);
             blockTrades.add(BlockTrades.key(accountId, instrument.id, false), 0, 0, 0);
             accounts.ledger().add(accounts.holder(account) + Ledger.HOLDINGS, 2);

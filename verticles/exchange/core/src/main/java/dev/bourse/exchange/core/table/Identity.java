@@ -22,7 +22,8 @@ import java.util.Arrays;
  * counter of ids jumps when a timeline begins. Not thread-safe.
  */
 public final class Identity {
-    // The steps of Timeline#offset. Firms, assets and instruments have few numbers.
+    // The steps for Timeline#offset. They are small, because firms, assets and instruments have small ranges of
+    // numbers.
     private static final int FIRM_STEP = 10_000;
     private static final int LISTING_STEP = 400;
 
@@ -121,7 +122,7 @@ public final class Identity {
             firstOfFirms = nextOfFirms() + next.jump(before, FIRM_STEP, Ledger.MAX_ACCOUNT_ID - nextOfFirms());
             firstAsset = nextAsset() + next.jump(before, LISTING_STEP, Assets.MAX_ASSET_ID - nextAsset());
             firstInstrument = nextInstrument() + next.jump(before, LISTING_STEP, Instruments.MAX_ID - nextInstrument());
-            // A restore brings the stores from their own moments, which can be earlier than that of the journal.
+            // Each store is restored to its own point in time, which can be earlier than the journal's.
             Arrays.fill(progress, 0);
         }
     }

@@ -26,7 +26,7 @@ public final class IndexMember {
     /** The price of the last trade of the day, or 0. */
     private long lastPrice;
 
-    /** The market price before the next trade. It is no part of the state, because each call of the book sets it. */
+    /** The market price before the next trade. It is not part of the state, because each call of the book sets it. */
     private long priceBefore;
 
     /** Returns the member's part of the sum of the index. */

@@ -58,9 +58,8 @@ public final class Instruments {
     }
 
     /**
-     * Returns the part of the keys of holdings that contain exposures in an instrument that is about to be added. This
-     * is the base asset for the first instrument that trades it. For other instruments, it is a number that no asset
-     * has.
+     * Returns a new instrument's part of the key of each holding that stores an exposure in it. This is the base asset
+     * for the first instrument that trades it. For other instruments, it is a number that no asset has.
      */
     public int holding(int instrumentId, int baseAssetId) {
         for (CoreInstrument instrument : added) {
@@ -71,7 +70,7 @@ public final class Instruments {
         return baseAssetId;
     }
 
-    /** Returns the parts of the keys of holdings that belong to the instruments of a market. */
+    /** Returns the set of holding numbers of a market's instruments. */
     public BitSet holdingsOf(int marketId) {
         BitSet holdings = new BitSet(2 * (MAX_ID + 1));
         for (CoreInstrument instrument : added) {

@@ -81,12 +81,12 @@ public final class OrderRecords {
     private long accepted;
     /** The client order ids of the open orders that have one, by the numbers of the orders. */
     private long[] ids;
-    /** By account and side, an id up to which it has no open order. It only saves work, and is no state. */
+    /** By account and side: an order id up to which no order is open. It is only a cache, not part of the state. */
     private final Long2LongHashMap searched = new Long2LongHashMap(0);
 
     /**
-     * For the orders with a minimum fee, by their numbers: what is unpaid of it, and what they have paid ahead of their
-     * rates.
+     * For each order with a minimum fee, by its number: the unpaid part of the minimum, and the amount paid beyond the
+     * fee by its rates.
      */
     private long[] minimums = {};
 
@@ -112,7 +112,7 @@ public final class OrderRecords {
         return ((accepted + 1) << NUMBER_BITS) | (freeCount > 0 ? free[freeCount - 1] : end);
     }
 
-    /** Leaves out the ids of this many orders. */
+    /** Skips this many order ids. */
     public void skipIds(long skipped) {
         accepted += skipped;
     }

@@ -9,7 +9,10 @@ import org.agrona.DirectBuffer;
 public final class PackedSymbols {
     private PackedSymbols() {}
 
-    /** Returns whether a symbol has one or more printable characters, followed by zeros, and is no formula. */
+    /**
+     * Returns whether a symbol has one or more printable characters, followed by zeros, and is not a spreadsheet
+     * formula.
+     */
     public static boolean isSymbol(DirectBuffer buffer, int at) {
         int length = 0;
         while (length < AddAssetDecoder.symbolLength() && buffer.getByte(at + length) != 0) {

@@ -12,7 +12,7 @@ public final class PositionExits {
 
     public int count;
 
-    /** Wait for the nearest stop price and the nearest limit of the suspended orders. */
+    /** Queue entries that wait for the nearest stop price and the nearest limit of the suspended orders. */
     public final Watch stop = new Watch(this);
 
     public final Watch limit = new Watch(this);
@@ -28,7 +28,7 @@ public final class PositionExits {
     /** How many of the orders are suspended. */
     public int suspended;
 
-    /** The open lots of the suspended orders, of the others, and of all that brackets have placed. */
+    /** The open lots of the suspended exits, of the active exits, and of all exits that brackets have placed. */
     public long suspendedLots;
 
     public long activeLots;
@@ -108,7 +108,7 @@ public final class PositionExits {
         return buy ? 0 : 1;
     }
 
-    /** An order that does not depend on which exits came first, and so is the same after a restart. */
+    /** A sort key that does not depend on which exits were placed first, so the order is the same after a restart. */
     int rank() {
         return 2 * instrument.id + side();
     }

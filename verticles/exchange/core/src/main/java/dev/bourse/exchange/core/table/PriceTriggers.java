@@ -15,10 +15,10 @@ public final class PriceTriggers {
     public final DueQueue<ContingentOrder> rising = new DueQueue<>();
     /** Stop legs that wait for a trade at their negated key or below. */
     public final DueQueue<ContingentOrder> falling = new DueQueue<>();
-    /** Trailing stops that wait like {@link #rising}. */
+    /** Trailing stop sells, which wait for a higher price. Keys are as in {@link #rising}. */
     public final DueQueue<ContingentOrder> trailingSells = new DueQueue<>();
 
-    /** Trailing stops that wait like {@link #falling}. */
+    /** Trailing stop buys, which wait for a lower price. Keys are as in {@link #falling}. */
     public final DueQueue<ContingentOrder> trailingBuys = new DueQueue<>();
 
     /** By side: positions that wait for the stop price of a suspended exit, with keys like those of stop legs. */
@@ -30,7 +30,9 @@ public final class PriceTriggers {
     /** The exits that have yet to follow a change. Always empty between two commands. */
     public final ArrayDeque<PositionExits> changedExits = new ArrayDeque<>();
 
-    /** The exits that a budget had no room for: first those that exceed their position, then by the command. */
+    /**
+     * The exits deferred for lack of budget: first those that exceed their position, then the others by command number.
+     */
     public final DueQueue<PositionExits.Watch> deferredExits = new DueQueue<>();
 
     /** Number of trailing stops by account. */
@@ -45,7 +47,9 @@ public final class PriceTriggers {
 
     public long high = Long.MIN_VALUE;
 
-    /** Range of the trades that suspended limits have not seen yet, without a repeated last trade. */
+    /**
+     * Price range of the trades that suspended limit orders have not seen yet. A repeated last trade does not count.
+     */
     public long executedLow = Long.MAX_VALUE;
 
     public long executedHigh = Long.MIN_VALUE;

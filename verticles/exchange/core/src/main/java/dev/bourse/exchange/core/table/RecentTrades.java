@@ -6,8 +6,8 @@ import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 
 /**
- * What the core must know about the trades of an instrument to amend one: to which trading day a match belongs, and the
- * latest prices, so that the last price and the close can go back. Not thread-safe.
+ * The data that the core needs to amend a trade of an instrument: the trading day of each match, and the latest prices,
+ * so that the last price and the close can be restored. Not thread-safe.
  */
 public final class RecentTrades {
     /** The number of trades whose prices are known, both now and at the end of the last day. */
@@ -19,7 +19,7 @@ public final class RecentTrades {
     private final long[] atClose = new long[2 * KNOWN];
     private int next;
 
-    // The last match of the exchange at each of these moments.
+    // The exchange's last match id when this day began, when the previous day began, and at the last conversion.
     private long dayBegan;
     private long dayBeforeBegan;
     private long converted;
@@ -38,14 +38,16 @@ public final class RecentTrades {
         System.arraycopy(latest, 0, atClose, 0, latest.length);
     }
 
-    /** Begins with version 3. Earlier trades are too old, because no snapshot has their days. */
+    /** Called at the switch to version 3. Earlier trades cannot be amended, because their days were not recorded. */
     public void begin(long lastMatch, long lastPrice) {
         convert(lastMatch, lastPrice);
         dayBegan = lastMatch;
         endDay(lastMatch);
     }
 
-    /** Notes that earlier prices or quantities no longer mean the same. The last price is the converted one. */
+    /**
+     * Notes that prices or quantities were converted, which makes earlier trades final. Takes the converted last price.
+     */
     public void convert(long lastMatch, long lastPrice) {
         converted = lastMatch;
         Arrays.fill(latest, 0);
@@ -73,12 +75,12 @@ public final class RecentTrades {
         }
     }
 
-    /** Returns the price of the newest known trade that stands, or 0. */
+    /** Returns the price of the newest known trade that was not cancelled, or 0. */
     public long last() {
         return newest(latest);
     }
 
-    /** Returns the same as of the end of the last day. */
+    /** Returns the price of the newest known trade at the end of the last day that was not cancelled, or 0. */
     public long close() {
         return newest(atClose);
     }

@@ -65,7 +65,7 @@ public final class Retention {
         }
     }
 
-    /** Returns whether the account at this address may add an id now. The capacity is that of a period. */
+    /** Returns whether the account at this address may add an id now. The capacity is in ids per period. */
     boolean admits(int account, int capacity) {
         if (numbering.timestamp >= periodEnd) {
             return true;

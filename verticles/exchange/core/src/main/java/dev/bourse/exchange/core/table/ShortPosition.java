@@ -38,12 +38,12 @@ public final class ShortPosition {
 
     public long coverCredit;
 
-    /** What the sums of the {@link Collateral} have of this position. */
+    /** The amounts that this position currently contributes to the sums of its {@link Collateral}. */
     public long countedOrderValue;
 
     public long countedRequired;
 
-    /** What is left to do at the end of the command. */
+    /** Flags for the work that is left to do at the end of the command. */
     public boolean changed;
 
     public boolean markDue;
@@ -70,7 +70,7 @@ public final class ShortPosition {
         return saleUnits == 0 ? 0 : Money.share(saleValue, Math.clamp(-available, 0, saleUnits), saleUnits);
     }
 
-    /** Returns what an account adds of its own to the proceeds of a short sale, which is half of them. */
+    /** Returns the margin that an account adds to the proceeds of a short sale: half of them, rounded up. */
     public static long margin(long value) {
         return Math.ceilDiv(value, 2);
     }
