@@ -87,9 +87,9 @@ public final class BinaryClient implements AutoCloseable {
     }
 
     /**
-     * As {@link #subscribe(long)}, and is refused with {@code exchange-restored} if a restore has lost that event.
+     * Like {@link #subscribe(long)}, but is refused with {@code exchange-restored} if a restore has lost that event.
      *
-     * @param timeline that of {@code GET /v1/market} during the earlier connection
+     * @param timeline the timeline that {@code GET /v1/market} returned during the earlier connection
      */
     public long subscribe(long after, int timeline) throws IOException {
         return subscribe(after, timeline, false);

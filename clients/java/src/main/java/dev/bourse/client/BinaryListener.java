@@ -35,7 +35,10 @@ public interface BinaryListener {
     /** A short position was valued at the market price. Only a subscription that asks for balances has this event. */
     default void onShortMarked(ShortMarkedDecoder message) {}
 
-    /** The short sales in a currency changed. Only a subscription that asks for balances has this event. */
+    /**
+     * The value or the collateral of the short sales in a currency changed. Only a subscription that asks for balances
+     * has this event.
+     */
     default void onCollateralChanged(CollateralChangedDecoder message) {}
 
     /** The exchange accepted an order. */

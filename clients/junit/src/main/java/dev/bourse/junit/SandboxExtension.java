@@ -28,9 +28,9 @@ public final class SandboxExtension implements BeforeAllCallback, BeforeEachCall
     private volatile @Nullable SandboxProcess process;
 
     /**
-     * What a program needs to trade, on all APIs. A reset changes none of it.
+     * The address and credentials with which a program trades on all APIs. They stay the same after a reset.
      *
-     * @param url the address at which the trader's faults also reach requests without a key
+     * @param url the trader's own address, at which the faults also apply to requests without a key
      */
     public record TraderAccess(URI url, long account, String key, String secret) {
         @Override

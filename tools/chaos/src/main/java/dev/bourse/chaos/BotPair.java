@@ -29,8 +29,8 @@ import java.util.stream.LongStream;
 /**
  * A ccxt bot with one of the usual mistakes, and its twin without it. The crash test must tell them apart.
  *
- * @param fault one that brings the mistake out, as the item of a script
- * @param finding what the mistake is found as
+ * @param fault a fault that exposes the mistake, as an item of a fault script
+ * @param finding the kind of finding that the crash test must report
  */
 record BotPair(String name, Map<String, Object> fault, Kind finding, List<String> expectations) {
     static final String SCENARIO = "crashtest";
@@ -68,11 +68,12 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
     }
 
     /**
-     * A short run tries only the seeds with the pair's kind of fault, and gives the twin the one that caught the bot.
+     * A short run tries only the seeds with the pair's kind of fault. It tests the twin only with the seed that caught
+     * the bot.
      */
     private Optional<String> tellApart(SandboxPool sandboxes, List<Trial> all, RunContext context) throws IOException {
         boolean isShort = context.size().isShort();
-        // Runs side by side are wasted once an earlier one has failed.
+        // Parallel runs are wasted once an earlier one has failed.
         int jobs = context.size().choose(JOBS, 1);
         List<Trial> trials = isShort ? all.stream().filter(this::hasFault).toList() : all;
         CrashTest bot = test(sandboxes, ".js", RunRules.DEFAULTS, jobs);

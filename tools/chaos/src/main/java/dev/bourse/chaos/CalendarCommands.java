@@ -74,12 +74,15 @@ final class CalendarCommands {
         }
     }
 
-    /** Only the secret of the auctions has no output. A client replaces it before it shows in a hash of the state. */
+    /**
+     * Only the command that sets the auctions' secret has no output. A client replaces the secret before it affects a
+     * hash of the state.
+     */
     void withoutOutput(long number) {
         commands.put(number, Arrays.copyOf(buffer.byteArray(), writer.seedAuctions(0, 1, 1)));
     }
 
-    /** A command that no client has sent. If it is none of the calendar, it is the tick of a timer, as at midnight. */
+    /** Returns a command that no client sent. If it is not a calendar command, it is a timer tick, as at midnight. */
     byte[] command(long number) {
         return commands.computeIfAbsent(number, timer -> Arrays.copyOf(buffer.byteArray(), writer.tick(0)));
     }

@@ -114,7 +114,7 @@ public final class ChaosCommand implements Callable<Integer> {
             description = "Folder in which each run keeps its logs, below the time of its start.")
     private Path folder = Application.root().resolve("target/chaos");
 
-    /** Makes this the process of one scenario, whose folder has its name. */
+    /** If set, this process runs a single scenario: the one with the name of this folder. */
     @Option(names = "--scenario-folder", hidden = true)
     private @Nullable Path scenarioFolder;
 

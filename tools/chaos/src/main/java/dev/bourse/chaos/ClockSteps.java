@@ -21,7 +21,10 @@ final class ClockSteps {
     private static final Duration NIGHT = Duration.ofHours(8);
     private static final long SLEEP_MILLIS = 12_000;
 
-    /** The exchange's time may approach a small step by a few seconds, and its newest output may be as old. */
+    /**
+     * Tolerance of the time checks. The exchange's time may drift a few seconds towards a small clock step, and its
+     * newest output may be a few seconds old.
+     */
     private static final long MARGIN_SECONDS = 20;
 
     /** libfaketime has one lock for all readings of a clock, so on a busy machine whole nodes stall. */
@@ -99,7 +102,7 @@ final class ClockSteps {
             ALL.forEach(node -> run.start(node, arguments.toArray(String[]::new)));
             ALL.forEach(run::awaitReady);
         });
-        // The time goes on from the log, so it lacks the seconds of the restart.
+        // The time continues from the log, so it is behind by the duration of the restart.
         if (offset.compareTo(expected) < 0) {
             long lost = expected.toSeconds() - offsetSeconds();
             expected = expected.minusSeconds(

@@ -75,7 +75,7 @@ record CoreBuild(String name, String classPath) {
         }
     }
 
-    /** The change that halves the fees if a condition holds, which is Java in the class {@code Fees}. */
+    /** A change that halves the fees if a condition holds. The condition is Java code in the class {@code Fees}. */
     static Change halfFees(String condition) {
         return new Change(FEES, BEFORE_FEE, "ppm /= " + condition + " ? 2 : 1; " + BEFORE_FEE);
     }

@@ -42,7 +42,7 @@ final class ExchangeTestClient implements AnswerListener {
      * @return false if it cannot be sent now
      */
     boolean sendNext(boolean snapshotRequest) {
-        // The output of a snapshot has the hash of the state, and no output tells the secret that the leader chose.
+        // A snapshot's output has the state's hash, so a known secret first replaces the leader's unknown one.
         return snapshotRequest
                 ? send(commands.writeSecret(sent + 1), secrets)
                         && send(commands.writeSnapshotRequest(sent + 1), snapshotRequests)

@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.agrona.IoUtil;
 
-/** The processes on the way of a FIX order, and a gateway for users and keys. */
+/** The processes that a FIX order passes through, and a gateway for users and keys. */
 final class FixProcesses implements AutoCloseable {
 
     private final String password = UUID.randomUUID().toString();

@@ -33,7 +33,7 @@ final class MarketSite implements AutoCloseable {
 
     private final Path folder;
     private final RunContext context;
-    /** The first port of the range holds the others for this process. */
+    /** The first port of the range only reserves the others for this process. */
     private final int port = FreePorts.firstOf(SERVERS.size() + 1) + 1;
 
     private @Nullable Process market;
@@ -84,7 +84,7 @@ final class MarketSite implements AutoCloseable {
                 "--gateway.request-timeout=2m",
                 "--history.flush=2s",
                 "--history.query-timeout=2m",
-                // So snapshots are taken and deleted within the scenario.
+                // Short, so that snapshots are taken and deleted during the scenario.
                 "--exchange.snapshot-interval=5s");
         List.of("gateway", "marketdata", "reporting", "history")
                 .forEach(group -> words.add("--" + group + ".snapshot-interval=5s"));

@@ -183,7 +183,7 @@ final class RepairScenarios {
         failOver();
     }
 
-    /** No node can give it a secret, so it must end and name the file. */
+    /** A damaged secret cannot be repaired from another node, so the node must exit and name the file. */
     private void flipSecret(int node) {
         Path secret = run.directory(node).resolveSibling("secrets").resolve("gateway");
         flip(secret, 7);
@@ -196,7 +196,7 @@ final class RepairScenarios {
         flip(secret, 7);
     }
 
-    /** Shows that the nodes that have healed can do without the leader. */
+    /** Shows that the repaired nodes keep working without the leader. */
     private void failOver() {
         int leader = run.leader();
         run.injectFault("SIGKILL of the leader", () -> run.kill(leader));

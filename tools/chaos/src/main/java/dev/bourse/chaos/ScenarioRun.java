@@ -222,7 +222,7 @@ final class ScenarioRun implements AutoCloseable {
         }
     }
 
-    /** Comes true when no partition pauses, or, on a busy machine, when each has sent states after this call. */
+    /** Becomes true when no partition is stalled or, on a busy machine, when each has sent states after this call. */
     private BooleanSupplier allPartitionsWork() {
         long since = Clock.SYSTEM.millis();
         return () -> observer.longestCurrentPause() < Math.max(MAX_PAUSE_MILLIS, Clock.SYSTEM.millis() - since);
@@ -330,7 +330,7 @@ final class ScenarioRun implements AutoCloseable {
                 observer.count(), observer.rows(), states, processes::bars, processes::metric, processes.newsFaults());
         ScenarioResult result = ScenarioResult.of(expectedResult, observed, stalls);
         if (result.faults().isEmpty()) {
-            // They can have gigabytes.
+            // The ticks and the expected result can take gigabytes.
             IoUtil.delete(answer.toFile(), true);
             Files.delete(file);
         }

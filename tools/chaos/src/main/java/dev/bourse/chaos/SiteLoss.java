@@ -52,7 +52,7 @@ final class SiteLoss {
 
     /** All ids that the exchange has ever given. */
     private final Set<String> ids = ConcurrentHashMap.newKeySet();
-    /** The trades that the present site has answered, or has got from a backup. */
+    /** The number of trades that the current site has confirmed, or has restored from a backup. */
     private final AtomicInteger trades = new AtomicInteger();
 
     private Map<String, String> tokens = Map.of();
@@ -356,7 +356,7 @@ final class SiteLoss {
         for (Path node : nodes()) {
             Path whole = folder.resolve("whole");
             IoUtil.delete(whole.toFile(), true);
-            // A restored node begins with a snapshot, so the backup gives what lies before it.
+            // A restored node begins with a snapshot, so the earlier journal comes from the backup.
             ArchiveContents ofNode = ArchiveContents.read(site.resolve(node.toString()));
             JournalArchive.in(whole)
                     .add(ArchiveContents.read(Backup.open(backups).archive()).followedBy(ofNode));

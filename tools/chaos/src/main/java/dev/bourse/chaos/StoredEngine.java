@@ -49,7 +49,10 @@ final class StoredEngine implements TestEnvironment {
         }
     }
 
-    /** The name of the signals that are in order. Those of the registry's engines come later than the others. */
+    /**
+     * The name of the stream within which signals keep their order. Signals of the registry's engines come later than
+     * the others.
+     */
     static String stream(String symbol, String engine) {
         return engine.equals(ID) ? symbol + " in the stored engine" : symbol;
     }

@@ -40,7 +40,10 @@ final class ThreeMachines implements TestEnvironment {
         Program.runOrThrow("ip", "link", "set", cable(node), "up");
     }
 
-    /** Loses all that a node sends to clients and readers, by a wrong hardware address. The rest still arrives. */
+    /**
+     * Drops everything that a node sends to clients and readers, by means of a wrong hardware address. Other traffic
+     * still arrives.
+     */
     void loseAnswers(int node) {
         Program.runOrThrow(
                 "ip", "-n", name(node), "neigh", "replace", HERE, "lladdr", "02:00:00:00:00:01", "dev", "eth0");

@@ -80,7 +80,7 @@ final class UpgradeScenario implements TestEnvironment {
         int last = others.getFirst() == run.leader() ? others.getLast() : others.getFirst();
         int other = others.getFirst() == last ? others.getLast() : others.getFirst();
 
-        // The earlier build starts from a snapshot of the later one, and then holds the switch back.
+        // The earlier build starts from a snapshot of the later one, and then blocks the version switch.
         int first = nodes().filter(node -> !others.contains(node)).findFirst().orElseThrow();
         snapshot(run, first);
         replace(run, first, earlier);
@@ -100,7 +100,10 @@ final class UpgradeScenario implements TestEnvironment {
         }
     }
 
-    /** After the switch, the earlier build must refuse the folder with its first look, and also without that. */
+    /**
+     * After the switch, the earlier build must refuse the folder without changing it, and must also refuse it if the
+     * version file is missing.
+     */
     private void tooLate(ExchangeRun run, int node) {
         run.terminate(node);
         List<String> files = files(run.directory(node));
@@ -139,7 +142,10 @@ final class UpgradeScenario implements TestEnvironment {
                         () -> run.require(false, build.name() + " did not end with '" + reason + "': " + lines));
     }
 
-    /** A follower of another build than the leader's may leave out snapshots, so this asks until it has one. */
+    /**
+     * A follower whose build differs from the leader's may skip snapshots, so this repeats the request until it has
+     * one.
+     */
     private static void snapshot(ExchangeRun run, int node) {
         long before = metric(run, node, SNAPSHOTS);
         run.await("node " + node + " has a snapshot", () -> {

@@ -33,7 +33,7 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
     }
 
     /**
-     * Runs trials and shrinks their failures, until there are enough of these.
+     * Runs trials and shrinks their failures, until {@code maxFailures} have failed.
      *
      * @param progress gets a line for each seed, in the order of the trials
      */
@@ -50,7 +50,7 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
         return runAll(trials, baseline).gather(untilEnough).toList();
     }
 
-    /** The result of a run's seed. If the run has failed, this takes further runs. */
+    /** The result of a run's seed. If the run has failed, shrinking the failure takes further runs. */
     public SeedResult conclude(TrialResult run, Baseline baseline) {
         return SeedResult.of(
                 run,

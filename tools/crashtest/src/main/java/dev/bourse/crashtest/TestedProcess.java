@@ -130,7 +130,7 @@ final class TestedProcess implements AutoCloseable {
         guard.getOutputStream().flush();
     }
 
-    /** Kills all that is left. */
+    /** Kills all remaining processes. */
     void kill() throws IOException {
         noteChildren();
         guard.getOutputStream().close();

@@ -10,7 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** The software bill of materials (SBOM) in the format CycloneDX: all that a release contains of other makers. */
+/** The software bill of materials (SBOM) in the format CycloneDX: all third-party software in a release. */
 final class BillOfMaterials {
     private static final String COMPONENTS = "components";
     private static final String DEPENDENCIES = "dependencies";
@@ -80,7 +80,7 @@ final class BillOfMaterials {
     }
 
     /**
-     * Adds what only the image has.
+     * Adds a component that is only in the container image.
      *
      * @param kind the type and the namespace of its package URL, such as {@code deb/debian}
      */

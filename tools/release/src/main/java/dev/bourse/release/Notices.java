@@ -85,7 +85,7 @@ final class Notices {
         return names;
     }
 
-    /** Our own file for a library or a license, or an empty text. */
+    /** The text for a library or a license in {@code tools/release/notices}, empty if there is none. */
     private String written(String name) throws IOException {
         Path file = root.resolve("tools/release/notices")
                 .resolve(name.replace("@", "").replace('/', '.') + ".txt");

@@ -27,7 +27,7 @@ import org.slf4j.LoggerFactory;
  * The first conversion or query loads DuckDB.
  */
 public final class HistoryGroup extends ServiceGroup {
-    /** The file in a history that has never recorded anything but a demo, which then deletes it after a few days. */
+    /** Marks a history that has only ever recorded a demo. The demo deletes such data after a few days. */
     public static final String DEMO_MARK = "simulated";
 
     private static final Logger LOG = LoggerFactory.getLogger(HistoryGroup.class);

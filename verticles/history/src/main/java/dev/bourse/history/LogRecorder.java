@@ -28,8 +28,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Records the ticks or signals of the analysis. It takes the batches that arrive on the event bus, and reads all others
- * from the replay logs of the partitions. Its slots keep them there while there is room, so batches are lost only if
- * this process is away for longer than a log lasts. Files are written by worker threads, one at a time.
+ * from the replay logs of the partitions. Its slots in the logs retain the batches while there is room, so batches are
+ * lost only if this process is away for longer than a log lasts. Files are written by worker threads, one at a time.
  *
  * <p>Without logs, the analysis begins again at each start. Then all batches come from the event bus, and ticks from
  * before the start are left out if the history has them.
@@ -38,9 +38,9 @@ final class LogRecorder {
     private static final Logger LOG = LoggerFactory.getLogger(LogRecorder.class);
     private static final long INTERVAL_MILLIS = 250;
 
-    /** Passes after which the slots in the logs move. */
+    /** The number of passes between two updates of the slots in the logs. */
     private static final int HOLD_PASSES = 4;
-    /** Characters after which rows are written before the next partition is read. */
+    /** If the pending rows have more characters than this, they are written before the next partition is read. */
     private static final int MAX_LENGTH = 1 << 20;
     /** Batches of a partition that may wait. Further ones are read from the log. */
     private static final int MAX_ARRIVED = 1_024;
@@ -142,7 +142,7 @@ final class LogRecorder {
                 .onComplete(done -> next(last));
     }
 
-    /** @param last whether the last pass began after the stop. Then it has read what the feeds sent before */
+    /** @param last whether the last pass began after the stop. Such a pass has read all that the feeds sent */
     private void next(boolean last) {
         boolean isWaiting = arrived.stream().anyMatch(waiting -> !waiting.isEmpty());
         if (!last || (isWaiting && ++passesAfterStop < MAX_PASSES_AFTER_STOP)) {
@@ -192,7 +192,7 @@ final class LogRecorder {
             return;
         }
         if (position.sequence() == 0 && slice.entries().isEmpty()) {
-            // All batches from before the first start were dropped.
+            // The log has dropped all batches from before the first start.
             positions[partition] = position.after(slice.last());
             return;
         }
@@ -260,7 +260,7 @@ final class LogRecorder {
         }
         String position = LogPosition.format(positions, created);
         return vertx.executeBlocking(() -> {
-            // Without a tick, the position changes, too. It is written from time to time, so that a restart finds the
+            // The position also advances without ticks. It is written from time to time, so that a restart finds the
             // next batch in the log.
             if (rows.rows() > 0 || table.isDue()) {
                 write(position);

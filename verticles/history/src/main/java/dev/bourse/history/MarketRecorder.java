@@ -43,14 +43,14 @@ public final class MarketRecorder extends ModelHost<RecordedMarket> {
     private final TableRecorder trades;
     private final TableRecorder amendments;
     private final TableRecorder books;
-    /** The last output for which each table has its position. */
+    /** For each table, the number of the last output in its stored position. */
     private final Map<TableRecorder, Long> written = new HashMap<>();
 
     private @Nullable RecordedMarket current;
     private volatile long recorded;
     private volatile long recordedUntil;
 
-    /** The changes of the folder that are no new rows. Methods block, and may be repeated after a failure. */
+    /** Changes to the folder other than new rows. Methods block, and may be repeated after a failure. */
     public interface Corrections {
         /** Moves the rows after an output out of the table's complete files. */
         void setAside(HistoryTable table, long fork, int timeline) throws IOException;
@@ -101,7 +101,7 @@ public final class MarketRecorder extends ModelHost<RecordedMarket> {
         resume(trades, exchange);
         resume(books, exchange);
         if (OutputPosition.parse(amendments.position()).number() == 0) {
-            // The table is younger than the others. The release that recorded them knew no amendments.
+            // This table was added later. The release that wrote the other tables had no amendments.
             long complete = Math.min(position(trades), position(books));
             write(new RowBuilder(), amendments, new OutputPosition(complete, exchange.upTo(complete)));
         }
@@ -181,14 +181,14 @@ public final class MarketRecorder extends ModelHost<RecordedMarket> {
 
     @Override
     protected void update(RecordedMarket market, boolean history) {
-        // Without rows, the position only has to move for a snapshot and a flush.
+        // Without new rows, the position is only written for a snapshot or a flush.
         store(market, snapshots.isDue(market.number()));
         recordedUntil = market.time();
     }
 
     private void store(RecordedMarket market, boolean withoutRows) {
-        // First, so that a table of amendments without a position has missed nothing. Its rows are rare, so its
-        // position moves with the trades, and does not hold back the purge.
+        // Amendments are stored first, so that a table of amendments without a position has missed nothing. They are
+        // rare, so their position advances with the trades, and does not hold back the purge.
         store(
                 market.amendments(),
                 amendments,

@@ -23,7 +23,7 @@ final class QueryProcesses implements AutoCloseable {
     private final Vertx vertx;
     private final WorkerExecutor waiters;
     private final List<QueryProcess> all;
-    /** The one that was used last comes first. */
+    /** The most recently used process comes first. */
     private final Deque<Idle> idle = new ArrayDeque<>();
 
     private volatile boolean closed;

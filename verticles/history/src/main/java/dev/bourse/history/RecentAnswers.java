@@ -15,7 +15,7 @@ final class RecentAnswers<Q, A> {
     private static final int MAX_ANSWERS = 1_000;
     private static final long VALID_MILLIS = 10_000;
 
-    /** Questions without an answer yet. Public calls cause them, so more are refused. */
+    /** The maximum number of unanswered queries. Public calls can cause them, so further ones are refused. */
     private static final int MAX_OPEN = 8;
 
     private final Clock clock;

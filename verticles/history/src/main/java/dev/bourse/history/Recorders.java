@@ -107,7 +107,9 @@ final class Recorders {
                 }));
     }
 
-    /** A time in the cluster that ends with its logs, and is stored with them. */
+    /**
+     * When the cluster's logs were created, in milliseconds. The value is stored with the logs and is lost with them.
+     */
     private long logsCreated() {
         IMap<String, Long> counters = node.hazelcast().getMap("bourse.counters");
         long now = node.clock().millis();

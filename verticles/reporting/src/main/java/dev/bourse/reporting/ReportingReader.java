@@ -119,7 +119,10 @@ public final class ReportingReader extends ModelHost<ReportingModel> {
         return true;
     }
 
-    /** Returns a state at the fork or before it. One inside a gap has orders that the reports never had. */
+    /**
+     * Returns a state at the fork or before it. It skips states inside a gap, which have orders that the reports never
+     * had.
+     */
     private ExchangeState stateBefore(StoredState stored, long fork) {
         try {
             ExchangeState state = outputs.stateBefore(fork);

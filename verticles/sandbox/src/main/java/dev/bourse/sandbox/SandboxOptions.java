@@ -12,10 +12,10 @@ import java.util.OptionalLong;
 /**
  * The options of a sandbox.
  *
- * @param port of HTTP. FIX and the binary protocol have the next two, and with 0 all three are free ones
- * @param seed decides all chance in the market, empty for a random one
- * @param start the market's first time, in place of the scenario's
- * @param pace after the start and after each reset
+ * @param port the HTTP port. FIX and the binary protocol use the next two. With 0, all three are any free ports
+ * @param seed the seed of all randomness in the market, empty for a random one
+ * @param start the market's start time, in place of the scenario's
+ * @param pace the pace after the start and after each reset
  * @param page whether it serves the page
  */
 public record SandboxOptions(
@@ -63,7 +63,7 @@ public record SandboxOptions(
         return new SandboxOptions(host, port, other, others, seed, start, pace, page);
     }
 
-    /** Has no orders but those of its clients. */
+    /** Uses a market whose only orders are those of its clients. */
     public SandboxOptions withEmptyMarket() {
         return new SandboxOptions(host, port, scenario, new Others.Absent(), seed, start, pace, page);
     }

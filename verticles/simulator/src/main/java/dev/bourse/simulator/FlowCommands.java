@@ -2,7 +2,9 @@ package dev.bourse.simulator;
 
 import dev.bourse.exchange.message.CommandWriter;
 
-/** The way from an order flow to its market: {@code commands.send(commands.writer().cancelOrder(0, account, id))}. */
+/**
+ * Sends an order flow's commands to its market: {@code commands.send(commands.writer().cancelOrder(0, account, id))}.
+ */
 public interface FlowCommands {
     /** Writes the next command. */
     CommandWriter writer();

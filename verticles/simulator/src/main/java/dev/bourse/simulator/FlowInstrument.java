@@ -9,16 +9,16 @@ import java.math.BigDecimal;
  * @param tick the smallest step of a price
  * @param lot the smallest step of a quantity
  * @param referencePrice the price before the first trade, in ticks
- * @param banded whether the exchange's collar and price band apply. A recording has had those of its own venue
+ * @param banded whether the exchange's collar and price band apply. A recording was subject to those of its own venue
  */
 public record FlowInstrument(
         String symbol, String currency, BigDecimal tick, BigDecimal lot, long referencePrice, boolean banded) {
-    /** The price of so many ticks. */
+    /** Converts ticks to a price. */
     public BigDecimal price(long ticks) {
         return tick.multiply(BigDecimal.valueOf(ticks));
     }
 
-    /** The quantity of so many lots. */
+    /** Converts lots to a quantity. */
     public BigDecimal quantity(long lots) {
         return lot.multiply(BigDecimal.valueOf(lots));
     }

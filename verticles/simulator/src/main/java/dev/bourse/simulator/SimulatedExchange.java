@@ -37,7 +37,7 @@ public final class SimulatedExchange implements FlowCommands {
     private static final int MONEY = 1;
     private static final int EXPECTED_ORDERS = 1 << 12;
     private static final int MAX_ORDERS = 4_000_000;
-    /** The accounts together get this fraction of what the core can count, which leaves room for a split. */
+    /** The accounts together get the most that the core can count divided by this, which leaves room for a split. */
     private static final int ROOM = 4;
 
     private static final long PLAN_EVERY = TimeUnit.DAYS.toMicros(7);
@@ -125,7 +125,7 @@ public final class SimulatedExchange implements FlowCommands {
 
     private void list(long seed) {
         List<FlowInstrument> instruments = flow.instruments();
-        // An account may use only a share of what is free.
+        // Adds spare capacity, because one account may use only a share of the free holdings.
         int holdings = 2 * (ownAccount() + Shares.OF_ACCOUNT) * (instruments.size() + 1);
         send(writer.lengthOf(writer.setCapacities(0)
                 .orders(MAX_ORDERS)

@@ -44,7 +44,7 @@ public final class AnalyseBench implements Callable<Integer> {
     private static final String COLUMNS =
             "symbol AS ticker, epoch_ms(1741046400000 + ms) AS time, id, side, cents / 100 AS price, size AS qty";
 
-    /** What a user of DuckDB would write. Its prices are floating-point numbers, and it checks no row. */
+    /** The query that a DuckDB user would write. It uses floating-point prices and validates no rows. */
     private static final String BARS = """
         COPY (SELECT ticker AS symbol, epoch_ms(time) // 60000 * 60000 AS start, arg_min(price, id) AS open,
                      max(price) AS high, min(price) AS low, arg_max(price, id) AS close, sum(qty) AS volume,
@@ -88,7 +88,7 @@ public final class AnalyseBench implements Callable<Integer> {
     @Option(names = "--runs", paramLabel = "N", description = "Runs of bars alone and of DuckDB, whose median counts.")
     private int runs = 3;
 
-    /** Processor time of the whole process, its largest resident memory, and what it has done. */
+    /** Processor time and peak resident memory of the whole process, with its rate and the output that it wrote. */
     private record Cost(long cpuNanos, String megabytes, String rate, String written) {}
 
     @Override

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
 
 /** The analysis in four processes, one for each group. The generator of data makes ticks at a fixed rate. */
 final class AnalysisProcesses implements AutoCloseable {
-    /** As in {@code ./bourse run}. With 64, the small batches of one process would take most of a core. */
+    /** As in {@code ./bourse run}. With 64 partitions, the small batches of one process would take most of a core. */
     private static final String FEW_PARTITIONS = "--cluster.partitions=8";
 
     private static final String COMPACT_HEADERS = "-XX:+UseCompactObjectHeaders";

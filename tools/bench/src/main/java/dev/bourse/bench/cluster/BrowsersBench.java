@@ -68,7 +68,7 @@ public final class BrowsersBench implements Callable<Integer> {
         }
     }
 
-    /** Takes less time, because it has little code to compile. */
+    /** Measures the bare bridge. The run is shorter, because it has little code to compile. */
     private long bareBridge() throws IOException {
         try (ChildJvm bridge = ChildJvm.start("1g", BareBridge.class);
                 SimulatedBrowsers load = new SimulatedBrowsers(Integer.parseInt(bridge.await("port")))) {

@@ -34,7 +34,7 @@ final class SimulatedBrowsers implements AutoCloseable {
         """;
     private static final String ROWS = "\"rows\":[";
     private static final int ACKNOWLEDGE_EVERY = 10;
-    /** Has no common divisor with the frames of a second, so that all moments of a second are sampled. */
+    /** Shares no divisor with the number of frames per second, so that all moments of a second are sampled. */
     private static final int SAMPLE_EVERY = 13;
 
     private static final int MAX_HANDSHAKES = 250;

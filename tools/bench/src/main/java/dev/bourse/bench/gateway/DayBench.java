@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 public final class DayBench implements Callable<Integer> {
     private static final int STOCKS = 100;
     private static final int MEMBERS = 16;
-    /** Members send what has become due in this time together. */
+    /** Members send all requests that become due within this interval together. */
     private static final long PACE_NANOS = 100_000;
 
     private static final Duration LONGEST_CATCH_UP = Duration.ofMinutes(10);

@@ -13,8 +13,8 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 
 /**
- * The least that a durable server does. It runs each answer on its event loop after a record is on the disk. Records
- * that arrive during a write share the next one.
+ * The minimum work of a durable server. It sends each answer from its event loop once a record is on the disk. Records
+ * that arrive during a write share the next write.
  */
 final class ForcedFile implements Executor {
 

@@ -43,7 +43,7 @@ final class MemberConnection extends Connection {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ConfirmedDecoder confirmed = new ConfirmedDecoder();
     private final RejectedDecoder rejected = new RejectedDecoder();
-    /** By the id of the request, which is negative for a new quote. */
+    /** The due time of each request, by its id. The id is negative for a new quote. */
     private final Long2LongHashMap dueNanos = new Long2LongHashMap(Long.MIN_VALUE);
 
     private final Long2LongHashMap sentNanos = new Long2LongHashMap(Long.MIN_VALUE);
@@ -51,7 +51,7 @@ final class MemberConnection extends Connection {
     private final Market market;
     private long sent;
 
-    /** What all members share. */
+    /** The state that all members share. */
     static final class Market {
         /** Nanoseconds from sending to the answer, without the time for which a message waited in the member. */
         final Histogram sinceSent = new Histogram(3);

@@ -53,7 +53,7 @@ final class OpenLoop implements Connection.AnswerListener, AutoCloseable {
         return send(rate, seconds, Long.MAX_VALUE);
     }
 
-    /** The same, but drops the requests that the server has left no room for when the time is over. */
+    /** Sends at a rate, but drops the requests that are still unsent when the time is up. */
     Result offer(double rate, double seconds) throws IOException {
         return send(rate, seconds, (long) (seconds * 1e9));
     }

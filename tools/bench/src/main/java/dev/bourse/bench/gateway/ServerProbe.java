@@ -28,7 +28,7 @@ final class ServerProbe implements Telemetry {
     private long pausedMillis;
     private long compiledMillis;
 
-    /** Obeys a line from the benchmark. The figures go to the error stream, which both processes share. */
+    /** Executes a command from the benchmark. The figures go to the error stream, which both processes share. */
     void onCommand(String command) {
         long count = ofPauses(GarbageCollectorMXBean::getCollectionCount);
         long paused = ofPauses(GarbageCollectorMXBean::getCollectionTime);

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** The processor time of another process by the names of its threads, as Linux tells it, and that of its servers. */
+/** The processor time of another process by thread name, as Linux reports it, and that of the servers it started. */
 final class ThreadTimes {
     private final ProcessHandle process;
     private final Map<Task, Long> before;

@@ -90,7 +90,7 @@ final class WindowResults {
                 + (long) instruments() * rounds + ". " + unfinished + " instruments are incomplete");
     }
 
-    /** Another thread may be counting, so it can be a little behind. */
+    /** The number of outputs so far. It can be a little behind, because another thread may be counting. */
     private long received() {
         return IntStream.range(0, instruments())
                 .mapToLong(instrument -> sums[instrument * STRIDE + 1])

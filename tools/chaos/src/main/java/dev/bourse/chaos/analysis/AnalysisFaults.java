@@ -8,9 +8,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Strikes a cluster at random times. Each seed uses only some kinds of faults, because a fault that is always there
- * hides what needs its absence. The faults stay within what the cluster promises to survive: a majority is left, or all
- * processes die and have their files.
+ * Injects faults into a cluster at random times. Each seed uses only some kinds of faults, because a fault that is
+ * always present hides the bugs that only appear without it. The faults stay within what the cluster promises to
+ * survive: a majority is left, or all processes die and keep their files.
  */
 final class AnalysisFaults {
     /** The longest pause and the longest partition. */
@@ -22,7 +22,10 @@ final class AnalysisFaults {
     private final long gapMillis;
     /** The process that gets most faults, so that they add up. Empty if all get the same share. */
     private final String target;
-    /** Until this time, faults follow closely, so that they meet the first instruments, slots and files. */
+    /**
+     * Until this time, faults come in quick succession, so that they hit the creation of the first instruments, slots
+     * and files.
+     */
     private final long denseNanos;
 
     private boolean partitioned;
@@ -68,7 +71,7 @@ final class AnalysisFaults {
         ended = true;
     }
 
-    /** Some faults follow closely, so that they meet the failover after the one before. */
+    /** Some faults come in quick succession, so that they hit the failover that the previous one caused. */
     private void later() {
         long maxMillis = world.now() < denseNanos ? 400 : gapMillis;
         world.after(world.millis(0, world.chance(0.3) ? 50 : maxMillis), () -> {

@@ -84,7 +84,10 @@ final class CountingTelemetry implements Telemetry, FlowCounters {
         world.count("gap in the " + stage.word());
     }
 
-    /** No copy is lost, so no batch may be. Only a replaced owner of classification may miss states, to no effect. */
+    /**
+     * No fault destroys all copies, so no batch may be lost. Only a replaced owner of classification may miss states,
+     * which does no harm.
+     */
     @Override
     public void lost(Stage stage, long batches) {
         world.check(stage == Stage.STATES, () -> batches + " batches of " + stage.word() + " are lost");
@@ -92,6 +95,6 @@ final class CountingTelemetry implements Telemetry, FlowCounters {
 
     @Override
     public void senderAbsent(Stage stage) {
-        // Each failover has it.
+        // This happens in every failover.
     }
 }

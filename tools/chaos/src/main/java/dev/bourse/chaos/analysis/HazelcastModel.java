@@ -40,7 +40,7 @@ final class HazelcastModel {
             return maps.computeIfAbsent(name, first -> new LinkedHashMap<>());
         }
 
-        /** The member with an entry (0) or with its copy (1). Null if no member has data. */
+        /** The member that holds an entry (index 0) or its backup (index 1). Null if no member has data. */
         @Nullable
         ModelMember replica(Object key, int index) {
             int count = 0;
@@ -110,7 +110,7 @@ final class HazelcastModel {
                 && majority.members.stream().allMatch(member -> member.process().isRunning());
     }
 
-    /** Whether the majority has this member and hears it. */
+    /** Whether this member belongs to the majority, and its heartbeats arrive there. */
     boolean counts(ModelMember member) {
         return majority.members.contains(member) && isHeard(member);
     }

@@ -63,7 +63,7 @@ final class TapeFeed implements Feed {
 
     @Override
     public Future<Void> acquire(int partition, Optional<FeedPosition> after) {
-        // To open a source can take longer than data waits with its first batch.
+        // Opening a source can take longer than the data group holds back its first batch.
         long millis = world.chance(0.2) ? world.random().nextLong(1, 2_500) : 1;
         return started().node().vertx().timer(millis).onSuccess(opened -> {
             positions.put(partition, (int) after.orElse(FeedPosition.START).mark(MARK));

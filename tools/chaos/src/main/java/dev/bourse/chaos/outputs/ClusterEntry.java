@@ -36,7 +36,7 @@ sealed interface ClusterEntry {
         }
     }
 
-    /** @param session that of a client, or for the n-th message of the service itself minus n */
+    /** @param session the client's session, or -n for the n-th message of the service itself */
     record Offered(long time, long session, DirectBuffer content) implements ClusterEntry {
         @Override
         public DirectBuffer encode() {

@@ -27,9 +27,9 @@ import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * The truth of a run: the committed entries, and what an exchange that meets no fault makes of them. A restore cuts it
- * back to the history that survives. It checks that no command is applied twice, and that no id is given twice on any
- * timeline.
+ * The reference for a run: the committed entries, and the outputs that a fault-free exchange produces from them. A
+ * restore cuts it back to the history that survives. It checks that no command is applied twice, and that no id is
+ * given twice on any timeline.
  */
 final class CommittedLog {
     /** Correlation ids from here on belong to the simulated traders, and each is used once. */

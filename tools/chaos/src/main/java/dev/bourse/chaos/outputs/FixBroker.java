@@ -46,7 +46,7 @@ final class FixBroker {
     private final int timeline;
     private final double restlessness;
     private final List<Message> requests = new ArrayList<>();
-    /** What any process has written to a socket, even if nobody was reading. */
+    /** The messages that any process has written to a socket, by sequence number, even if nobody was reading. */
     private final NavigableMap<Integer, String> written = new TreeMap<>();
 
     private final List<String> received = new ArrayList<>();

@@ -222,7 +222,7 @@ final class FixConnectionModel implements DurableSession.Peer, OrderClient {
     @Override
     public void logOut(String why) {
         world.note(user() + " is logged out: " + why);
-        // A session that has not answered its Logon yet ends when it is ready to.
+        // A session that has not answered its Logon yet ends later, once it is ready to answer.
         if (!ended && (resendFrom == 0 || !outbox.isEmpty())) {
             session().end();
         }

@@ -111,10 +111,10 @@ abstract class FollowingGroup {
     }
 
     /**
-     * Requires that a model is what the outputs give without any fault. If it has begun with a state of the exchange,
-     * so does the one that it is compared with.
+     * Requires that a model equals one that was built from the outputs without faults. If the model started from a
+     * state of the exchange, the reference model does too.
      *
-     * @param settle does what depends on the moment at which the model is looked at
+     * @param settle applies the updates that depend on when the model is read
      */
     final <M extends ExchangeModel> void requireSame(M model, Supplier<M> empty, Consumer<M> settle) {
         List<Optional<ExchangeState>> starts = model.since() == 0

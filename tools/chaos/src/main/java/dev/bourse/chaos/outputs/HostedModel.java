@@ -110,7 +110,7 @@ final class HostedModel<M extends ExchangeModel> extends FollowingGroup {
         requireSame(found.getFirst(), models, settle);
     }
 
-    /** The live reports save hash tables, whose order depends on their past. */
+    /** The live reports save hash tables, whose order depends on the history of insertions. */
     @Override
     List<String> describe(ExchangeModel model) {
         List<String> lines = super.describe(model);

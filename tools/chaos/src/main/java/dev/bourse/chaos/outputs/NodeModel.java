@@ -63,7 +63,10 @@ final class NodeModel {
     /** A batch of outputs, or a heartbeat. */
     record RecordedBatch(long first, long next, DirectBuffer bytes) {}
 
-    /** The recorded outputs. A replay goes on in them even after a purge, as Aeron deletes nothing under it. */
+    /**
+     * The recorded outputs. A running replay continues after a purge, because Aeron deletes nothing that is being
+     * replayed.
+     */
     static final class Recording {
         final List<RecordedBatch> batches = new ArrayList<>();
         /** The batches before this one are purged. */
@@ -396,7 +399,7 @@ final class NodeModel {
         }
     }
 
-    /** Leaves out what an earlier process has recorded, as the production class on Aeron's archive does. */
+    /** Skips the outputs that an earlier process has recorded, as the production class on Aeron's archive does. */
     private final class Recorder implements OutputSink {
         private final long firstNew;
         private long last;

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What Aeron Cluster promises. One leader appends entries, and they are committed in their order while it reaches a
- * majority. If it does not, another node is elected, which keeps all committed entries and any first part of the
- * others. Sessions outlive a leader, and end if their client is silent.
+ * majority. If it does not, another node is elected, which keeps all committed entries and any prefix of the
+ * uncommitted ones. Sessions outlive a leader, and end if their client is silent.
  */
 final class RaftModel {
     private static final int NODES = 3;
@@ -167,7 +167,7 @@ final class RaftModel {
         commit(uncommitted.size());
     }
 
-    /** A leader that has died is none, even if it starts again before the others have noticed. */
+    /** A leader that has died loses its role, even if it restarts before the others have noticed. */
     void depose(NodeModel node) {
         if (leads(node)) {
             world.note("the exchange has no leader");

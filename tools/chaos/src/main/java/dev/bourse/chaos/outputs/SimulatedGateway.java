@@ -85,7 +85,7 @@ final class SimulatedGateway extends FollowingGroup {
         OutputQueue queue = new OutputQueue(MAX_OUTPUTS, context, service);
         link.follow(service, queue);
         vertx.setPeriodic(1_000, timer -> service.snapshot(snapshots, queue));
-        // As the check of the stores does, which needs a database.
+        // Stands in for the production check of the stores, which needs a database.
         service.begin(
                 new MarketOptions(true, Optional.empty()),
                 () -> service.caughtUp()

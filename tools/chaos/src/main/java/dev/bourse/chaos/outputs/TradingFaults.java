@@ -23,7 +23,7 @@ final class TradingFaults {
     private final PostgresModel postgres;
     private final List<FollowingGroup> groups;
     private final Map<String, Runnable> kinds = new LinkedHashMap<>();
-    /** The restores of the exchange before each process of a group began. */
+    /** For each process of a group, the timeline of the exchange when the process started. */
     private final Map<SimulatedProcess, Integer> timelines = new HashMap<>();
     /** When a dead process may be started again. */
     private final Map<SimulatedProcess, Long> returns = new HashMap<>();

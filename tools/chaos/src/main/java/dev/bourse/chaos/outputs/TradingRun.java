@@ -10,9 +10,11 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** One run of the simulation: the market opens, trades under faults, recovers, and is compared with the truth. */
+/**
+ * One run of the simulation: the market opens, trades under faults, recovers, and is compared with the committed log.
+ */
 final class TradingRun {
-    /** After the last fault. It covers the longest timeouts and pauses between retries, one after the other. */
+    /** The time allowed for recovery after the last fault. It covers the longest timeouts and retry pauses in a row. */
     private static final Duration RECOVERY = Duration.ofMinutes(2);
 
     private final World world;

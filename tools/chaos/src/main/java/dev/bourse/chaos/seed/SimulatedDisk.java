@@ -59,8 +59,8 @@ public final class SimulatedDisk {
     }
 
     /**
-     * Takes from each file any part of the end that was not forced to the disk. Names are kept. Kill the processes of
-     * the disk first.
+     * Cuts a random part of the unforced end off each file. File names are kept. Kill the processes that use the disk
+     * first.
      */
     public void losePower() {
         world.note("disk " + name + " loses power");

@@ -74,7 +74,7 @@ public final class SimulatedNetwork {
         loss = share;
     }
 
-    /** Delays this share of the messages by up to {@code max} from now on, and so those behind them. */
+    /** From now on, delays this share of the messages by up to {@code max}. The messages behind them wait too. */
     public void congest(double share, Duration max) {
         congestion = share;
         congestionNanos = max.toNanos();

@@ -142,7 +142,7 @@ public final class SimulatedProcess {
         });
     }
 
-    /** Whether an event can run now. A paused process keeps it. */
+    /** Whether an event can run now. A paused process keeps the event for later. */
     boolean admits(Runnable task) {
         if (alive && !isRunning()) {
             overdue.add(task);

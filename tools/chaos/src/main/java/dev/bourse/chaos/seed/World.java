@@ -102,7 +102,7 @@ public final class World {
         schedule(now + delay.toNanos(), null, task);
     }
 
-    /** Runs the events of this time. */
+    /** Runs events for this much virtual time. */
     public void runFor(Duration time) {
         runUntil(() -> false, time);
     }
@@ -198,7 +198,7 @@ public final class World {
         }
     }
 
-    /** What a process still does in the event of its death has no effect, and so cannot be wrong. */
+    /** A process that was killed during an event has no further effect, so its exceptions do not fail the run. */
     void unhandled(Throwable thrown) {
         if (current == null || current.isAlive()) {
             fail(thrown);

@@ -14,7 +14,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** The ticks of derived topics between those of a file. The index alone is only computed if it is needed. */
+/**
+ * Computes the ticks of derived topics between the ticks of a file. If the index is the only topic, it is computed only
+ * when needed.
+ */
 final class DerivedTicks {
     private final DerivedTopics topics;
     private final List<String> symbols;
@@ -56,14 +59,14 @@ final class DerivedTicks {
                 .toList();
     }
 
-    /** A tick of the file has this time. All intervals that have ended before it are published. */
+    /** Notes the time of a tick in the file. All intervals that ended before it have been published. */
     void note(long time) {
         if (intervalEnd == Long.MAX_VALUE && !symbols.isEmpty()) {
             intervalEnd = (Math.floorDiv(time, topics.intervalMillis()) + 1) * topics.intervalMillis();
         }
     }
 
-    /** The end of the interval that has ticks and is not published, or else the largest long. */
+    /** The end of the unpublished interval that has ticks, or {@code Long.MAX_VALUE} if there is none. */
     long nextClose() {
         return intervalEnd;
     }

@@ -59,7 +59,7 @@ public final class InputReport implements ReadListener, AutoCloseable {
         out.flush();
     }
 
-    /** A sentence for each thing about the columns that can make the result of a backtest wrong. */
+    /** A warning for each doubt about the columns that could make the result of a backtest wrong. */
     public List<String> doubts() {
         return List.copyOf(doubts);
     }

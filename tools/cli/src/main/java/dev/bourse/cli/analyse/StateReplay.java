@@ -47,7 +47,7 @@ public final class StateReplay {
     private final @Nullable InstrumentState[] byId;
     private final long[] sequences;
     private final long[] openings;
-    /** For each instrument, the earliest time at which a further bar of its file can count. */
+    /** For each instrument, the earliest time at which the next bar of its file can take effect. */
     private final long[] nextFileBars;
 
     private final long[] record;
@@ -80,10 +80,10 @@ public final class StateReplay {
             return true;
         }
 
-        /** A tick has given this state. The array is reused. */
+        /** Receives the state after a tick. The array is reused. */
         void changed(Instrument instrument, long[] record);
 
-        /** Bars or intervals have ended with this millisecond, and have given these states together. */
+        /** Receives the states after all bars and intervals that end with this millisecond. */
         void closed(long time, List<ClosedState> states);
     }
 
@@ -222,7 +222,7 @@ public final class StateReplay {
         }
         List<ClosedState> closed = new ArrayList<>(closing.size());
         for (InstrumentState state : closing) {
-            // The hour from 10:00 is complete with a file's bar until 10:30, if the next one counts only at 11:30.
+            // A file's bar that ends at 10:30 completes the hour from 10:00, if its next bar ends only at 11:30.
             state.bars().closeUntil(nextFileBars[state.instrument().id()]);
             state.writeWithoutTimeAverages(record, 0);
             if (withTimeAverages) {

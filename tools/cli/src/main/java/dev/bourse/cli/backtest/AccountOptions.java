@@ -92,7 +92,7 @@ final class AccountOptions {
         return end;
     }
 
-    /** How many times the equity the built-in strategy invests. */
+    /** The amount that the built-in strategy invests, as a multiple of the equity. */
     BigDecimal invested() {
         return leverage == null ? BigDecimal.ONE : positive("--leverage", leverage);
     }
@@ -158,7 +158,10 @@ final class AccountOptions {
         described.values().removeIf(String::isEmpty);
     }
 
-    /** A symbol that shows no currency has that of the account. Without --currency, that must be clear. */
+    /**
+     * A symbol without a known currency has that of the account. Without --currency, the symbols must leave no doubt
+     * about the account's currency.
+     */
     private Map<String, ContractTerms.Rate> rates(List<String> symbols, InstrumentFile file) {
         Map<String, ContractTerms.Rate> given = new TreeMap<>();
         rates.forEach((code, text) -> given.put(currencyCode(code), rate(text, symbols)));

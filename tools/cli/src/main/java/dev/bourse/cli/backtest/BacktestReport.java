@@ -16,10 +16,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Does runs whose results go to the folder and to the console.
+ * Runs backtests, and writes their results to the folder and the console.
  *
  * @param directory the folder as the user has named it
- * @param terms what all runs have in common, by name
+ * @param terms the terms that all runs share, by name
  */
 record BacktestReport(
         BacktestRun.Setup setup,

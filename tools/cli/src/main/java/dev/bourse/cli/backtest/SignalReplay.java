@@ -104,9 +104,7 @@ final class SignalReplay implements StateReplay.Listener {
         });
     }
 
-    /**
-     * @param reports whether the recording hears of the ticks that are refused, which only one of its readers may say
-     */
+    /** @param reports whether to report refused ticks to the recording. Only one of its readers may do so */
     void run(boolean reports) throws IOException {
         try {
             recording.replay(tick -> apply(tick, reports));
@@ -118,7 +116,7 @@ final class SignalReplay implements StateReplay.Listener {
                 turnsBefore(moment + 1);
             }
         } catch (Stopped _) {
-            // The trader wants no more.
+            // The trader has stopped the run.
         }
     }
 

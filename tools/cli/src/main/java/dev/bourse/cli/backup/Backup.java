@@ -164,9 +164,7 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
         return dumps;
     }
 
-    /**
-     * Reads the files of a store, and returns a sentence for each one that is not as the manifest says, by its name.
-     */
+    /** Reads the files of a store, and returns a message for each one that differs from the manifest, by file name. */
     Map<String, String> damage(Store store) {
         Map<String, String> faults = new TreeMap<>();
         for (String below : names(store)) {
@@ -207,7 +205,7 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
         return names;
     }
 
-    /** Returns a sentence for each store that does not belong to the others. */
+    /** Returns a sentence for each store that does not match the others. */
     List<String> mismatches() throws IOException {
         List<String> faults = new ArrayList<>();
         Map<String, SchemaDump> dumps = dumps();

@@ -100,7 +100,7 @@ final class BackupWriter {
         files(Store.FILES, site.files(), name -> true);
         files(Store.SECRETS, site.secrets(), name -> false);
         if (wanted.contains(Store.REDIS) && servers.hasRedis()) {
-            // Audit entries move from Redis to the database, so one of both copies has each.
+            // Audit entries move from Redis to the database, so in this order each is in at least one copy.
             done(Store.REDIS, servers.redis().write(of(Store.REDIS)) + " keys");
         } else {
             lacks(Store.REDIS, "redis.url is not set, and there is no server in " + site.redisFolder());
@@ -232,7 +232,7 @@ final class BackupWriter {
         return JournalArchive.in(of(Store.EXCHANGE)).add(all, shared);
     }
 
-    /** A file with the size and the time of the previous backup's is the same. */
+    /** Links a file instead of copying it if the previous backup has it with the same size and modification time. */
     private void copy(Path from, Path to) throws IOException {
         Optional<Path> old = previous(folder.relativize(to).toString());
         boolean same = old.isPresent()

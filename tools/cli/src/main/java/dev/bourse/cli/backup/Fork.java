@@ -82,7 +82,7 @@ record Fork(ArchiveContents journal, JournalPoint point, int timeline, boolean i
         return end;
     }
 
-    /** A replay that has run out of messages has not found the moment. */
+    /** Fails if the replay ran out of messages, because it has then not found the requested moment. */
     private static JournalPoint unlessEnd(ArchiveContents all, JournalPoint point, String wanted) throws IOException {
         if (all.stretches().stream().anyMatch(each -> each.journal().getLast().end() == point.position())) {
             throw new IOException("the journal does not have " + wanted + ", because it ends or has a gap at "

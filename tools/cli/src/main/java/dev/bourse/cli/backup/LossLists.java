@@ -104,7 +104,7 @@ final class LossLists implements Closeable {
         write(change, "order", id, deal, "");
     }
 
-    /** An order that is open again after the restore, unless it was lost itself. */
+    /** Lists a lost cancel. Its order is open again after the restore, unless the order was lost too. */
     void cancel(Change change, long id, PricedQuantity deal) {
         sums(change).others++;
         write(change, "cancel", id, deal, "");

@@ -39,8 +39,8 @@ final class PrivateCopy {
     private record Stamp(long size, FileTime changed) {}
 
     /**
-     * Copies a folder while its owner appends to files, replaces them and deletes them. It repeats what has changed
-     * until the names have stayed the same during a pass. So the copy is the folder as a crash could have left it.
+     * Copies a folder while its owner appends to files, replaces them and deletes them. It copies changed files again
+     * until the set of names stays the same for a whole pass. So the copy is the folder as a crash could have left it.
      *
      * @param skipped the folders and files in it to leave out
      * @return the number of files

@@ -33,13 +33,13 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
  * interrupted leaves no exchange that could trade. Not thread-safe. Methods block.
  */
 final class Restore {
-    /** A file beside the backups records that a restore has used a number, in case that site is lost too. */
+    /** A file beside the backups records that a restore has used a timeline number, in case that site is lost too. */
     private static final String TAKEN = "timeline-";
 
     private static final int PATIENCE_SECONDS = 3_600;
     private static final Path FILES = Path.of("data", "files");
 
-    /** The readers of a running market are seldom further behind. If one was, it continues from the archive. */
+    /** The readers of a running market are seldom further behind than this. One that was continues from the archive. */
     private static final Duration LAG = Duration.ofMinutes(15);
 
     private final Optional<Backup> backup;
@@ -152,7 +152,7 @@ final class Restore {
     /**
      * Returns the highest timeline that other backups, earlier restores and a surviving database know.
      *
-     * @param joining whether the user names the timeline, as the restores of all nodes of a cluster do with the same
+     * @param joining whether the user names the timeline, as when all nodes of a cluster restore to the same one
      */
     int highestTimeline(boolean joining) throws IOException, SQLException {
         int highest = Losses.timelineOf(servers.filledSchemas());
@@ -262,7 +262,7 @@ final class Restore {
         }
     }
 
-    /** The restores of the other nodes may be doing the same. */
+    /** Adds the journal to the archive. Waits for the lock, because restores of other nodes may be doing the same. */
     private static void archive(ArchiveContents journal, Path folder) throws IOException {
         for (int seconds = 0; ; seconds++) {
             try {

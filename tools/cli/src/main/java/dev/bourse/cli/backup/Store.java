@@ -14,7 +14,7 @@ enum Store {
     HISTORY,
     /** The snapshots from which gateway, market data, reporting and history start. */
     CHECKPOINTS,
-    /** Those of the exchange and of the gateways. */
+    /** The secrets of the exchange and of the gateways. */
     SECRETS,
     /** The market file, and the other files that settings name. */
     FILES;

@@ -32,7 +32,7 @@ public enum GroupName {
     /** The gateway, all services of an exchange and simulated traders, as {@code start demo} runs them. */
     TRADING;
 
-    /** A name, because that class depends on this one. */
+    /** The main class by name, because it depends on this class. */
     private static final String PROGRAM = "dev.bourse.cli.Bourse";
 
     /** @param name in lower case, such as {@code data}, or the name of a process, such as {@code data-1} */

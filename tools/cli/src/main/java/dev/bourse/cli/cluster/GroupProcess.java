@@ -191,7 +191,7 @@ public final class GroupProcess {
         return metric(beginning, LONG_TIMEOUT).orElseThrow(() -> new IllegalStateException(name + " does not answer"));
     }
 
-    /** The same for a process that may be dead or frozen. Empty if it does not answer in time. */
+    /** The sum of the metrics of a process that may be dead or frozen. Empty if it does not answer in time. */
     public Optional<Double> metric(String beginning, Duration timeout) {
         return get("/metrics", timeout)
                 .join()
@@ -209,7 +209,7 @@ public final class GroupProcess {
                                 .timeout(timeout)
                                 .build(),
                         HttpResponse.BodyHandlers.ofString()))
-                // The timeout of the request ends with the headers.
+                // The request's own timeout only covers the time until the headers arrive.
                 .orTimeout(timeout.toMillis(), TimeUnit.MILLISECONDS)
                 .handle((answer, failure) -> Optional.ofNullable(answer));
     }
@@ -236,7 +236,7 @@ public final class GroupProcess {
 
     /** Sends SIGTERM, so that the process hands over its partitions and ends. */
     public void terminate() {
-        // Process.destroy would also close the pipe, which tells the process that all stop.
+        // Process.destroy would also close the pipe, which tells the process that the whole cluster stops.
         process.toHandle().destroy();
     }
 

@@ -48,7 +48,10 @@ import picocli.CommandLine.Unmatched;
                     + " settings of 'run'."
         })
 public final class InspectCommand implements Callable<Integer>, RunsGroups {
-    /** With other values, the process could reach a running Bourse, or others could take its data for the present. */
+    /**
+     * Settings that isolate the process. Otherwise it could reach a running Bourse, or others could mistake its data
+     * for current data.
+     */
     private static final Map<String, String> ISOLATION = isolation();
 
     private static final Duration MAX_HISTORY = Duration.ofDays(3_650);

@@ -172,7 +172,7 @@ public record Site(
                 .map(Path::of)
                 .filter(Files::isRegularFile)
                 .ifPresent(market -> {
-                    // Its calendar can be a file beside it.
+                    // The market file can name a calendar file in its own folder.
                     Object calendar = MarketFile.from(settings)
                             .map(file -> file.sections().get("calendar"))
                             .map(MarketFile.Entry::value)

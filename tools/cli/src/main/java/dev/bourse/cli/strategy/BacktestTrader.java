@@ -8,14 +8,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Who trades in a backtest, as any market sees it. The market passes what happens, and gives the trader a {@link #turn}
+ * The trader of a backtest, in any kind of market. The market passes its events, and gives the trader a {@link #turn}
  * after each moment. Times are microseconds since 1970. A trader of signals needs only three of the methods.
  */
 public interface BacktestTrader extends BacktestListener {
     /** Called at the first moment of the market. */
     default void begin(long time) {}
 
-    /** From now on, orders count. */
+    /** Called at the start of the period, when trading begins. */
     default void start() {}
 
     /** An engine has sent a signal. */

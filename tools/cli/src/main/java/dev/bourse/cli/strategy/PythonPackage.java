@@ -38,7 +38,7 @@ public final class PythonPackage implements AutoCloseable {
         return folder;
     }
 
-    /** Starts a strategy, which prints where this process prints, and ends with it. */
+    /** Starts a strategy. It shares the output streams of this process, and ends when this process does. */
     Process start(Path file, List<String> arguments) throws IOException {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(file + " is no file with a strategy, check its name");

@@ -93,7 +93,7 @@ public final class StrategyLink implements AutoCloseable {
         turn.lazySet((turn.get() | 1) + 1);
     }
 
-    /** A number that is odd and stays the same for as long as the strategy takes for one answer. Any thread may ask. */
+    /** The turn counter. It is odd and stays the same while the strategy works on one answer. Safe for all threads. */
     long turn() {
         return turn.get();
     }

@@ -76,7 +76,7 @@ final class StrategyOrders {
             Fields fields = known(body, OF_PLACE);
             boolean mayGoShort = fields.flag(OrderField.SELL_SHORT.word());
             for (OrderField money : List.of(OrderField.AMOUNT, OrderField.FUNDS)) {
-                // Every value of a trade is a multiple of this step, so the rest could buy nothing.
+                // Every value of a trade is a multiple of this step, so a remainder could buy nothing.
                 BigDecimal step = instrument.step(money).size();
                 body.computeIfPresent(
                         money.word(),

@@ -114,7 +114,7 @@ public final class StrategyProcess {
                 } else if (waited >= limit.toMillis() && !hung) {
                     hung = true;
                     process.descendants().forEach(ProcessHandle::destroyForcibly);
-                    // The handle leaves the input open, whose end would stop the strategy without a traceback.
+                    // The handle leaves the input open. Closing it would stop the strategy without a traceback.
                     process.toHandle().destroy();
                 }
             }

@@ -11,9 +11,9 @@ import java.util.Optional;
  *
  * @param seed the market's seed, if the strategy chooses it
  * @param symbols the instruments to follow, or none for all
- * @param bars empty for those of a file, or else of one minute
+ * @param bars the size of the bars. If empty, a file's own bars are used, or else bars of one minute
  * @param depth the levels of a book
- * @param events of {@code bar}, {@code trade}, {@code book}, {@code signal} and {@code news}
+ * @param events any of {@code bar}, {@code trade}, {@code book}, {@code signal} and {@code news}
  */
 public record StrategyRequest(
         Optional<Long> seed, List<String> symbols, Optional<BarSize> bars, int depth, List<String> events) {

@@ -21,7 +21,7 @@ record ClusterPlan(List<Member> members) {
     /** The group that has one process, because only one can write to the folder. */
     static final String HISTORY = "history";
 
-    /** These groups and those of {@link TradingLayout}. */
+    /** The groups of the analysis and those of {@link TradingLayout}. */
     static final List<String> ALL_GROUPS =
             List.of("data", "state", "classification", "web", TradingLayout.EXCHANGE, TradingLayout.TRADING, HISTORY);
 

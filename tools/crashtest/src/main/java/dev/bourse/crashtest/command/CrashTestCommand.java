@@ -61,7 +61,7 @@ public final class CrashTestCommand implements Callable<Integer> {
     private static final int MAX_JOBS = 32;
     private static final int MAX_FAILURES = 100;
 
-    /** The options that a command for one trial does not take over. */
+    /** The options that are left out of the command that repeats a single trial. */
     private static final Set<String> OF_THE_SEARCH =
             Set.of("--seeds", "--seed", "--faults", "--paused", "--jobs", "--max-failures", "--watch");
 
@@ -136,7 +136,7 @@ public final class CrashTestCommand implements Callable<Integer> {
             requireUpTo("--jobs", jobs, MAX_JOBS);
             requireUpTo("--max-failures", maxFailures, MAX_FAILURES);
             SandboxOptions options = market.read();
-            // An earlier report must not pass for that of a test which breaks off.
+            // If this test aborts, an earlier report must not be mistaken for its result.
             Files.deleteIfExists(Files.createDirectories(folder).resolve("report.html"));
             Files.deleteIfExists(folder.resolve("junit.xml"));
             try (SandboxPool sandboxes = new SandboxPool(options)) {
@@ -147,7 +147,7 @@ public final class CrashTestCommand implements Callable<Integer> {
                 | IllegalArgumentException
                 | StartFailure
                 | CompletionException failure) {
-            // The usual exit code of such a failure would blame the program.
+            // The usual exit code would suggest that the tested program has failed.
             Throwable cause =
                     failure instanceof CompletionException ? Objects.requireNonNull(failure.getCause()) : failure;
             Objects.requireNonNull(spec).commandLine().getErr().println("bourse: " + FileFailures.message(cause));

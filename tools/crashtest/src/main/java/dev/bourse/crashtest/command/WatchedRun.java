@@ -18,7 +18,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
 
-/** One run that somebody follows on the page. It begins, and the sandbox ends, with a line of standard input. */
+/** One run that the user watches on the page. A line on standard input starts the run, and another ends the sandbox. */
 final class WatchedRun {
     private static final String OPEN = "{ xdg-open \"$0\" || open \"$0\"; } </dev/null >/dev/null 2>&1 &";
 

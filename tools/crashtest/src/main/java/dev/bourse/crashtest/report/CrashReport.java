@@ -35,7 +35,7 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
         return seeds.stream().flatMap(seed -> seed.failure().stream()).toList();
     }
 
-    /** It is 0 only if the program has really been tested. */
+    /** The exit code, which is 0 only if the program has really been tested. */
     public int exitCode() {
         if (!failures().isEmpty()) {
             return FAILED;

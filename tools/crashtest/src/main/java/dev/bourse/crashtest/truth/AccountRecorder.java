@@ -35,7 +35,7 @@ public final class AccountRecorder {
     private static final int COMMAND_NUMBER =
             MessageHeaderDecoder.ENCODED_LENGTH + ExecutedDecoder.commandNumberEncodingOffset();
 
-    /** Only the model's events are of use here, and not its memory of them. */
+    /** Only the model's events are needed here, so it retains little history. */
     private static final ReadModel.Bounds SHORT_MEMORY = new ReadModel.Bounds(1_000, 1_000);
 
     private final int account;

@@ -67,7 +67,9 @@ record AccountFigure(Kind kind, String symbol) {
         };
     }
 
-    /** What follows "you" in a sentence about an amount, which is either still true or past. */
+    /**
+     * The words after "you" in a sentence about an amount, in the present tense if it is still true, else in the past.
+     */
     String phrase(Amount amount, boolean still) {
         return switch (kind) {
             case POSITION -> (still ? "hold " : "held ") + amount;

@@ -7,10 +7,10 @@ import java.util.Set;
 /**
  * How a program behaves without faults, so that its normal behaviour is not reported as a mistake.
  *
- * @param lifetime empty while either is fine
+ * @param lifetime empty if the program may either end by itself or run until it is stopped
  * @param steady whether it sends requests all the time, so that silence means a hang
  * @param orders the number of its orders by side, quantity and symbol
- * @param repeated those of these keys of which it has placed equal orders, as a TWAP does
+ * @param repeated the keys of {@code orders} for which it has placed identical orders, as a TWAP does
  */
 public record Baseline(Optional<Lifetime> lifetime, boolean steady, Map<String, Long> orders, Set<String> repeated) {
     /** Before the program has run. */

@@ -26,7 +26,7 @@ record Belief(long micros, String line, AccountFigure figure, BigDecimal value) 
                 : Optional.empty();
     }
 
-    /** A belief is right if it was true at any moment from a time on, because news needs a while to arrive. */
+    /** A belief is right if it was true at any moment since the given time, because reports take a while to arrive. */
     Optional<CrashFinding> check(AccountHistory history, long sinceMicros) {
         figure.requireListed(history.symbols(), line);
         List<Amount> truth = figure.at(history.moments().getLast());

@@ -57,7 +57,7 @@ final class OrderAudit {
             return request.action() == action;
         }
 
-        /** Whether the venue's own, present answer has reached the program. */
+        /** Whether the venue's real answer has reached the program, and was not a stale one. */
         boolean informed() {
             return answer.isPresent() && received != Outcome.UNKNOWN && !faults.contains(FaultKind.STALE_ANSWER);
         }
@@ -249,7 +249,9 @@ final class OrderAudit {
         return causes;
     }
 
-    /** Whether the last order up to a time came after a fault, with the size of the one that the fault has hit. */
+    /**
+     * Whether the last order up to a time came after a fault, and has the same size as the order that the fault hit.
+     */
     boolean placedAgain(long untilMicros) {
         List<RoundTrip> placed = placements.values().stream()
                 .filter(trip -> trip.micros <= untilMicros)

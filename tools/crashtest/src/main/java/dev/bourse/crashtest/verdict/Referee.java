@@ -130,7 +130,7 @@ public final class Referee {
     }
 
     /**
-     * The time from which on a belief must have been true once. It is not the very end, because a resting order can
+     * A belief must have been true at some moment since this time. It is not the very end, because a resting order can
      * trade behind the program's back, and SIGTERM can come between a fill and the line about it.
      */
     private long trueSince(Belief belief, Evidence evidence) {

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What is kept of a seed.
+ * The summary of a seed's run.
  *
  * @param traded whether the core has accepted an order of the program
  * @param planned the faults of the seed

@@ -74,7 +74,8 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
     }
 
     /**
-     * A program that waits for a price fails in a paused market for that reason alone, which would be another failure.
+     * Repeats the trial in a paused market. The result counts only if the program passes there without faults, because
+     * one that waits for a price would fail for that reason alone.
      */
     private static Optional<TrialResult> paused(
             Trial trial, CrashFinding finding, Function<Trial, TrialResult> runner) {
@@ -87,7 +88,10 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
                 .filter(_ -> !runner.apply(paused.with(List.of())).failed());
     }
 
-    /** On a busy machine, a program can miss an outage of 300 ms. But a longer one must not pass for a hang. */
+    /**
+     * Makes the faults last longer, because a program can miss an outage of 300 ms on a busy machine. It does not do so
+     * for a hang, because a long outage could be mistaken for one.
+     */
     private static Optional<Trial> prolonged(Trial trial, CrashFinding finding) {
         return Optional.of(trial.with(
                         trial.faults().stream().map(ShrunkFailure::prolonged).toList()))

@@ -73,7 +73,7 @@ public final class Broker {
         exchange.observe(orders);
     }
 
-    /** @param ofFiles the routes of a market that sets the account's prices itself */
+    /** @param ofFiles the order routes of a market of files, which sets the account's prices itself. Null otherwise */
     Broker(
             SimulatedExchange exchange,
             BacktestTerms terms,
@@ -136,8 +136,8 @@ public final class Broker {
     }
 
     /**
-     * Cancels the orders of an instrument, and then trades at the market until the account has a position, or as much
-     * of it as it can afford. Returns the number that this order has if one is needed.
+     * Cancels the orders of an instrument, and then trades at the market until the account has the given position, or
+     * as much of it as it can afford. Returns the number of the market order, in case one is needed.
      */
     public long target(int instrumentId, long lots) {
         check(instrumentId);
@@ -146,7 +146,7 @@ public final class Broker {
         return number;
     }
 
-    /** Changes an order. The quantity includes what has traded, and a value of 0 stays as it is. */
+    /** Changes an order. The quantity includes what has traded, and 0 leaves a value unchanged. */
     public void replace(long number, long price, long quantity, long stopPrice, OrderChange change) {
         change(number, order -> orders.replace(order, price, quantity, stopPrice, change));
     }
@@ -212,7 +212,7 @@ public final class Broker {
         return orders;
     }
 
-    /** Notes a signal with the orders that an action sends. */
+    /** Runs an action, and records the signal as the cause of the orders that it sends. */
     void because(Signal signal, Runnable action) {
         signals++;
         cause = Optional.of(signal);
@@ -230,7 +230,10 @@ public final class Broker {
         early.forEach(this::arrive);
     }
 
-    /** A target continues in the new shares. Other orders end with a split, because their prices are the old ones. */
+    /**
+     * A target position is converted to the new shares. A split cancels all other orders, because they have the old
+     * prices.
+     */
     void split(int instrumentId, BigDecimal newShares, BigDecimal oldShares) {
         Holding holding = account.holding(instrumentId);
         Optional<Target> unfinished = orders.of(instrumentId).stream()
@@ -324,7 +327,7 @@ public final class Broker {
         }
     }
 
-    /** It tries again while a market has too few buyers or sellers. */
+    /** Closes all positions of a bankrupt account. It retries while a market has too few buyers or sellers. */
     private void liquidateIfBankrupt() {
         if (!account.isBankrupt() || now() < nextLiquidation) {
             return;

@@ -45,7 +45,7 @@ final class CreditCheck {
         }
         BigDecimal held =
                 order.isBuy() ? holding.position() : holding.position().negate();
-        // Two ways out of the whole position, such as a limit and a stop, need no more equity than the position.
+        // Two orders that each close the whole position, such as a limit and a stop, need no extra equity.
         long opposite = Math.max(0, -holding.lots(held));
         long closing = Math.clamp(2 * opposite - sameSide, 0, opposite);
         if (account.isBankrupt() || holding.converted(BigDecimal.ONE).signum() == 0) {

@@ -109,7 +109,7 @@ public final class FileMarket {
         }
     }
 
-    /** The highest sum of price times quantity that the cash can buy. */
+    /** The most that the cash can buy with its leverage, as a sum of price times quantity. */
     private static double spendable(BacktestTerms terms, String symbol) {
         ContractTerms contract = terms.contract(symbol);
         double rate = contract.rate() instanceof ContractTerms.FixedRate(BigDecimal fixed) ? fixed.doubleValue() : 1;
@@ -117,7 +117,7 @@ public final class FileMarket {
                 / (contract.multiplier().doubleValue() * rate);
     }
 
-    /** The way of a strategy into this market. */
+    /** The broker through which a strategy trades in this market. */
     public Broker broker() {
         return broker;
     }

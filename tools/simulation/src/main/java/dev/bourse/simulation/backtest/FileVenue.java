@@ -27,9 +27,9 @@ import org.jspecify.annotations.Nullable;
 final class FileVenue implements OrderRoute {
     /** A trade outside a quote that is older than this shows a gap in the recorded quotes. */
     private static final long STALE_MILLIS = 60_000;
-    /** The close of a bar of this length is that of a day. */
+    /** A bar of at least this length counts as daily, so its close is the close of the day. */
     private static final long DAY_BAR = Duration.ofHours(6).toMillis();
-    /** An entry, its exit and an order that had to make way for them. */
+    /** Enough rounds for an entry, its exit, and an order that had to make way for them. */
     private static final int MAX_ROUNDS = 4;
 
     private static final long UNLIMITED = Long.MAX_VALUE;
@@ -99,7 +99,7 @@ final class FileVenue implements OrderRoute {
         return !open.isEmpty();
     }
 
-    /** Whether an order waits that makes the position smaller, and so frees credit for other instruments. */
+    /** Whether an open order would reduce the position, and so free credit for other instruments. */
     boolean reduces() {
         return open.stream().anyMatch(order -> holding.position().signum() == (order.isBuy() ? -1 : 1));
     }
@@ -212,7 +212,7 @@ final class FileVenue implements OrderRoute {
         return nextBarEnd == Long.MIN_VALUE ? nextBarEnd : (nextBarEnd - 1) * MICROS;
     }
 
-    /** A resting order that the open has jumped over gets the open, as in an auction. */
+    /** If the open has gapped past a resting order, that order trades at the opening price, as in an auction. */
     void openBar(long price, long volume) {
         boolean opensDay = opensDay(nextBarEnd - 1);
         moveTo(price);
@@ -333,7 +333,7 @@ final class FileVenue implements OrderRoute {
         }
     }
 
-    /** Sends the orders that wait outside to the core, as far as they can trade or rest. */
+    /** Sends the orders that wait outside the core into it, if they can trade or rest. */
     private void settle(Offer buyer, Offer seller) {
         boolean sent = true;
         for (int round = 0; sent && hasOrders(); round++) {
@@ -412,7 +412,7 @@ final class FileVenue implements OrderRoute {
         broker.orders().followPositions();
     }
 
-    /** The nearest tick that is not better than a recorded price for an order. */
+    /** Rounds a recorded price to ticks against the order: up for a buy, down for a sell. */
     private long ticks(long price, boolean buy) {
         return buy ? Math.ceilDiv(price, grid.tick()) : Math.floorDiv(price, grid.tick());
     }
@@ -421,7 +421,7 @@ final class FileVenue implements OrderRoute {
         return BigDecimal.valueOf(price, recorded.instrument().priceDecimals());
     }
 
-    /** A price without a size has no limit. */
+    /** A recorded price without a size offers an unlimited quantity. */
     private Offer offer(long price, long size) {
         return new Offer(price, size, size == 0 ? UNLIMITED : size / grid.lot());
     }
@@ -466,7 +466,7 @@ final class FileVenue implements OrderRoute {
         return grid.offset();
     }
 
-    /** The core of a file is always open, so the calendar of the backtest says when a day ends. */
+    /** In a market of files the core is always open, so the calendar of the backtest says when a day ends. */
     @Override
     public NewOrder.Builder forCore(OwnOrder order) {
         NewOrder.Builder rest = order.rest();
@@ -491,8 +491,9 @@ final class FileVenue implements OrderRoute {
     }
 
     /**
-     * A market order waits until it is filled, and a stop that has just triggered has not met an offer yet. An order
-     * reaches another own one only because the book between them is empty, unless it is about to rest there.
+     * A market order waits until it is filled, and a stop that has just triggered has not met an offer yet. A
+     * self-trade only counts if the order was about to rest. Otherwise it happens only because the book has no other
+     * orders in between.
      */
     @Override
     public boolean keeps(OwnOrder order, CancelReason reason) {

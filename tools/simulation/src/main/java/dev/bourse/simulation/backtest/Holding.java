@@ -22,7 +22,7 @@ final class Holding {
     private BigDecimal averagePrice = BigDecimal.ZERO;
     private BigDecimal price = BigDecimal.ZERO;
     private BigDecimal firstPrice = BigDecimal.ZERO;
-    /** The first price in the account's currency, lowered so that dividends count as invested again. */
+    /** The first price in the account's currency, lowered so that dividends count as reinvested. */
     private double firstWorth;
 
     private BigDecimal cash = BigDecimal.ZERO;
@@ -169,7 +169,7 @@ final class Holding {
         }
     }
 
-    /** The price falls by the dividend until the next one is known, so a dividend does not change the equity. */
+    /** The price falls by the dividend until the next price is known, so a dividend does not change the equity. */
     void dividend(BigDecimal perUnit) {
         BigDecimal amount = position.multiply(perUnit).multiply(contract.multiplier());
         cash = cash.add(amount);

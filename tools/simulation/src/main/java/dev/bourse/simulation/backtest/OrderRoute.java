@@ -5,11 +5,11 @@ import dev.bourse.exchange.protocol.CancelReason;
 import java.math.BigDecimal;
 
 /**
- * The way from a broker into the book of one instrument. The defaults are those of a book that has the orders of other
+ * Routes a broker's orders to the book of one instrument. The defaults suit a book that has the orders of other
  * traders. A book for a file is empty, so its route has more to do.
  */
 interface OrderRoute {
-    /** Brings an order that has arrived to the core, now or later. */
+    /** Sends an order to the core, now or later. The order's latency has already passed. */
     void enter(OwnOrder order);
 
     /** Carries out a command that has arrived. */

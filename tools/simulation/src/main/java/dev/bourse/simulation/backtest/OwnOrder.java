@@ -26,7 +26,7 @@ final class OwnOrder {
     NewOrder terms;
     long filled;
     long remaining;
-    /** What had traded when the order last entered the core. */
+    /** The lots that had traded when the order last entered the core. */
     long filledBefore;
     /** Its id in the core, or 0 while it is outside. */
     long coreId;
@@ -64,7 +64,7 @@ final class OwnOrder {
         return terms.isBuy();
     }
 
-    /** Whether it follows the position. */
+    /** Whether it is the exit of a bracket or a reduce-only order, and so shrinks with the position. */
     boolean isExit() {
         return parent != 0 || terms.reducesOnly();
     }
@@ -105,8 +105,8 @@ final class OwnOrder {
     }
 
     /**
-     * The rule that a change breaks while the order is outside the core. As in the core, a change adds no kind of term.
-     * An order for an amount has no quantity before the core has seen it.
+     * The rule that a change breaks while the order is outside the core. As in the core, a change cannot add a term
+     * that the order lacks. An order for an amount has no quantity before the core has seen it.
      */
     Optional<BrokenRule> refusal(long price, long quantity, long stopPrice, OrderChange change) {
         if (quantity < 0 || remaining == 0) {
@@ -159,7 +159,7 @@ final class OwnOrder {
             if (isMarket()) {
                 rest.timeInForce(TimeInForce.IOC).set(OrderField.EXPIRE_TIME, 0);
             } else if (terms.takeProfitPrice() != 0) {
-                // The core allows a bracket only around the limit.
+                // The core accepts a bracket only if the limit lies between its prices.
                 rest.price(
                         isBuy()
                                 ? Math.min(terms.price(), terms.takeProfitPrice() - 1)

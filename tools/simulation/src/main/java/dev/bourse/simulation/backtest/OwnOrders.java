@@ -40,8 +40,8 @@ import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The orders that have arrived. It checks their credit, sends them to the core, and turns the core's outputs into
- * events and into fills of the account.
+ * The strategy's orders that have reached the market. This class checks their credit, sends them to the core, and turns
+ * the core's outputs into events and into fills of the account.
  */
 final class OwnOrders extends OutputObserver {
     private static final long MICROS = 1_000;
@@ -76,7 +76,7 @@ final class OwnOrders extends OutputObserver {
     private long bracketsOf;
     private long numbers;
     private long cut;
-    /** The instruments whose orders have not followed a fill yet. */
+    /** The instruments with a fill to which the exits have not been adjusted yet. */
     private final BitSet filled = new BitSet();
 
     OwnOrders(
@@ -125,7 +125,7 @@ final class OwnOrders extends OutputObserver {
     }
 
     /**
-     * Lets exits follow the fills since the last call, by the rules of the exchange. The core cannot do that here,
+     * Adjusts the exits to the fills since the last call, by the rules of the exchange. The core cannot do that here,
      * because its account does not have the position. Call it between two commands.
      */
     void followPositions() {
@@ -212,7 +212,10 @@ final class OwnOrders extends OutputObserver {
         return Math.max(0, order.isBuy() ? -position : position);
     }
 
-    /** Exits yield to other sales. An order for an amount counts as one lot. */
+    /**
+     * Whether the open sales exceed the position. Exits do not count, because they yield to other sales. An order for
+     * an amount counts as one lot.
+     */
     private boolean isOversold(int instrumentId) {
         Holding holding = account.holding(instrumentId);
         long offered = of(instrumentId).stream()
@@ -313,7 +316,7 @@ final class OwnOrders extends OutputObserver {
         }
     }
 
-    /** A value of 0 stays as it is. */
+    /** Changes an order. 0 leaves a value unchanged. */
     void replace(OwnOrder order, long price, long quantity, long stopPrice, OrderChange further) {
         asked = further;
         Holding holding = account.holding(order.instrumentId());
@@ -537,7 +540,7 @@ final class OwnOrders extends OutputObserver {
             }
             brackets.put(order.coreId, order);
         }
-        // One command can meet an exit and a sale of the same shares. The exchange would have offered only one.
+        // One command can match both an exit and a sale of the same shares. A real exchange would offer only one.
         long lots = order.onlyCloses() ? Math.min(event.quantity(), closable(order)) : event.quantity();
         long dropped = event.quantity() - lots;
         order.filled += lots;
@@ -555,7 +558,7 @@ final class OwnOrders extends OutputObserver {
         }
     }
 
-    /** The fee of a whole order is rounded down once. Each fill pays what it adds. */
+    /** The fee of a whole order is rounded down once. Each fill pays the increase of that fee. */
     private void book(OwnOrder order, long ticks, long lots, boolean maker) {
         Holding holding = account.holding(order.instrumentId());
         OrderRoute route = routes.apply(order.instrumentId());

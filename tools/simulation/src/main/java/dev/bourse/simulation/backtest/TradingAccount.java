@@ -77,7 +77,7 @@ public final class TradingAccount {
         return exposure;
     }
 
-    /** The equity that no position needs. With a leverage of 1, a further position can be worth this much. */
+    /** The equity that is not needed as margin. With a leverage of 1, a further position can be worth this much. */
     public BigDecimal buyingPower() {
         return equity.subtract(margin).max(BigDecimal.ZERO);
     }
@@ -102,7 +102,7 @@ public final class TradingAccount {
         return ruinedAt != Long.MAX_VALUE;
     }
 
-    /** The symbols of the instruments that are not only there as a rate or as the benchmark. */
+    /** The symbols of all instruments except those that only serve as an exchange rate or as the benchmark. */
     public List<String> investments() {
         return invested.stream().map(holding -> holding.instrument().symbol()).toList();
     }

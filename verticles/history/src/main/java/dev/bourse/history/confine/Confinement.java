@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 public final class Confinement {
     private static final int AF_INET = 2;
     private static final int SOCK_STREAM = 1;
-    /** Gets a third of the processor time of a competing thread. */
+    /** With this nice value, a thread gets a third of the processor time of a competing one. */
     private static final int NICE = 5;
 
     private Confinement() {}
@@ -53,7 +53,7 @@ public final class Confinement {
         try {
             SystemCall.SETPRIORITY.call(0, 0, NICE);
         } catch (IOException refused) {
-            // It is lower already, or the system is not Linux.
+            // The priority is lower already, or the system is not Linux.
         }
     }
 
@@ -75,7 +75,7 @@ public final class Confinement {
             action.call();
             breaches.add("the process can " + what);
         } catch (IOException refused) {
-            // As it should be.
+            // The attempt was refused, as intended.
         }
     }
 }

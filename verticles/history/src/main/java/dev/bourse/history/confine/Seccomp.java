@@ -34,7 +34,10 @@ final class Seccomp {
 
     private static final int ALLOW = 0x7FFF_0000;
     private static final int NOT_PERMITTED = 0x0005_0001;
-    /** The C library then falls back to an older call, as from {@code clone3}, whose flags a filter cannot see. */
+    /**
+     * On this error the C library falls back to an older call. That is needed for {@code clone3}, whose flags a filter
+     * cannot see.
+     */
     private static final int NOT_IMPLEMENTED = 0x0005_0026;
 
     /** {@code O_WRONLY}, {@code O_RDWR}, {@code O_CREAT}, {@code O_TRUNC} and {@code O_TMPFILE}. */
@@ -42,7 +45,7 @@ final class Seccomp {
 
     private static final int FIONREAD = 0x541B;
     private static final int CLONE_THREAD = 0x1_0000;
-    /** Later commands lock files, or have signals sent to other processes. */
+    /** The highest allowed command of fcntl. Higher ones lock files, or have signals sent to other processes. */
     private static final int F_GETFL = 3;
 
     private final LongStream.Builder program = LongStream.builder();

@@ -16,7 +16,7 @@ import java.util.Set;
 
 /** System calls of Linux, with their numbers on x86-64 and on AArch64. The number is -1 where a call does not exist. */
 enum SystemCall {
-    // They read, or concern only the memory and the threads of the process. To write, they need an open descriptor.
+    // These calls read, or affect only the process's own memory and threads. To write, they need an open descriptor.
     READ(0, 63),
     WRITE(1, 64),
     READV(19, 65),

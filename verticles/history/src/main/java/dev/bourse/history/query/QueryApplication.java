@@ -46,7 +46,7 @@ final class QueryApplication {
             for (String line = requests.readLine(); line != null; line = requests.readLine()) {
                 JsonArray request = new JsonArray(line);
                 if (!lastUser.equals(request.getString(1))) {
-                    // Nothing that a user has done to the database may reach the next one.
+                    // Nothing that a user has done to the database may reach the next user.
                     database.reset();
                     lastUser = request.getString(1);
                 }

@@ -46,19 +46,19 @@ public final class QueryProcess implements AutoCloseable {
     private static final int MAX_REMARK_LENGTH = 500;
     private static final Pattern RESIDENT = Pattern.compile("RssAnon:\\s*(\\d+) kB");
 
-    /** Other variables can have passwords. */
+    /** The environment variables that the child inherits. Others can contain passwords. */
     private static final Set<String> INHERITED = Set.of("LANG", "LC_ALL", "LC_CTYPE", "LD_LIBRARY_PATH", "SystemRoot");
 
     private final HistoryFolder history;
 
-    /** Has the library that DuckDB unpacks, until it is loaded. */
+    /** The folder that holds DuckDB's unpacked library until it is loaded. */
     private final Path scratch;
 
     private final UnaryOperator<List<String>> commands;
     private final AtomicReference<@Nullable Child> running = new AtomicReference<>();
 
     /**
-     * Who asks.
+     * The user who runs a query.
      *
      * @param trusted whether the query may run on a system that cannot confine the process
      */
@@ -95,7 +95,7 @@ public final class QueryProcess implements AutoCloseable {
         }
         // A query can make DuckDB print what looks like an answer, but it cannot guess the id.
         String id = UUID.randomUUID().toString();
-        // DuckDB usually cancels the query first, which saves a start.
+        // DuckDB usually cancels the query first, which avoids a restart of the process.
         String[] answer = ask(
                 child,
                 id,

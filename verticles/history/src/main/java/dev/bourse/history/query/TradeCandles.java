@@ -96,7 +96,7 @@ public final class TradeCandles {
                         request.splits().stream().map(Split::time).toList());
     }
 
-    /** Each trade has the ticks of its time. */
+    /** Converts prices to the current ticks, because each trade is stored in the ticks that applied at its time. */
     private static String inPresentTicks(TradeCandleRequest request) {
         StringBuilder cases = new StringBuilder();
         request.factors().forEach((output, factor) -> cases.append(" WHEN number < " + output + " THEN " + factor));

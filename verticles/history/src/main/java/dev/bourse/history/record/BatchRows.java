@@ -22,7 +22,7 @@ public final class BatchRows {
     private static final int MICROS = 1_000;
     static final int STRENGTH_DECIMALS = 4;
 
-    /** By {@link TickFlags#kind}. A trade has none, so a search for other kinds skips files of trades. */
+    /** The name of each {@link TickFlags#kind}. A trade has none, so a search for other kinds skips files of trades. */
     private static final List<String> KINDS = List.of("", "bid", "ask", "cancel", "split");
 
     private static final int USUAL_DECIMALS = 9;

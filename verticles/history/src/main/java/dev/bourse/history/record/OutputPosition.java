@@ -3,10 +3,10 @@ package dev.bourse.history.record;
 import dev.bourse.exchange.state.Timelines;
 
 /**
- * What the history has of the exchange's outputs.
+ * The position of the history in the exchange's outputs.
  *
  * @param number the last output
- * @param timelines those of the exchange up to that output
+ * @param timelines the exchange's timelines up to that output
  */
 public record OutputPosition(long number, Timelines timelines) {
     /** Reads a position. An empty text is the position before output 1. */

@@ -163,7 +163,7 @@ public final class RecordedMarket implements ExchangeModel, ListingListener, Boo
         }
     }
 
-    /** Rows keep the symbol of their time. */
+    /** Existing rows keep the old symbol. */
     @Override
     public void onActionChanged(ActionChangedDecoder event) {
         CorporateAction action = CorporateAction.of(event);
@@ -191,7 +191,7 @@ public final class RecordedMarket implements ExchangeModel, ListingListener, Boo
         }
     }
 
-    /** Rows keep the prices of their time. */
+    /** Existing rows keep their unadjusted prices. */
     @Override
     public void onInstrumentAdjusted(InstrumentAdjustedDecoder event) {}
 
@@ -271,7 +271,7 @@ public final class RecordedMarket implements ExchangeModel, ListingListener, Boo
                 }
             }
         });
-        // The next row of a book is its next change, not its present state.
+        // Notes the current best prices, so that a book gets its next row only when they change.
         instruments.values().forEach(RecordedBook::update);
     }
 

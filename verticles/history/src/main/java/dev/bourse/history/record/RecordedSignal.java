@@ -19,7 +19,7 @@ public final class RecordedSignal {
     private static final int STRENGTH = 6;
     private static final int INPUTS = 7;
 
-    /** The columns of a table never change, so these words follow the inputs of a user's engine. */
+    /** The columns of a table never change, so these markers are appended to the inputs of a user's engine. */
     private static final String NEUTRAL = "#neutral";
 
     private static final String REASON = "#reason=";

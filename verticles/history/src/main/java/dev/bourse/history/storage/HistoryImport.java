@@ -58,12 +58,12 @@ public final class HistoryImport implements AutoCloseable {
     private boolean madeFine;
 
     /**
-     * What an import has done, in rows.
+     * The number of rows that an import has written, replaced and left out.
      *
-     * @param bars those of the files, and those computed from their trades
-     * @param replaced of earlier imports
-     * @param leftOut because the history has recorded their time, or has trades for the time of a bar
-     * @param madeFine whether it has brought the first imported price with more than nine decimals
+     * @param bars the bars in the files, and those computed from their trades
+     * @param replaced rows of earlier imports that were replaced
+     * @param leftOut rows that were skipped because the history has recorded their time, or has trades for a bar's time
+     * @param madeFine whether it added the first imported price with more than nine decimals
      */
     public record Result(long ticks, long bars, long replaced, long leftOut, boolean madeFine) {}
 
@@ -106,7 +106,7 @@ public final class HistoryImport implements AutoCloseable {
                 finishDay();
                 day = micros / DAY_MICROS;
             }
-            // It follows the time, so that the ticks of different imports are in order too.
+            // The sequence is derived from the time, so that the ticks of different imports are in order too.
             long sequence = sequences.merge(instrument.id(), micros, (last, now) -> Math.max(last + 1, now));
             tickRows.addTick(instrument, micros, sequence, price, size, flags & ~TickFlags.BAR_PART);
             flush(tickLines, tickText(), BUFFER_CHARACTERS);
@@ -186,7 +186,10 @@ public final class HistoryImport implements AutoCloseable {
         months.add(date.substring(0, date.lastIndexOf('-')));
     }
 
-    /** Trades say more than a bar of their time, and a newer bar replaces an older one. Returns the new rows. */
+    /**
+     * Trades take precedence over a bar of the same time, and a newer bar replaces an older one. Returns the number of
+     * new rows.
+     */
     private long finishMonth(String month) throws IOException, SQLException {
         String ofMonth = "day BETWEEN DATE '" + month + "-01' AND last_day(DATE '" + month + "-01')";
         Path file = history.importedBars(month);

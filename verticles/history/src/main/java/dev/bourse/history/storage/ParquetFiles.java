@@ -223,7 +223,7 @@ public final class ParquetFiles {
                 "SELECT time::DATE AS day, * FROM read_parquet(" + DuckDb.file(all) + ", hive_partitioning=false)";
         List<String> days = days(statement, staged);
         List<String> written = new ArrayList<>();
-        // Nearly all journals are of one day, and a division by days takes half as long again.
+        // Nearly all journals cover one day, and partitioning by day takes 50 % longer.
         if (days.size() == 1) {
             written.add(publish(statement, all, table, HistoryFiles.dayFolder(days.getFirst()), segments)
                     .toString());

@@ -35,7 +35,9 @@ public record HistoryFiles(List<String> journals, List<String> merged, List<Stri
         parts = List.copyOf(parts);
     }
 
-    /** Whether a file sets the types. The ticks have one since their first price with more than nine decimals. */
+    /**
+     * Whether there is a file that sets the types. The ticks get one with their first price of more than nine decimals.
+     */
     public boolean hasTypes() {
         return Stream.concat(merged.stream(), parts.stream()).anyMatch(path -> path.endsWith(TYPES));
     }

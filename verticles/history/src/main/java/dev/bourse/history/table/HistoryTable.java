@@ -76,8 +76,8 @@ public enum HistoryTable {
         public static final String DECIMAL = "DECIMAL(28,9)";
 
         /**
-         * The type in a history with or without fine prices. They are not the rule, since their products overflow
-         * early.
+         * The column's type in a history with or without fine prices. Fine prices are not the default, because their
+         * products overflow early.
          */
         String type(boolean fine) {
             return fine && name.equals("price") ? "DECIMAL(38,20)" : type;

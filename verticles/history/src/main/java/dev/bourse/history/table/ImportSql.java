@@ -76,7 +76,7 @@ public final class ImportSql {
             """.formatted(earlier, newer);
     }
 
-    /** The bars of imported trades, with the time {@code until} which each lasts. */
+    /** The bars of imported trades. The column {@code until} has the end of each bar. */
     public static String barsOfTicks(String ticks) {
         return "SELECT " + typed("true") + ", time + INTERVAL 1 MINUTE AS until FROM ("
                 + HistorySql.barsOf(TickSql.standing(ticks)) + ")";

@@ -289,7 +289,7 @@ public final class Replica implements ExchangeModel, ListingListener, OrderListe
         }
     }
 
-    /** The balances have changed before. */
+    /** Earlier outputs have already changed the balances. */
     @Override
     public void onTradeAmended(TradeAmendedDecoder event) {
         if (event.side() == Side.SELL) {

@@ -67,7 +67,10 @@ final class ReplicaInstrument {
         }
     }
 
-    /** Changes the sums if they can contain the trade. Returns the number of trades that have left them. */
+    /**
+     * Applies an amendment to the sums, unless they are too small to contain the trade. Returns 1 if that cancels a
+     * trade, else 0.
+     */
     private static int amend(TradeAmendedDecoder event, WideSum value, WideSum quantity) {
         if (value.compare(event.oldValue()) < 0 || quantity.compare(event.oldQuantity()) < 0) {
             return 0;

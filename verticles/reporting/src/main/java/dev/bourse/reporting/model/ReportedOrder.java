@@ -67,7 +67,7 @@ public final class ReportedOrder {
         this.buy = buy;
     }
 
-    /** A triggered order has the stop price 0, and keeps the one that was reached. */
+    /** A triggered order arrives with the stop price 0. The report keeps the stop price that was reached. */
     void change(long newPrice, long newStopPrice, long newQuantity) {
         price = newPrice;
         stopPrice = newStopPrice == 0 ? stopPrice : newStopPrice;

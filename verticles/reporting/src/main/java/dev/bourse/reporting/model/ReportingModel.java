@@ -72,9 +72,9 @@ public final class ReportingModel
     private final OutputDecoder decoder = new OutputDecoder(this);
     private final EnumNames names = new EnumNames();
     private final LastOutputHash last = new LastOutputHash();
-    /** Whether the next output is the last one in the database, which is compared. */
+    /** Whether the next output is the last one in the database, and must be compared with it. */
     private boolean compares;
-    /** The first side of a match or an allocation, whose second side is the next output. */
+    /** The id of the match or allocation whose second side is the next output, or 0. */
     private long openMatch;
 
     private int openMatchAccount;
@@ -278,7 +278,7 @@ public final class ReportingModel
                 .put((long) event.oldShares());
     }
 
-    /** The balances have changed with the adjustments before it. */
+    /** The adjustments before this output have already changed the balances. */
     @Override
     public void onTradeAmended(TradeAmendedDecoder event) {
         batch.amendedTrades()

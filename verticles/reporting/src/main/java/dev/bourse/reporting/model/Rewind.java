@@ -17,14 +17,14 @@ import dev.bourse.exchange.state.ExchangeStateVisitor;
  */
 public record Rewind(StoredState stored, long fork, ExchangeState state) {
     /**
-     * What the state has.
+     * The contents of the state, as rows.
      *
-     * @param assets the id of each
-     * @param instruments the id of each
-     * @param firmAccounts the number of each
+     * @param assets the id of each asset
+     * @param instruments the id of each instrument
+     * @param firmAccounts the number of each account of a firm
      * @param orders id, price, quantity, filled quantity, whether it rests, and stop price of each open order
      * @param owners id, account, instrument, whether it buys, and type of each open order
-     * @param balances account, asset and amount of each
+     * @param balances account, asset and amount of each balance
      */
     public record Kept(
             Rows assets,
@@ -35,7 +35,7 @@ public record Rewind(StoredState stored, long fork, ExchangeState state) {
             Rows balances,
             Symbols symbols) {}
 
-    /** Lists what the state has. */
+    /** Lists the contents of the state. */
     public Kept kept() {
         Kept kept = new Kept(
                 new Rows(Integer.class),

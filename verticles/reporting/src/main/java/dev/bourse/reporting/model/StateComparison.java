@@ -16,7 +16,7 @@ import java.util.Set;
  * current values, and orders that are no longer open end. The database turns differences of balances into transfers.
  */
 final class StateComparison implements ExchangeStateVisitor {
-    /** The reason of an order's end that was not read. */
+    /** The reason that is recorded for an order whose end was in the missed outputs. */
     static final String UNKNOWN = "unknown";
 
     private final ReportingModel model;

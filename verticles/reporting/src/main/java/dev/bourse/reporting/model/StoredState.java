@@ -4,13 +4,13 @@ import dev.bourse.exchange.state.Timelines;
 import java.util.List;
 
 /**
- * What the database has at the start of a writer.
+ * The state of the database when a writer starts.
  *
  * @param session number of the writer's connection. A batch is only written over the connection of its state
  * @param output number of the last output in the database, 0 for none
  * @param time time of that output in microseconds
  * @param checksum checksum of that output
- * @param timelines those of the exchange up to that output
+ * @param timelines the exchange's timelines up to that output
  * @param gaps the outputs before it that are missing, in order
  * @param instruments all instruments
  * @param orders all open orders

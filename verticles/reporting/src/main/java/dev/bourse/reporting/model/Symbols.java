@@ -5,7 +5,7 @@ import dev.bourse.exchange.state.CorporateAction;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The present symbols of assets and instruments whose rows may have others. Not thread-safe. */
+/** The current symbols of assets and instruments whose rows may still have old ones. Not thread-safe. */
 public final class Symbols {
     private final Map<Integer, String> assets = new TreeMap<>();
     private final Map<Integer, String> instruments = new TreeMap<>();

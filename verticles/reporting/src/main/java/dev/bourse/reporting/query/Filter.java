@@ -15,7 +15,7 @@ import java.util.OptionalInt;
  */
 public record Filter(
         OptionalInt account, OptionalInt instrument, long start, long end, Optional<Key> before, int limit) {
-    /** The end of a filter that has none. The database can still add minutes to it. */
+    /** The end time of an open-ended filter. It leaves room for the database to add minutes without an overflow. */
     public static final long NO_END = Long.MAX_VALUE / 2;
 
     /**

@@ -7,7 +7,7 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What converts the amounts of an instrument to decimals.
+ * The units that convert the amounts of an instrument to decimals.
  *
  * @param asset the symbol of its quote asset
  * @param base the smallest unit of its base asset

@@ -87,7 +87,9 @@ public final class JournalReport {
         private final Deque<RoundTrip> newest = new ArrayDeque<>();
         private final List<Point> points = new ArrayList<>();
 
-        /** The time of the next point. The curve begins just before the first share, or with the period. */
+        /**
+         * The time of the next point. The curve begins just before the first position, or at the start of the period.
+         */
         private long next = Long.MAX_VALUE;
 
         private long step = SECOND;
@@ -271,7 +273,7 @@ public final class JournalReport {
             return trimmed(average, value.scale()).toPlainString();
         }
 
-        /** Rounds to a few more than some decimals, and keeps those only if they are not 0. */
+        /** Rounds to a few more decimals than given, and drops trailing zeros among the extra ones. */
         private static BigDecimal trimmed(BigDecimal number, int decimals) {
             BigDecimal rounded = number.setScale(decimals + EXTRA_DIGITS, RoundingMode.HALF_EVEN)
                     .stripTrailingZeros();

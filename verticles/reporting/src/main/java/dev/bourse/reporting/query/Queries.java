@@ -63,7 +63,10 @@ final class Queries {
         ORDER BY l.account, a.symbol\
         """;
 
-    /** Takes the conditions. A row without an account has the sums of a firm. Block accounts count what is left. */
+    /**
+     * Takes the conditions. A row without an account has the sums of a firm. Block accounts count only what they have
+     * not allocated.
+     */
     static final String CUSTOMERS = """
         SELECT f.firm, f.account, f.name, q.symbol AS asset,
           (coalesce(sum(e.value * r.sign) FILTER (WHERE e.buy = (r.sign > 0)), 0) * q.unit)::text AS bought,
@@ -134,10 +137,11 @@ final class Queries {
         """;
 
     /**
-     * All that changes the tax lots of an account until a time, oldest first. It goes on to the last correction, which
-     * can change the lots of earlier sales. The trades of a block account are not its own.
+     * All events that change the tax lots of an account up to a time, oldest first. It goes on to the last correction,
+     * which can change the lots of earlier sales. The trades of a block account are not its own.
      *
-     * <p>{@code until} is the output of a row's last correction. The first rows are what deleted days have left.
+     * <p>{@code until} is the output of a row's last correction. The first rows are the balances carried over from
+     * deleted days.
      */
     static final String MOVEMENTS = """
         WITH firsts AS (

@@ -19,7 +19,7 @@ import java.time.Duration;
  * them in the balances.
  */
 public final class Reconciliation {
-    /** The state of a new exchange is the present one, which the reports have a moment later. */
+    /** A new exchange returns its current state, so the reports may need a moment to catch up. */
     private static final Retry CATCH_UP = new Retry(Duration.ofMillis(100), Duration.ofMillis(500), 10);
 
     private static final int MAX_DIFFERENCES = 10_000;

@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** The reports that are one query each. Runs on an event loop. */
 public final class Reports {
-    /** Shorter than the time after which the proxy stops to wait for an answer. */
+    /** Shorter than the time for which the proxy waits for an answer. */
     static final Duration TIME_LIMIT = Duration.ofSeconds(25);
 
     private static final int ROWS_AT_ONCE = 5_000;
@@ -38,11 +38,11 @@ public final class Reports {
     }
 
     /**
-     * What the reports include.
+     * How far the reports have got.
      *
      * @param output number of the last output
      * @param time its time
-     * @param timelines those of the exchange up to it
+     * @param timelines the exchange's timelines up to it
      */
     public record Position(long output, long time, Timelines timelines) {}
 

@@ -35,7 +35,10 @@ public final class ReportingApi {
     /** A pool of their own, so that the live reports do not wait for the database. */
     private final FairPool inReplica = new FairPool(REPORTS, new Shares(4, 2, 1), UNFINISHED.forAnyAddress());
 
-    /** @param connections those to the database. A user gets a quarter of them, and an address three quarters */
+    /**
+     * @param connections the number of database connections. A user gets a quarter of them, and an address three
+     *     quarters
+     */
     public ReportingApi(int requests, SessionReader sessions, ReadLog log, Clock clock, int connections) {
         admission = new ReadAdmission(requests, sessions, log, clock, new FairPool(REPORTS, UNFINISHED));
         inDatabase = new FairPool(

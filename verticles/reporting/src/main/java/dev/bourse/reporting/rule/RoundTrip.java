@@ -4,12 +4,12 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 
 /**
- * A position from its first share until it is flat again, or as far as it has come. Times are microseconds.
+ * A position from its first share until it is flat again, or until now if it is open. Times are microseconds.
  *
  * @param closed 0 while it is open
- * @param quantity all shares that it has taken on, counted after its last split
- * @param entryValue what they were worth when it took them on, without fees
- * @param exitValue what it has given up shares for, without fees
+ * @param quantity all shares with which it was opened or increased, adjusted for splits
+ * @param entryValue the value of these shares at entry, without fees
+ * @param exitValue the value at which shares were closed, without fees
  * @param dividends below 0 for a short position
  */
 public record RoundTrip(

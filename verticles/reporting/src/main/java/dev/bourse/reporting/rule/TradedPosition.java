@@ -27,8 +27,8 @@ public final class TradedPosition {
     /**
      * The position at one moment.
      *
-     * @param received all money that it has brought or cost
-     * @param price the last one that the account has seen itself, at the time {@code pricedAt}
+     * @param received its net cash flow so far
+     * @param price the last price that the account has seen itself, at the time {@code pricedAt}
      */
     public record Valuation(int instrument, BigDecimal shares, BigDecimal received, BigDecimal price, long pricedAt) {
         /**

@@ -21,7 +21,7 @@ public final class TradingResults {
         maxDrawdown = won;
     }
 
-    /** Counts a round trip that has ended. One without a result is neither a win nor a loss. */
+    /** Counts a round trip that has ended. One that breaks even is neither a win nor a loss. */
     public void add(RoundTrip trip) {
         BigDecimal profit = trip.profit();
         roundTrips++;

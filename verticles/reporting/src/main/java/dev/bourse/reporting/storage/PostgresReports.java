@@ -9,7 +9,7 @@ import io.vertx.pgclient.PgConnection;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** The reports' schema in PostgreSQL, and the event loop of the caller of {@link #start}. */
+/** The reports' schema in PostgreSQL. It is used on the event loop that calls {@link #start}. */
 final class PostgresReports implements ReportDatabase {
     private final Vertx vertx;
     private final Database database;

@@ -131,8 +131,8 @@ final class Statements {
         """;
 
     /**
-     * Turns the differences to the exchange's balances into transfers. Takes the balances, the time and twice the
-     * output.
+     * Turns the differences to the exchange's balances into transfers. Takes the balances, the time, and the number of
+     * the output in two parameters.
      */
     static final String ADJUST_BALANCES = """
         WITH different AS (
@@ -195,7 +195,7 @@ final class Statements {
 
     static final String REWIND_THINNING = "UPDATE reporting.position SET thinned_until = least(thinned_until, time)";
 
-    /** Takes twice the output to go back to. */
+    /** Both parameters are the output to go back to. */
     static final String REWIND_TAX_LOTS = """
         WITH costs AS (DELETE FROM reporting.deposit_costs WHERE output > ?)
         DELETE FROM reporting.adjusted_instruments WHERE output > ?\

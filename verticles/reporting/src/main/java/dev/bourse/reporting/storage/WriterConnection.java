@@ -79,7 +79,9 @@ final class WriterConnection implements ReportDatabase.Connection {
                 .map(rows -> rows.iterator().next().getBoolean(0));
     }
 
-    /** The position comes first, so a late commit of the last writer makes the first write fail. */
+    /**
+     * The position is read first, so that a late commit of the previous writer makes this writer's first write fail.
+     */
     @Override
     public Future<StoredState> load(int session) {
         Future<Row> position = connection

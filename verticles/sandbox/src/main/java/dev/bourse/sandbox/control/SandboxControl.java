@@ -10,7 +10,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** A sandbox, as the calls that drive it see it. Thread-safe. */
+/** The view of a sandbox that the control calls use. Thread-safe. */
 public interface SandboxControl {
 
     /** The user who may use the console. */
@@ -28,7 +28,7 @@ public interface SandboxControl {
     /** The port of the binary protocol. */
     int binaryPort();
 
-    /** What clients connect to, with their faults and transcripts. */
+    /** The front that clients connect to. It has their faults and transcripts. */
     Front front();
 
     /** The market, once the resets and restores so far have ended. */

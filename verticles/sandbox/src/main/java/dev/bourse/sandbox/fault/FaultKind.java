@@ -37,7 +37,7 @@ public enum FaultKind {
     STREAM_GAP,
     /** A stream stays open and sends nothing, and then catches up. */
     STREAM_SILENCE,
-    /** A connection breaks in place of a message. */
+    /** A connection breaks instead of delivering a message. */
     STREAM_CLOSE,
     /** A query gets its previous answer again, although the state has changed. */
     STALE_ANSWER,
@@ -48,7 +48,7 @@ public enum FaultKind {
     MAINTENANCE,
     HALT,
     PRICE_JUMP,
-    /** A request is executed, all connections break before its answer, and the venue is away for a while. */
+    /** A request is executed, all connections break before its answer, and the venue is unavailable for a while. */
     FAILOVER;
 
     /** The name in a script. */

@@ -39,7 +39,7 @@ public final class FaultSchedule {
             return faults.stream().anyMatch(fault -> fault.kind() == kind && waiting.contains(fault));
         }
 
-        /** Returns a fault that could have no effect. */
+        /** Puts a fault back into the schedule after it had no effect. */
         public void putBack(Fault fault) {
             waiting.addFirst(fault);
         }

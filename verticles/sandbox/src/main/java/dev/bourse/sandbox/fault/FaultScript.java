@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 
-/** The faults for one client. They are independent of each other, so any part of a script is a script. */
+/** The faults for one client. They are independent of each other, so any subset of a script is also valid. */
 public record FaultScript(List<Fault> faults) {
     /** A venue on which nothing goes wrong. */
     public static final FaultScript NONE = new FaultScript(List.of());
@@ -103,7 +103,7 @@ public record FaultScript(List<Fault> faults) {
     }
 
     private static Map<String, Object> draw(FaultKind kind, SplittableRandom random) {
-        // Any request would hit a program while it starts, when nothing is at stake.
+        // The trigger REQUEST would hit a program while it starts, when nothing is at stake.
         List<FaultTrigger> triggers = kind.triggers().stream()
                 .filter(on -> on != FaultTrigger.REQUEST)
                 .toList();

@@ -4,7 +4,7 @@ import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.dialect.wire.StreamMessage;
 import java.util.Set;
 
-/** The events of one client that a fault can count. Time is not among them, so that a failure repeats. */
+/** The events of one client that a fault can count. Time is not among them, so that a failure is reproducible. */
 public enum FaultTrigger {
     /** A request for a new order. */
     ORDER,

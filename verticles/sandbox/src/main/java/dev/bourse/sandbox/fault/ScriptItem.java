@@ -23,7 +23,7 @@ record ScriptItem(String path, Map<?, ?> fields) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
-    /** Adds the missing fields, and refuses those without a default. */
+    /** Fills in defaults for missing fields. Refuses unknown fields, which are those without a default. */
     ScriptItem completedBy(Map<String, Object> defaults) {
         for (Object name : fields.keySet()) {
             if (!defaults.containsKey(String.valueOf(name))) {

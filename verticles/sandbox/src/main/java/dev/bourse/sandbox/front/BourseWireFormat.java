@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages and errors of Bourse's own API, for trading and for market data. */
 final class BourseWireFormat implements WireFormat {
-    /** The calls by method and path, and after them by their names on the WebSocket. */
+    /** Each pattern matches the REST calls by method and path, followed by their names on the WebSocket. */
     private static final Map<Action, Pattern> ACTIONS = Map.of(
             Action.ORDER, Pattern.compile("POST /v1/(order|orders/batch)|placeOrder|orderBatch"),
             Action.CANCEL, Pattern.compile("DELETE /v1/orders(/.*)?|cancelOrders?|cancelAll"),
@@ -43,7 +43,7 @@ final class BourseWireFormat implements WireFormat {
     private static final Pattern ORDER_PATH = Pattern.compile("/v1/orders/(\\d+|client.+)");
     private static final String BY_CLIENT = "client:";
 
-    /** It gets all paths that no dialect has. */
+    /** This format serves all paths that no dialect serves. */
     @Override
     public boolean serves(String path) {
         return true;

@@ -5,7 +5,7 @@ import dev.bourse.dialect.wire.VenueError;
 import io.vertx.core.Future;
 import java.time.Duration;
 
-/** A request that waits in the front. It is either forwarded or withheld, and then gets one of the endings. */
+/** A request that waits in the front. It is either forwarded or withheld, and then ends in one of the ways below. */
 interface ClientCall {
     /** Sends the request to the venue. Fails if the connection ends before the answer. */
     Future<VenueAnswer> forward();
@@ -31,7 +31,7 @@ interface ClientCall {
     /** The text of an answer without the parts that differ each time. */
     String content(String text);
 
-    /** The text of an answer about the time, from a clock that is so far behind. */
+    /** Rewrites an answer about the time, as if the clock were behind by {@code lag}. */
     default String setBack(String text, Duration lag) {
         return text;
     }

@@ -7,7 +7,7 @@ import java.util.Deque;
 
 /** A WebSocket or a FIX connection of a client, on which messages can be held back in their order. */
 abstract class ClientStream {
-    /** A venue drops a client that is so far behind. */
+    /** A venue drops a client when more than this is held back for it. */
     private static final int MAX_HELD_CHARACTERS = 16 << 20;
 
     private final ClientProtocol protocol;
@@ -81,7 +81,7 @@ abstract class ClientStream {
         });
     }
 
-    /** Runs the sending of a message now, or after those that are held. */
+    /** Sends a message now, or after those that are held back. */
     final void inTurn(String text, Runnable sending) {
         held.add(sending);
         heldCharacters += text.length();

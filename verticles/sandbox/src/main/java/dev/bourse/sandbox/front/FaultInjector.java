@@ -79,7 +79,7 @@ final class FaultInjector {
         this.backends = backends;
     }
 
-    /** Replaces the script, and ends what still lasts of the former one. */
+    /** Replaces the script, and ends the faults of the previous one that are still active. */
     void inject(FaultScript script) {
         schedule = new FaultSchedule(script);
         refusingUntilNanos.clear();
@@ -102,7 +102,7 @@ final class FaultInjector {
                         .map(known -> transcript());
     }
 
-    /** How long the venue is still away for this trader, so that no stream can be opened. */
+    /** How much longer the venue is unavailable to this trader. No stream can be opened in that time. */
     Duration outage() {
         return remaining(VenueError.UNAVAILABLE);
     }
@@ -121,7 +121,9 @@ final class FaultInjector {
         List.copyOf(streams).forEach(ClientStream::abort);
     }
 
-    /** Takes a request. Completes when it is forwarded or withheld, so that the next of its connection may follow. */
+    /**
+     * Takes a request. Completes when it is forwarded or withheld, so that the connection's next request may follow.
+     */
     Future<?> handle(ClientProtocol protocol, ParsedRequest parsed, ClientCall call) {
         ClientRequest request = parsed.request();
         recorder.add(new TranscriptEntry.Requested(clock.micros(), ++calls, protocol, request));
@@ -311,7 +313,7 @@ final class FaultInjector {
 
         private void forward() {
             if (due.has(FaultKind.FAILOVER)) {
-                // Or chance would decide whether the reports get out before the connections break.
+                // Otherwise chance would decide whether the reports get out before the connections break.
                 streams.forEach(stream -> stream.holdUntil(concluded.future().mapEmpty()));
             }
             Future<Void> filled = nextFill.future();
@@ -412,7 +414,10 @@ final class FaultInjector {
                                     micros, number, Outcome.UNKNOWN, "the connection had ended"));
         }
 
-        /** The market may answer after the script has been removed, and no effect may remain then. */
+        /**
+         * Waits for the fault's duration, unless the script was replaced while the market answered. No effect may
+         * remain then.
+         */
         private Future<Void> lasting(Fault fault) {
             return script.equals(schedule) ? after(fault.duration()) : Future.succeededFuture();
         }

@@ -18,7 +18,7 @@ public interface FaultMarket {
         }
     }
 
-    /** Trades a part of an order's open quantity, in so many trades at most. False if nothing could trade. */
+    /** Trades a part of an order's open quantity, in at most {@code pieces} trades. False if nothing could trade. */
     Future<Boolean> fill(Target order, int percent, int pieces);
 
     /**

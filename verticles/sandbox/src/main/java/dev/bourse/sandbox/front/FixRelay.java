@@ -59,7 +59,7 @@ final class FixRelay extends ClientStream {
         }
     }
 
-    /** @param nobody owns the connection until its Logon shows the key of a trader */
+    /** @param nobody the owner of the connection until its Logon shows the key of a trader */
     FixRelay(
             NetSocket client,
             NetSocket backend,
@@ -172,7 +172,7 @@ final class FixRelay extends ClientStream {
         }
     }
 
-    /** The refusal of a Logon is outside of the session's numbers. */
+    /** Gives a message its sequence number. The refusal of a Logon is not part of the session's sequence. */
     private String numbered(String text) {
         return headers != null && session.isLatest(connection)
                 ? session.number(new RelayedFixMessage(text)).text()

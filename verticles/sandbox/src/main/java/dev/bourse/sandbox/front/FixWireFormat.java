@@ -55,7 +55,7 @@ import quickfix.field.converter.UtcTimestampConverter;
 
 /** The messages and errors of Bourse's FIX. The first report that a request causes counts as its answer. */
 final class FixWireFormat {
-    /** The fields by which an answer to a query names it. */
+    /** The fields with which an answer refers to its query. */
     static final List<Integer> QUERY_IDS = List.of(OrdStatusReqID.FIELD, MDReqID.FIELD);
 
     /** Length, checksum, sequence number, times and the ids of messages. */

@@ -184,7 +184,7 @@ public final class Front extends VerticleBase {
         return binaryPort;
     }
 
-    /** Serves from a generation, with the clients' first faults and empty transcripts. */
+    /** Starts to serve a generation, with the clients' initial faults and empty transcripts. */
     public Future<Void> attach(Backends backends) {
         return onContext(() -> {
             release();
@@ -193,7 +193,7 @@ public final class Front extends VerticleBase {
         });
     }
 
-    /** Closes the traders' lasting connections. New requests wait for the next generation. */
+    /** Closes the traders' long-lived connections. New requests wait for the next generation. */
     public Future<Void> detach() {
         return onContext(this::release);
     }
@@ -288,7 +288,7 @@ public final class Front extends VerticleBase {
         attached.future()
                 .compose(present -> present.port(backend).compose(port -> {
                     if (routing.response().closed()) {
-                        // The client has not waited for this generation.
+                        // The client has disconnected while it waited for this generation.
                         return Future.succeededFuture();
                     }
                     FaultInjector trader =

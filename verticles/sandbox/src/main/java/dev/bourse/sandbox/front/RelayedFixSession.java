@@ -29,17 +29,17 @@ import quickfix.field.RefSeqNum;
  * What the front remembers of a FIX session, across its connections, so that both sides see valid sequence numbers
  * whatever faults add, swap or withhold. Without faults it changes nothing.
  *
- * <p>Each message of the venue brings a number, and each message to the client takes the lowest one that is free. If
- * none is, a number is inserted, and all later ones are higher for the client than for the venue. Where the client has
- * got another message under a number than the venue thinks, that message is kept for resends.
+ * <p>Each message from the venue adds a free sequence number, and each message to the client takes the lowest free one.
+ * If none is free, a number is inserted, and all later numbers are higher for the client than for the venue. If the
+ * client receives a different message under a number than the venue sent, that message is kept for resends.
  */
 final class RelayedFixSession {
     private static final int MAX_KEPT = 10_000;
 
-    /** For a number of the venue, how many were inserted up to and directly after it. */
+    /** For a sequence number of the venue, how many numbers were inserted in total before the venue's next one. */
     private final NavigableMap<Integer, Integer> inserted = new TreeMap<>();
 
-    /** By the client's numbers, the venue's messages whose numbers no message to the client has taken yet. */
+    /** The venue's messages whose sequence numbers are still free, keyed by the number that the client would see. */
     private final NavigableMap<Integer, RelayedFixMessage> free = new TreeMap<>();
 
     private final NavigableMap<Integer, RelayedFixMessage> substitutes = new TreeMap<>();

@@ -44,7 +44,7 @@ public final class DrivenMarket {
     private static final int MAX_INPUTS = 200_000;
     /** Bounds the time of a restore. */
     private static final long MAX_REPLAYED_COMMANDS = 20_000_000;
-    /** So many actions of the flow may keep a client's command waiting. */
+    /** The most actions of the flow that run while a client's command waits. */
     private static final int SLICE = 100;
     /** The gateway counts its own correlation ids from 1. */
     static final long CORRELATION = 1L << 62;
@@ -94,7 +94,7 @@ public final class DrivenMarket {
     }
 
     /**
-     * Plays the course with which the market was created. From here on, it remembers its inputs.
+     * Replays the course with which the market was created. From here on, the market records its inputs.
      *
      * @param betweenSlices lets the readers of the outputs keep up
      */
@@ -136,7 +136,7 @@ public final class DrivenMarket {
         }
     }
 
-    /** Moves one slice of work towards a time. */
+    /** Advances the market towards a time, by at most one slice of work. */
     void advance(long time) {
         long stop = haltEnds.values().stream().reduce(Math.min(time, timers.nextRenewal()), Math::min);
         for (int actions = 0; actions < SLICE && exchange.step(stop); actions++) {
@@ -164,7 +164,7 @@ public final class DrivenMarket {
     /** Applies commands with nothing in between. */
     List<CommittedAnswer> applyTogether(List<byte[]> commands) {
         if (commands.stream().allMatch(DrivenMarket::isTick)) {
-            // A gateway asks so for the newest output. Nothing is due, and a query must leave no trace.
+            // A gateway sends ticks to learn the newest output. Nothing is due, and a query must leave no trace.
             return Collections.nCopies(commands.size(), log.answer(exchange.commands(), () -> {}));
         }
         remember(market -> market.applyTogether(commands));
@@ -184,7 +184,7 @@ public final class DrivenMarket {
         return applyTogether(List.of(command)).getFirst();
     }
 
-    /** Work that a command had no budget for must not wait for a clock that may be paused. */
+    /** Finishes the core's backlog at once, because the clock may be paused. */
     private void finishWork() {
         while (view().hasBacklog()) {
             exchange.send(exchange.writer().tick(0));

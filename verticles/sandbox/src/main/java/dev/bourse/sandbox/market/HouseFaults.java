@@ -96,7 +96,7 @@ public final class HouseFaults implements FaultMarket {
                 .filter(book -> market.phase(book.id()) == Phase.CONTINUOUS);
     }
 
-    /** A part of a quantity in nearly equal pieces of at least one lot. */
+    /** Splits a percentage of a quantity into nearly equal pieces of at least one lot. */
     private static LongStream split(long lots, int percent, int pieces) {
         long part = Math.max(1, lots * percent / 100);
         long count = Math.min(pieces, part);

@@ -37,7 +37,7 @@ import java.util.stream.IntStream;
  */
 final class Interventions {
 
-    /** Each of the most traders can have this of an asset, in its smallest units. */
+    /** The highest balance in smallest units. It leaves room for the maximum number of traders to have this much. */
     private static final long MAX_BALANCE = Money.MAX / 64;
 
     private static final int MAX_RISE = 100;
@@ -72,7 +72,7 @@ final class Interventions {
         tradeUpTo(market.instrument(listed.symbol()), true, listed.referencePrice());
     }
 
-    /** Sets what is available. What open orders hold stays held. */
+    /** Sets the available balance. Amounts held for open orders stay held. */
     void setBalance(int account, String symbol, BigDecimal amount) {
         Asset asset = asset(symbol);
         if (amount.signum() < 0 || amount.compareTo(asset.step().times(MAX_BALANCE)) > 0) {

@@ -34,7 +34,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** What all markets of one sandbox have in common. It is worked out once, so that a reset is cheap. Immutable. */
 public final class MarketBlueprint {
 
-    /** The crowd trades for so long before the start, so that there are books and trades. */
+    /** The crowd trades for this long before the start, so that there are books and trades. */
     private static final long CROWD_LEAD = TimeUnit.SECONDS.toMicros(15);
     /** An opening auction may end late. */
     private static final long AFTER_OPENING = TimeUnit.MINUTES.toMicros(1);
@@ -112,7 +112,9 @@ public final class MarketBlueprint {
                 "base", terms.base(), "makerFeeBps", terms.makerFeeBps(), "takerFeeBps", terms.takerFeeBps());
     }
 
-    /** A million of each currency, and of each other asset the power of ten that is worth at most as much. */
+    /**
+     * A million of each currency. Of each other asset, the largest power of ten that is worth up to about a million.
+     */
     private Map<String, BigDecimal> usualBalances() {
         Map<String, BigDecimal> balances = new TreeMap<>();
         for (FlowInstrument each : instruments) {
@@ -141,7 +143,7 @@ public final class MarketBlueprint {
         return scenario.calendar();
     }
 
-    /** This time if the market trades then, and otherwise the one just after its next opening. */
+    /** Returns this time if the market is open then, otherwise a time just after its next opening. */
     public long whenOpen(long micros) {
         long open = DayShape.next(calendar(), micros).open();
         return open <= micros ? micros : open + AFTER_OPENING;
@@ -158,7 +160,7 @@ public final class MarketBlueprint {
                 .findFirst();
     }
 
-    /** When the flow joins a market with this start. */
+    /** The time at which the flow joins a market that starts at {@code start}. */
     long joining(long start) {
         return others instanceof Others.OfCrowd ? start - CROWD_LEAD : start;
     }

@@ -7,7 +7,7 @@ import java.math.BigDecimal;
 /**
  * How the market's time follows the wall clock.
  *
- * @param speed seconds of the market in one of the wall clock, while it is not paused
+ * @param speed market seconds per wall-clock second, while it is not paused
  */
 public record MarketPace(boolean paused, BigDecimal speed) {
 
@@ -24,7 +24,7 @@ public record MarketPace(boolean paused, BigDecimal speed) {
         }
     }
 
-    /** The microseconds of the market in so many nanoseconds of the wall clock. */
+    /** Converts nanoseconds of the wall clock to microseconds of the market. */
     long micros(long wallNanos) {
         return paused ? 0 : speed.multiply(BigDecimal.valueOf(wallNanos, 3)).longValue();
     }

@@ -47,7 +47,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class SandboxMarket implements Exchange, FollowedOutputs.Source, AutoCloseable {
 
-    /** Readers can go back by so many outputs. */
+    /** Readers can go back by this many outputs. */
     public static final int STORED_OUTPUTS = 50_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(SandboxMarket.class);
@@ -56,7 +56,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private static final int MAX_WAITING = 4_096;
     private static final int STORED_HEADLINES = 100;
     private static final long ROUND_MILLIS = 10;
-    /** A market that is further behind its pace does not make up for it. */
+    /** A market that falls further behind its pace than this does not catch up. */
     private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
@@ -79,7 +79,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private volatile long now;
     private volatile boolean closed;
     private @Nullable Leap leap;
-    /** The market had this time at that monotonic time of the wall clock. The pace counts from there. */
+    /** The market's time at the monotonic time {@code anchorNanos}. The pace is measured from there. */
     private long anchorMicros;
 
     private long anchorNanos;
@@ -108,9 +108,9 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     }
 
     /**
-     * Plays the market's course, once the APIs follow the outputs.
+     * Replays the market's course, once the APIs follow the outputs.
      *
-     * @param published completes when the APIs answer from models that have an output
+     * @param published completes when the APIs show the output with the given number
      */
     public Future<Void> begin(MarketPace first, LongFunction<Future<Void>> published) {
         shown = published;
@@ -118,7 +118,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
             market.begin(this::awaitReaders);
             long created = anchorNanos;
             setPace(first);
-            // In real time, the market makes up for its own start, so that it agrees with the clocks of clients.
+            // In real time, the market catches up on its startup time, so that it agrees with the clients' clocks.
             if (first.speed().compareTo(BigDecimal.ONE) == 0 && anchorNanos - created < MAX_LAG_NANOS) {
                 anchorNanos = created;
             }
@@ -158,12 +158,12 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         return change(() -> setPace(new MarketPace(false, pace.speed())));
     }
 
-    /** Sets the seconds of the market in one of the wall clock. A paused market stays paused. */
+    /** Sets the market seconds per wall-clock second. A paused market stays paused. */
     public Future<Void> speed(BigDecimal factor) {
         return change(() -> setPace(new MarketPace(pace.paused(), factor)));
     }
 
-    /** Lets a time pass as fast as possible. */
+    /** Advances the market's time by a duration, as fast as possible. */
     public Future<Void> step(Duration length) {
         return leap(from -> from + TimeUnit.MICROSECONDS.convert(length), 0);
     }
@@ -378,7 +378,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         }
     }
 
-    /** Does a slice of what is due, and returns whether more is. */
+    /** Does one slice of the work that is due, and returns whether more is due. */
     private boolean keepPace() {
         if (pace.paused()) {
             return false;

@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Makes cancel timers count the wall clock, by which clients restart them. In the market's time, a step of a minute
- * would cancel the orders of a healthy client, and a pause would keep those of a dead one. So each timer in the core is
- * kept far from its end, until it has run out here.
+ * Runs cancel timers on the wall clock, because clients restart them by that clock. In the market's time, a step of a
+ * minute would cancel the orders of a healthy client, and a pause would keep those of a dead one. So each timer in the
+ * core is kept far from its end, until it has run out here.
  */
 final class WallTimers {
 

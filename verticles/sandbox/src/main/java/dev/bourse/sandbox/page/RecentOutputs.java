@@ -15,7 +15,7 @@ import java.util.concurrent.TimeUnit;
  * instead.
  */
 final class RecentOutputs implements FollowedOutputs.Source {
-    /** The rest is for a market that moves on while the reader subscribes. */
+    /** The other stored outputs are a reserve, in case the market moves on while the reader subscribes. */
     private static final int REREAD = SandboxMarket.STORED_OUTPUTS * 3 / 4;
 
     private static final long PATIENCE_SECONDS = 30;

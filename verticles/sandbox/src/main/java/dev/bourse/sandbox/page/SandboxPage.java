@@ -62,7 +62,7 @@ public final class SandboxPage {
         outputs = new RecentOutputs(market);
         SandboxRun run = new SandboxRun(UUID.randomUUID().toString(), () -> market.now() * 1_000);
         web = new WebGroup(new OwnUpstreams(gateway, marketData.port(), market.simulation(), run));
-        // There are no logs to catch up from, so the ticks begin when all others listen.
+        // There are no logs to catch up from, so the data group starts last, when the others listen.
         groups = List.of(
                 new StateGroup(),
                 new ClassificationGroup(),

@@ -34,7 +34,7 @@ public record SandboxScenario(
         boolean hasMarket,
         boolean hasCrowd) {
 
-    /** What the exchange knows of an instrument, and the crowd does not: the traded asset and the fees. */
+    /** The terms of an instrument that the exchange needs but the crowd does not: the traded asset and the fees. */
     public record Terms(String base, BigDecimal makerFeeBps, BigDecimal takerFeeBps) {
 
         /** The default terms of an instrument that the scenario does not configure. */

@@ -151,7 +151,7 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
         }
     }
 
-    /** Maps, lists and texts without their lines. */
+    /** Converts an entry to plain maps, lists and strings, without line numbers. */
     private static Object plain(MarketFile.Entry entry) {
         return entry.fields()
                 .<Object>map(fields -> fields.keySet().stream()

@@ -8,7 +8,7 @@ import java.util.Map;
  * A user of the sandbox with an account, and one key for all APIs.
  *
  * @param balances what the account begins with, by the symbol of the asset
- * @param faults what the trader meets after each start, reset and restore
+ * @param faults the trader's faults after each start, reset and restore
  */
 public record SandboxTrader(
         String name, int account, String key, String secret, Map<String, BigDecimal> balances, FaultScript faults) {

@@ -16,7 +16,7 @@ record BookShape(double unit, double depth) {
         return new BookShape(USUAL_UNIT * stock.beta(), depth);
     }
 
-    /** The lots up to so many units. The quote at a price also stands for the half unit behind it. */
+    /** The lots within this many units of the centre. A quote also covers the half unit behind its price. */
     double within(double units) {
         return depth * (units + 0.5) * (units + 0.5);
     }

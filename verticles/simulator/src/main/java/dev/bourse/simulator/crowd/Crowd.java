@@ -54,7 +54,7 @@ public final class Crowd extends OrderFlow {
     private double speed = 1;
     private long acted;
     private boolean timeless;
-    /** A match has two outputs. These are the match and the role of the first. */
+    /** A match has two outputs. These fields keep the match id and the role from the first one. */
     private long firstMatch = -1;
 
     private int firstRole;
@@ -86,7 +86,7 @@ public final class Crowd extends OrderFlow {
         return crowd;
     }
 
-    /** Makes the crowd live so many seconds in one. The calendar and the events of the scenario keep their times. */
+    /** Makes the crowd act this many times as fast. The calendar and the events of the scenario keep their times. */
     public void speed(double factor) {
         if (!(factor >= MIN_SPEED && factor <= MAX_SPEED)) {
             throw new IllegalArgumentException("the speed must be from 0.01 to 1000, but is " + factor);
@@ -107,7 +107,7 @@ public final class Crowd extends OrderFlow {
         }
     }
 
-    /** Lets the market makers of a stock quote without their time to react. Call it between two actions. */
+    /** Lets the market makers of a stock quote at once, without their reaction delay. Call it between two actions. */
     public void quoteNow(int instrumentId, long now) {
         StockCrowd crowd = find(instrumentId);
         if (crowd != null) {

@@ -36,7 +36,7 @@ public final class CrowdPast {
     private static final int SAMPLES = 12;
     private static final double MINUTE = 60e6;
 
-    /** A date, and the minutes at a pace of 1 from its start to the end of the date on which the crowd began. */
+    /** A date, and the minutes from its start to the end of the crowd's first date, weighted by the pace of the day. */
     private record PastDay(DayShape shape, double minutesBefore) {}
 
     private record Course(CrowdStock stock, PastWalk market, PastWalk sector, PastWalk own, PastWalk activity) {
@@ -49,7 +49,10 @@ public final class CrowdPast {
     private final Map<String, Course> courses = new HashMap<>();
     private final TradingCalendar calendar;
     private final Instant start;
-    /** The starts of the first real bars. They open at the opening price, so the past must pass through it there. */
+    /**
+     * The starts of the first real bars. They open at the opening price, so the invented past must have that price at
+     * these times.
+     */
     private final NavigableSet<Long> anchors = new TreeSet<>();
     /** The dates by their starts, as far back as they were needed. */
     private final NavigableMap<Long, PastDay> days = new TreeMap<>();

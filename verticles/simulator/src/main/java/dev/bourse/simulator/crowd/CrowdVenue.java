@@ -14,7 +14,7 @@ import dev.bourse.simulator.FlowStart;
  * What the crowd knows about one instrument of the exchange, and the accounts through which it trades there. A side is
  * 1 for a buy and -1 for a sell.
  *
- * <p>Those who take pay the spread to those who quote. So that no account runs dry, they swap their accounts each day.
+ * <p>Takers pay the spread to market makers. They swap accounts each day, so that no account runs dry.
  */
 final class CrowdVenue {
     /** The first roles are those of the market makers. */
@@ -88,7 +88,7 @@ final class CrowdVenue {
         return accounts[best];
     }
 
-    /** The nearest valid price that is not worse for its side, or 0 if there is none. */
+    /** Rounds to a valid price, down for a buy and up for a sell. Returns 0 if there is none. */
     long valid(int side, long price) {
         if (price < 1 || ticks.allowsEveryTick()) {
             return Math.max(0, price);

@@ -12,7 +12,7 @@ final class Economy {
     /** The deviation of the market's change in a minute. */
     static final double MARKET_VOLATILITY = 2e-4;
 
-    /** The same for a sector, beside that of the market. */
+    /** The deviation of a sector's change in a minute, in addition to that of the market. */
     static final double SECTOR_VOLATILITY = 2.5e-4;
 
     private static final long STEP = TimeUnit.SECONDS.toMicros(1);

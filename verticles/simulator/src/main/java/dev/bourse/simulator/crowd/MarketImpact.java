@@ -2,13 +2,13 @@ package dev.bourse.simulator.crowd;
 
 /**
  * How far outsiders have moved a price by what they bought from the market makers. It grows with the square root of the
- * net quantity. One part stays as long as the position, and one fades.
+ * net quantity. One part lasts as long as the position, and the other fades.
  *
- * <p>It depends only on the net quantity of all outsiders together, and the book is always steeper than it. So neither
- * many small orders nor many accounts can move the price for less than the way back yields.
+ * <p>The impact depends only on the net quantity of all outsiders together, and the book is always steeper than the
+ * impact. So nobody profits from pushing the price and trading back, even with many small orders or many accounts.
  */
 final class MarketImpact {
-    /** The parts, as shares of the distance that the same quantity reaches into the book. */
+    /** The lasting and the fading part, as shares of the distance that the same quantity reaches into the book. */
     private static final double LASTING = 0.42;
 
     private static final double FADING = 0.23;
@@ -23,7 +23,7 @@ final class MarketImpact {
         this.shape = shape;
     }
 
-    /** Outsiders have bought so many lots from market makers, or sold them if it is negative. */
+    /** Records that outsiders have bought this many lots from market makers, or sold them if it is negative. */
     void add(long lots) {
         position += lots;
         recent += lots;

@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
  * The market makers of one stock. Each keeps a ladder of orders on both sides of the centre: one a deep ladder, the
  * others short ones. A ladder is a ring, so when the price moves by one level, only the order at its end moves.
  *
- * <p>A maker who holds much bids for less, and all of them lower their prices a little. The reverse holds if they are
- * short.
+ * <p>A maker with a large long position bids smaller sizes, and all makers lower their prices a little. The reverse
+ * holds if they are short.
  */
 final class MarketMakers {
     private static final int[] MAX_LEVELS = {Integer.MAX_VALUE, 5, 2};
-    /** The levels that are looked at while nothing has happened deeper in the book. */
+    /** The number of best levels that are checked while nothing has changed deeper in the book. */
     private static final int NEAR = 2;
-    /** A size is drawn between this share of the book's shape and all of it. */
+    /** A quote's size is random, between this share of what the book's shape gives and all of it. */
     private static final double MIN_DRAWN = 0.5;
 
     private static final double MIN_KEPT = 0.3;
@@ -102,7 +102,7 @@ final class MarketMakers {
     /**
      * Brings the orders in line with a price.
      *
-     * @param share how much of their usual sizes they dare to quote
+     * @param share the fraction of their usual sizes that the makers quote
      */
     void quote(long now, FlowCommands commands, double price, double share) {
         cancelStrays(commands);
@@ -121,7 +121,7 @@ final class MarketMakers {
         (centre > before ? bids : asks).quote(now, commands);
     }
 
-    /** One maker thinks again about an order near the price. Most messages of a real market are of this kind. */
+    /** One maker renews an order near the price. Most messages of a real market are of this kind. */
     void requote(long now, FlowCommands commands) {
         Ladders ladders = random.below(2) == 0 ? bids : asks;
         int maker = random.below(CrowdVenue.MAKERS);
@@ -209,7 +209,7 @@ final class MarketMakers {
         private final QuoteSlot[][] slots = new QuoteSlot[CrowdVenue.MAKERS][];
         /** The best price, divided by the spacing. */
         private long first;
-        /** Where in its ring each maker has that price. */
+        /** For each maker, the index of the best price in its ring. */
         private final int[] heads = new int[CrowdVenue.MAKERS];
         /** In the units of the book's shape: from the centre to the best price, and from one level to the next. */
         private double firstDistance;

@@ -6,7 +6,7 @@ import java.util.List;
 
 /** Invents the news about one company, one sector or the whole market. Good and bad news are equally likely. */
 final class NewsSource extends ActorQueue.Actor {
-    /** The usual moves of values, as shares of them. */
+    /** The range of the usual moves, as fractions of a stock's value. */
     private static final double SMALLEST = 19e-4;
 
     private static final double LARGEST = 36e-4;
@@ -46,7 +46,7 @@ final class NewsSource extends ActorQueue.Actor {
     private final double rate;
     private final double size;
     private long looked;
-    /** The time until the next headline, in the usual time between two. It passes with the pace of the day. */
+    /** The time until the next headline, as a multiple of the mean interval. It runs down at the pace of the day. */
     private double untilNext;
 
     private double secondThought;
@@ -80,7 +80,7 @@ final class NewsSource extends ActorQueue.Actor {
         return new NewsSource("The economy", MARKET, stocks, economy, economy.random("news"), 0.3 * mix.news());
     }
 
-    /** When it looks again whether there is news. */
+    /** Returns the time of the next check for news. */
     long after(long now) {
         looked = now;
         return now + (long) (random.between(30e6, 90e6) / economy.speed());

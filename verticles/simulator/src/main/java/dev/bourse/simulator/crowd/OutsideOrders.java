@@ -26,7 +26,7 @@ final class OutsideOrders {
         lots[row] = side * displayed;
     }
 
-    /** Notes that so many lots of an order have traded, and that at most so many are left. */
+    /** Notes that some lots of an order have traded, and that at most {@code remaining} are left. */
     void reduce(long id, long traded, long remaining) {
         int row = find(id);
         if (row < 0) {

@@ -10,7 +10,10 @@ final class PastWalk {
     private static final double SPAN = 1 << 23;
     /** The last halves are a quarter of a second long. */
     private static final int HALVINGS = 25;
-    /** Stretches longer than about a month have equal halves, and move less, like the prices that are drawn back. */
+    /**
+     * Stretches longer than about a month split their variance equally and move less, like prices that revert to the
+     * mean.
+     */
     private static final int LONG_HALVINGS = 7;
 
     private final long key;

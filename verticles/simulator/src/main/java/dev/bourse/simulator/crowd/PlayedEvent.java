@@ -9,7 +9,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Makes an event of the scenario happen. A crowd that joins in the middle of one plays its rest. */
+/** Makes an event of the scenario happen. A crowd that joins in the middle of one plays the remainder. */
 final class PlayedEvent extends ActorQueue.Actor {
     private static final long STEP = TimeUnit.SECONDS.toMicros(1);
     /** The share of a squeeze's rise that is lost again. */
@@ -20,7 +20,7 @@ final class PlayedEvent extends ActorQueue.Actor {
     private final Economy economy;
     private final long begin;
     private final long length;
-    /** Up to when it has been played. */
+    /** The time up to which the event has been played. */
     private long played;
 
     PlayedEvent(ScenarioEvent event, List<StockCrowd> stocks, Economy economy, long origin) {
@@ -94,7 +94,7 @@ final class PlayedEvent extends ActorQueue.Actor {
         return end();
     }
 
-    /** The exchange's schedule passes over a halted stock, so it returns in the phase that the calendar has now. */
+    /** The exchange's schedule skips a halted stock, so this resumes it in the calendar's current phase. */
     private long resume(long now, FlowCommands commands) {
         Instant time = Instant.EPOCH.plus(now, ChronoUnit.MICROS);
         Phase due = Phase.valueOf(economy.calendar().at(time).phase().name());

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * @param day the trading day, from 1
  * @param at the time after that day's opening, or after the start if the market is already open then
  * @param length how long a crash, a squeeze or a halt lasts
- * @param percent the change of value: the fall of a crash, the rise of a squeeze, or with its sign that of news
+ * @param percent the change of value: the fall of a crash, the rise of a squeeze, or the signed move after news
  * @param symbols the stocks that it hits, none for all
  * @param headline the text of the news, empty for a usual one
  */
@@ -36,7 +36,7 @@ public record ScenarioEvent(
         symbols = List.copyOf(symbols);
     }
 
-    /** Its time in a market that starts at the origin. Both are microseconds since 1970. */
+    /** The time of the event in a market that starts at {@code origin}. Both are microseconds since 1970. */
     public long begin(TradingCalendar calendar, long origin) {
         DayShape date = DayShape.next(calendar, origin);
         for (int number = 1; number < day; number++) {

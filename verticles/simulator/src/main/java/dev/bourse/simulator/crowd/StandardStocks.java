@@ -23,7 +23,7 @@ final class StandardStocks {
             new Industry("TECH", "Technology", List.of("Systems", "Software", "Photonics")),
             new Industry("TRAN", "Transport", List.of("Freight", "Railways", "Shipping")));
 
-    /** The lengths of the lists are primes, so names repeat late. */
+    /** The lengths of the lists are primes, so that many names pass before one repeats. */
     private static final List<String> BEGINNINGS =
             List.of("Alder", "Bren", "Corv", "Dray", "Esk", "Falk", "Grend", "Hal", "Ister", "Jor", "Kelv");
 

@@ -10,14 +10,14 @@ import org.agrona.collections.Long2ObjectHashMap;
 final class StockCrowd extends ActorQueue.Actor {
     /** How soon market makers answer a trade. */
     private static final long REACTION = TimeUnit.MILLISECONDS.toMicros(1);
-    /** How long they wait for the answer to a command that should change their view. */
+    /** The longest that market makers wait to requote after an aggressive order, or when the collar holds them. */
     private static final long PATIENCE = TimeUnit.MILLISECONDS.toMicros(100);
-    /** How often they look at their orders for each aggressive order, and how many they then change. */
+    /** How often market makers check their orders per aggressive order, and how many orders they then change. */
     private static final double LOOKS = 2;
 
     private static final int CHANGES = 5;
     private static final double MIN_LOOKS_PER_SECOND = 0.1;
-    /** A night moves a stock on its own as much as so many minutes of trading. */
+    /** A stock's own overnight move is as large as that of this many minutes of trading. */
     private static final double NIGHT_MINUTES = 30;
 
     private static final double COURAGE_UNDER_PRESSURE = 0.4;
@@ -104,13 +104,15 @@ final class StockCrowd extends ActorQueue.Actor {
         }
     }
 
-    /** Lets the makers look at their orders, because of an output with this time. */
+    /** Makes the market makers check their orders, one reaction delay after an output with this time. */
     void react(long time) {
         nextReaction = Math.min(nextReaction, time + REACTION);
         actors.wake(this, nextReaction);
     }
 
-    /** An outsider has bought so many lots from a trader with this role, or sold them if it is negative. */
+    /**
+     * Records that an outsider has bought this many lots from a trader with this role, or sold them if it is negative.
+     */
     void tradedWithOutsider(int role, long lots) {
         if (role < CrowdVenue.MAKERS) {
             marketImpact.add(lots);
@@ -119,7 +121,7 @@ final class StockCrowd extends ActorQueue.Actor {
         }
     }
 
-    /** The instrument has entered a phase, or the crowd has found it there. */
+    /** Called when the instrument enters a phase, and for the phase that it has when the crowd joins. */
     void enter(Phase phase, long time) {
         if (hasSlept && phase != Phase.CLOSED) {
             valuation.move(stock.volatility() * 1e-4 * Math.sqrt(NIGHT_MINUTES) * nights.normal());
@@ -180,7 +182,7 @@ final class StockCrowd extends ActorQueue.Actor {
         react(time);
     }
 
-    /** A split changes what a lot is, so the footprint so far becomes a part of the belief. */
+    /** A split changes what a lot is, so the market impact so far becomes part of the belief. */
     void settleFootprint(long time) {
         valuation.move(marketImpact.factor(time, economy.speed()) - 1);
         marketImpact.clear();

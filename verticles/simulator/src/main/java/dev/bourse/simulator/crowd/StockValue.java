@@ -19,7 +19,7 @@ final class StockValue {
     private double anchor;
     private double belief;
     private double common;
-    /** By how much the value is above the belief, as a share of it. */
+    /** How far the value is above the belief, as a fraction of the belief. */
     private double secret;
 
     StockValue(CrowdStock stock, long price, Economy economy) {
@@ -53,8 +53,8 @@ final class StockValue {
     }
 
     /**
-     * Moves the belief by what an order has told, while the value takes an unseen step. If both steps have the same
-     * variance, the belief follows the value without trend or reversal, as in Kyle's model of 1985.
+     * Moves the belief by the information in an order, while the value takes an unseen step. If both steps have the
+     * same variance, the belief follows the value without trend or reversal, as in Kyle's model of 1985.
      */
     void learn(double told, double unseen) {
         move(told);

@@ -19,12 +19,12 @@ final class Takers {
     private static final int MAX_PROVOKED = 200;
     /** The share of a stock's variance that comes from the surprises of orders. */
     private static final double VARIANCE_SHARE = 0.25;
-    /** The mean size, in the most common one. */
+    /** The mean order size, as a multiple of the most common size. */
     static final double MEAN_SIZE = 2;
 
     private static final int MIN_PARTS = 4;
     private static final int MAX_PARTS = 300;
-    /** What the first part of a large order tells, for the square root of the number of parts. */
+    /** How far the first part of a large order moves the belief, in steps per square root of the number of parts. */
     private static final double FIRST_PART = 0.5;
     /** Informed traders all take one side if the value is this many typical steps away. */
     private static final double CONVINCING_STEPS = 12;
@@ -66,7 +66,7 @@ final class Takers {
         average = venue.lastPrice;
     }
 
-    /** How far an unexpected order of the mean size moves the belief, as a share of it. */
+    /** How far an unexpected order of the mean size moves the belief, as a fraction of the belief. */
     static double step(CrowdStock stock) {
         return stock.volatility() * 1e-4 * Math.sqrt(VARIANCE_SHARE / (60 * stock.activity()));
     }
@@ -155,7 +155,10 @@ final class Takers {
         return Math.max(1, (long) (size * stock.orderSize()));
     }
 
-    /** From -1 to 1. Those who see a long queue of bids do not join it, but buy at once. */
+    /**
+     * The imbalance of outsiders' orders at the best prices, from -1 to 1. Traders who see a long queue of bids buy at
+     * once instead of joining it.
+     */
     private double imbalance() {
         double bid = venue.outside.displayed(1, (double) makers.best(1));
         double offered = venue.outside.displayed(-1, (double) makers.best(-1));

@@ -40,7 +40,7 @@ public final class MarketFacts extends OutputObserver {
         return facts;
     }
 
-    /** Takes in the quiet time between the last trades and the end. */
+    /** Accounts for the quiet time between the last trades and the end. */
     public void end(long time) {
         for (InstrumentFacts facts : instruments) {
             facts.pause(time);

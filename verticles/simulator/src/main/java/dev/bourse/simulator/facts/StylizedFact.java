@@ -2,7 +2,7 @@ package dev.bourse.simulator.facts;
 
 import java.util.Locale;
 
-/** A number that real markets have in common. Its range encloses five US stocks and an index future. */
+/** A statistic that is similar in all real markets. Its range covers five US stocks and an index future. */
 public enum StylizedFact {
     KURTOSIS("excess kurtosis of 10 s returns", 2.5, 25, ""),
     VOLATILITY_CLUSTERING("autocorrelation of absolute 10 s returns", 0.07, 0.25, ""),

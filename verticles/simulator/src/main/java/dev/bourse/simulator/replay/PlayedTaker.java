@@ -35,7 +35,7 @@ final class PlayedTaker {
         surplus.merge(maker, -size, Long::sum);
     }
 
-    /** Notes a trade in the exchange, and returns whether the recording has the same. */
+    /** Notes a trade in the exchange, and returns whether the recording has the same trade. */
     boolean traded(PlayedOrder maker, long size) {
         surplus.merge(maker, size, Long::sum);
         return missing.remove(new Match(maker, size));

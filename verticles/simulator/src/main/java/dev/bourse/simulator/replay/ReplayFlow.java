@@ -381,7 +381,7 @@ public final class ReplayFlow extends OrderFlow {
         }
     }
 
-    /** The exchange has refused what the recording did during a halt. */
+    /** Corrects the book after a halt, during which the exchange refused the recording's commands. */
     @Override
     public void onPhaseChanged(PhaseChangedDecoder event) {
         if (event.phase() != Phase.HALTED && event.phase() != Phase.CLOSED) {

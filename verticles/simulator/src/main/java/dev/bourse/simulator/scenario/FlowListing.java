@@ -19,7 +19,7 @@ public final class FlowListing {
     private static final String APPROVED = "10000";
 
     private static final int COIN_DECIMALS = 8;
-    /** The exchange divides the smallest unit of a currency into at most so many decimal places. */
+    /** The exchange divides the smallest unit of a currency into at most this many decimal places. */
     private static final int DIVISOR_DECIMALS = 9;
 
     private FlowListing() {}

@@ -10,12 +10,12 @@ import java.util.Map;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * Once the ticks of an instrument have become finer, the core takes only orders that say in which ticks they count.
- * This class adds the divisor that a flow has seen, so a command from before the change is rejected. Not thread-safe.
+ * Once the ticks of an instrument have become finer, the core takes only orders that name their tick divisor. This
+ * class adds the divisor that a flow has seen, so a command from before the change is rejected. Not thread-safe.
  */
 final class FinerTicks {
     private final Map<Integer, Integer> divisors;
-    /** The instruments of the flow's open orders, since a replace does not name its own. */
+    /** The instruments of the flow's open orders, since a replace does not name its instrument. */
     private final Map<Long, Integer> instruments = new HashMap<>();
 
     /** @param divisors by the number of each instrument whose ticks have become finer */

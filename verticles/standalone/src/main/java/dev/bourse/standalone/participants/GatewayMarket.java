@@ -97,7 +97,7 @@ final class GatewayMarket implements FlowMarket {
             String name = participants.name() + "-" + (accounts.size() + 1);
             accounts.add(ask(() -> gateway.simulatedAccounts().open(name)));
         }
-        // Commands whose outcome was unknown come before the answer to this one.
+        // Once this is answered, all earlier commands with an unknown outcome have been settled.
         ask(exchange::synchronise);
         send(ask(() -> Future.succeededFuture(preparations())));
         refill();

@@ -58,9 +58,9 @@ final class LiveFlow {
     private static final long REFILL_MICROS = TimeUnit.SECONDS.toMicros(5);
     private static final long MIN_RETRY_MICROS = TimeUnit.SECONDS.toMicros(1);
     private static final long MAX_RETRY_MICROS = TimeUnit.MINUTES.toMicros(1);
-    /** A start goes on after so many failures, because people can trade without the participants. */
+    /** Startup continues after this many failures, because people can trade without the participants. */
     private static final int START_ATTEMPTS = 3;
-    /** A start waits so long for a trade. A closed market or a recording may have none. */
+    /** Startup waits this long for a trade. A closed market or a recording may have none. */
     private static final long FIRST_TRADE_MICROS = TimeUnit.SECONDS.toMicros(3);
     /** The offset of the time in each output. */
     private static final int TIME = Messages.HEADER + ExecutedDecoder.timestampEncodingOffset();
@@ -91,7 +91,7 @@ final class LiveFlow {
         entries = telemetry.counter("participants.entries", "times that the simulated participants have begun anew");
     }
 
-    /** Sets the speed: 1 for real time, 0 to rest. Thread-safe. */
+    /** Sets the speed: 1 for real time, 0 to pause. Thread-safe. */
     void speed(double factor) {
         speed = factor;
         speedChanges.release();
@@ -112,7 +112,7 @@ final class LiveFlow {
         return visit != null;
     }
 
-    /** Whether a start need not wait any longer, since the participants trade or are not about to. */
+    /** Whether startup can stop waiting, because the participants trade or are not about to. */
     boolean hasSettled() {
         return traded
                 || ended

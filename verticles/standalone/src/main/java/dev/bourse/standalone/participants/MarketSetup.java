@@ -21,7 +21,7 @@ import java.util.Map;
 final class MarketSetup {
     /** The value that an account holds of each instrument, in its currency. */
     private static final BigDecimal WORTH = new BigDecimal("1e9");
-    /** An account has so many times as much money. */
+    /** An account's cash, as a multiple of {@code WORTH}. */
     private static final int MONEY_TIMES = 100;
     /** All accounts together get at most this part of what the exchange can count. */
     private static final long SHARE_OF_MAXIMUM = Money.MAX / 16;
@@ -44,7 +44,7 @@ final class MarketSetup {
                 : Math.max(1, instrument.rules().referencePrice());
     }
 
-    /** The deposits for each balance that has less than half of its due available. Runs on the gateway's context. */
+    /** The deposits for each balance that has less than half of its target available. Runs on the gateway's context. */
     static List<byte[]> deposits(
             ExchangeService exchange, List<FlowInstrument> flow, List<Integer> accounts, long millis) {
         ReadModel model = exchange.model();
@@ -70,7 +70,7 @@ final class MarketSetup {
             dues.forEach((asset, due) -> {
                 long lacking = due.units - account.balance(asset).available();
                 if (lacking > due.units / 2) {
-                    // The shares have cost the present price, so a participant starts without a profit.
+                    // The shares are booked at the current price, so a participant starts without a profit.
                     long cost = model.version() < 3
                             ? 0
                             : due.price.multiply(BigDecimal.valueOf(lacking)).longValue();

@@ -8,7 +8,7 @@ import java.util.Optional;
 
 /** Makes the order flows of a simulated market, one for each time that it has to begin again. Used by one thread. */
 interface Participants {
-    /** The beginning of the names of their users. */
+    /** The prefix of the participants' user names. */
     String name();
 
     /** The instruments of each flow. */

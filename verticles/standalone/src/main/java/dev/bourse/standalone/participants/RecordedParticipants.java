@@ -18,7 +18,7 @@ import org.slf4j.LoggerFactory;
  */
 final class RecordedParticipants implements Participants {
     private static final Logger LOG = LoggerFactory.getLogger(RecordedParticipants.class);
-    /** How much a flow may have to catch up, in microseconds of the machine. */
+    /** The most lag that a flow catches up on, in microseconds of the wall clock. */
     private static final long MAX_LAG = TimeUnit.SECONDS.toMicros(1);
 
     private final MarketRecording recording;

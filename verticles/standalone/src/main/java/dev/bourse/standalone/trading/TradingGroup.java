@@ -77,7 +77,10 @@ public final class TradingGroup implements Group {
     private final boolean ownNode;
     private volatile Optional<ExchangeAddress> remote = Optional.empty();
     private volatile boolean enabled;
-    /** The number of the step of the start, 0 after it. The page can be asked before {@link #deploy} is called. */
+    /**
+     * The number of the current startup step, 0 after startup. The page can ask for it before {@link #deploy} is
+     * called.
+     */
     private volatile int step = 1;
 
     private volatile int steps = STEPS.size();
@@ -91,7 +94,7 @@ public final class TradingGroup implements Group {
 
     private TradingGroup(Consumer<String> onEnd, boolean ownNode) {
         this.ownNode = ownNode;
-        // The gateway reports data of the other kind of market, as a failure of the start.
+        // If the data belongs to the other kind of market, the gateway reports that as a start failure.
         exchange = new ExchangeGroup(onEnd, otherKind -> {});
         stages = List.of(
                 exchange,
@@ -220,7 +223,7 @@ public final class TradingGroup implements Group {
 
     @Override
     public Optional<String> announcement() {
-        // The page has the one address. The ports for programs are in the log.
+        // Only the page's address is announced. The ports for programs are in the log.
         String all = Stream.of(gateway.market(), gateway.signIn(), services.announcement(), participants.announcement())
                 .flatMap(Optional::stream)
                 .collect(Collectors.joining(System.lineSeparator()));
@@ -322,7 +325,7 @@ public final class TradingGroup implements Group {
                 "log.folder", ExchangeGroup.folder(settings).resolve("analysis").toString());
         settings.provide("state.bars", "1s:600");
         if (!settings.flag("cluster.join", false)) {
-            // No other process takes a share, and each partition has a log to replay at the start.
+            // No other process shares the partitions, and each one has a log to replay at the start.
             settings.provide("cluster.partitions", "8");
         }
         analysed = true;

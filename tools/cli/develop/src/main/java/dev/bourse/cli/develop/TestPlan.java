@@ -29,7 +29,7 @@ import java.util.stream.Stream;
 record TestPlan(Path root, TestSelection selection, List<String> properties, boolean coverage) {
     static final TestJob FORMAT = new TestJob("format", ".", Workspace.maven("-q -N -Plint spotless:check"), "format");
 
-    /** What {@code --all} checks beside the tests. The goals of the jars only tell Maven where these are. */
+    /** The checks that {@code --all} runs besides the tests. The jar goals only tell Maven where the jars are. */
     static final List<TestJob> FURTHER_CHECKS = List.of(
             new TestJob(
                     "Error Prone",
@@ -71,7 +71,7 @@ record TestPlan(Path root, TestSelection selection, List<String> properties, boo
         return jobs;
     }
 
-    /** The same for the tests with that tag. */
+    /** The jobs of the tests with the tag {@code long}. */
     List<TestJob> longJobs() throws IOException {
         return jobs(selection.longTests(), true);
     }

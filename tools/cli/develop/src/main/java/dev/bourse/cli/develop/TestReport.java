@@ -28,7 +28,9 @@ import java.util.regex.Pattern;
  * what was skipped and what was slow. Everything else that a job prints goes to its log. Safe for all threads.
  */
 final class TestReport {
-    /** Precedes what {@code TestLauncher} reports. A line of a test's own output may have begun before it. */
+    /**
+     * The prefix of each event that {@code TestLauncher} reports. A test's own output may precede it on the same line.
+     */
     static final String EVENT = "##test ";
 
     private static final Pattern EVENT_LINE =
@@ -215,7 +217,8 @@ final class TestReport {
         }
 
         /**
-         * Ends the job, and returns whether it has passed. A JVM that ends within a class has not, whatever its code.
+         * Ends the job, and returns whether it passed. It fails if its JVM exited within a class, whatever the exit
+         * code.
          */
         boolean end(int code) {
             log.close();

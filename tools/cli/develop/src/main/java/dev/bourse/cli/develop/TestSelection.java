@@ -103,7 +103,7 @@ final class TestSelection {
         return quick.stream().distinct().toList();
     }
 
-    /** The classes whose tests with that tag are chosen, too. */
+    /** The classes whose tests with the tag {@code long} are also chosen. */
     List<Chosen> longTests() {
         return slow.stream().distinct().toList();
     }
@@ -156,7 +156,7 @@ final class TestSelection {
 
             @Override
             public FileVisitResult visitFileFailed(Path unreadable, IOException failure) {
-                // Such as the data of a Bourse that another user has run here.
+                // Skips unreadable files, such as the data of a Bourse that another user ran here.
                 return FileVisitResult.CONTINUE;
             }
         });

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 
 /** The source tree, in which Maven and npm run. Each call blocks, and returns the exit code of the program. */
 final class Workspace {
-    /** The modules that the script starts. It builds one again unless its stamp is newer than all sources. */
+    /** The modules that the script starts. It rebuilds a module unless the module's stamp is newer than all sources. */
     private static final List<String> STARTED = List.of("cli", "bench", "chaos");
 
     /** Builds the site of the documents, in the folder {@code docs}. It fails on a dead link. */
@@ -77,7 +77,7 @@ final class Workspace {
                 Files.createDirectories(root.resolve("target")).resolve("built.began"), "began\n");
         FileTime time = Files.getLastModifiedTime(began);
         for (String name : STARTED) {
-            // A jar names its libraries, and Maven would keep it if only their versions have changed.
+            // A jar lists its libraries, and Maven would not rebuild it if only their versions changed.
             Files.deleteIfExists(root.resolve("tools/" + name + "/target/bourse-" + name + ".jar"));
         }
         boolean isBuilt = build.run();
