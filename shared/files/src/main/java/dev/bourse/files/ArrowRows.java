@@ -113,7 +113,8 @@ final class ArrowRows implements RowSource {
         } catch (IOException | DateTimeException unreadable) {
             throw refusal(Objects.requireNonNullElse(unreadable.getMessage(), "the file is damaged"), unreadable);
         } catch (UncheckedIOException unreadable) {
-            throw refusal(String.valueOf(Objects.requireNonNull(unreadable.getCause()).getMessage()), unreadable);
+            throw refusal(
+                    String.valueOf(Objects.requireNonNull(unreadable.getCause()).getMessage()), unreadable);
         } catch (OutOfMemoryException tooLarge) {
             throw refusal("a batch needs more than " + (limit >> 20) + " MB, write it with fewer rows", tooLarge);
         } catch (RuntimeException damaged) {

@@ -131,7 +131,8 @@ final class FileLoader implements AutoCloseable {
     private RowSource csv(SourceFile file, CsvDialect dialect) throws IOException {
         return dialect.aligned()
                 ? anyCsv(file, dialect)
-                : new PlainCsvRows(file, dialect, (rows, faults) -> anyCsv(file, dialect).scan(rows, faults));
+                : new PlainCsvRows(
+                        file, dialect, (rows, faults) -> anyCsv(file, dialect).scan(rows, faults));
     }
 
     private RowSource anyCsv(SourceFile file, CsvDialect dialect) throws IOException {

@@ -117,8 +117,8 @@ class ConfigurationStoreIT {
                 .hasSize(4)
                 .anySatisfy(fault -> assertThat(fault).startsWith("database.url cannot be changed remotely"))
                 .anySatisfy(fault -> assertThat(fault).endsWith("did you mean participants.seed?"))
-                .anySatisfy(fault -> assertThat(fault)
-                        .matches("participants.rate: .*'-1' \\(configuration in Redis\\)"))
+                .anySatisfy(
+                        fault -> assertThat(fault).matches("participants.rate: .*'-1' \\(configuration in Redis\\)"))
                 .anySatisfy(fault -> assertThat(fault).matches("participants.stocks: .*'many'.*"));
         assertThat(configuration.read().await()).isEqualTo(Configuration.EMPTY);
         assertThat(rates).isEmpty();

@@ -143,7 +143,8 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
     }
 
     private static Baseline baseline(CrashTest test, List<Trial> trials) {
-        return test.runWithoutFaults(trials.getFirst(), Optional.of(Lifetime.FINITE)).baseline();
+        return test.runWithoutFaults(trials.getFirst(), Optional.of(Lifetime.FINITE))
+                .baseline();
     }
 
     @Override

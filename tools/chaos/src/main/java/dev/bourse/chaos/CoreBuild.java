@@ -147,7 +147,7 @@ record CoreBuild(String name, String classPath) {
         return new URLClassLoader(urls.toArray(URL[]::new), CoreBuild.class.getClassLoader()) {
             @Override
             protected Class<?> loadClass(String type, boolean resolve) throws ClassNotFoundException {
-                if (!type.startsWith("dev.bourse.") ) {
+                if (!type.startsWith("dev.bourse.")) {
                     return super.loadClass(type, resolve);
                 }
                 Class<?> loaded = findLoadedClass(type);

@@ -117,9 +117,10 @@ final class ExchangeCommands {
         if (instrumentStep < INSTRUMENT_STEPS) {
             int instrument = instrumentStep / 2 + 1;
             return instrumentStep % 2 == 0
-                    ? writer.lengthOf(writer.instrument(correlationId, instrument, instrument + 1, USD, "S" + instrument)
-                            .makerFeeBps(5)
-                            .takerFeeBps(10))
+                    ? writer.lengthOf(
+                            writer.instrument(correlationId, instrument, instrument + 1, USD, "S" + instrument)
+                                    .makerFeeBps(5)
+                                    .takerFeeBps(10))
                     : writer.changePhase(correlationId, instrument, Phase.CONTINUOUS);
         }
         int accountStep = instrumentStep - INSTRUMENT_STEPS;

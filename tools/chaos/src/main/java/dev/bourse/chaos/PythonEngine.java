@@ -42,11 +42,7 @@ final class PythonEngine {
     /** Sends a signal to the engine's process and waits until it is replaced. */
     static void replace(ScenarioRun run, String signal) {
         long before = run.processes().metric(RESTARTS);
-        run.processes()
-                .get(host(run))
-                .process()
-                .children()
-                .forEach(python -> Processes.signal(python.pid(), signal));
+        run.processes().get(host(run)).process().children().forEach(python -> Processes.signal(python.pid(), signal));
         run.await("Python is replaced", () -> run.processes().metric(RESTARTS) > before);
     }
 }

@@ -162,7 +162,9 @@ class AnalysisFailoverIT {
             ExpectedResults expected =
                     new ExpectedResults(partition, node.partitions(), all, engines, data.sent(partition));
             int number = partition;
-            await().until(() -> signals.of(number).size(), equalTo(expected.signals().size()));
+            await().until(
+                            () -> signals.of(number).size(),
+                            equalTo(expected.signals().size()));
             for (String engine : ENGINES) {
                 assertThat(of(engine, signals.of(partition))).as(engine).isEqualTo(of(engine, expected.signals()));
             }
@@ -199,13 +201,13 @@ class AnalysisFailoverIT {
                         .put("period", "1m");
                 // The owner rejects queries until it is up to date.
                 await().until(
-                        () -> node.vertx()
-                                .eventBus()
-                                .<JsonObject>request(Stage.STATES.query(partition), query)
-                                .map(answer -> answer.body().getJsonArray("bars"))
-                                .otherwise(new JsonArray())
-                                .await(),
-                        equalTo(expected.bars(instrument.id(), BarSize.MINUTE)));
+                                () -> node.vertx()
+                                        .eventBus()
+                                        .<JsonObject>request(Stage.STATES.query(partition), query)
+                                        .map(answer -> answer.body().getJsonArray("bars"))
+                                        .otherwise(new JsonArray())
+                                        .await(),
+                                equalTo(expected.bars(instrument.id(), BarSize.MINUTE)));
             }
         }
     }

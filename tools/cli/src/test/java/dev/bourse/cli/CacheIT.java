@@ -194,7 +194,8 @@ class CacheIT {
     private void awaitStates() {
         for (int partition = 0; partition < node.partitions().count(); partition++) {
             int number = partition;
-            await().until(() -> LiveStates.batch(node, number) >= data.sent(number).size());
+            await().until(() ->
+                    LiveStates.batch(node, number) >= data.sent(number).size());
         }
     }
 

@@ -52,11 +52,10 @@ final class CacheReader {
 
     /** Returns when the master has a replica with the same data. */
     void awaitReplica() {
-        await().until(
-                () -> link.send(Request.cmd(Command.INFO, "replication"))
-                        .map(info -> String.valueOf(info).contains("state=online"))
-                        .otherwise(false)
-                        .await());
+        await().until(() -> link.send(Request.cmd(Command.INFO, "replication"))
+                .map(info -> String.valueOf(info).contains("state=online"))
+                .otherwise(false)
+                .await());
     }
 
     /** Starts to receive the channel {@code signals}. The list grows with each message. */
@@ -96,7 +95,9 @@ final class CacheReader {
     static Map<String, String> differences(Map<String, List<Signal>> published, List<JsonObject> messages) {
         Map<String, String> differences = new TreeMap<>();
         published.forEach((symbol, signals) -> {
-            List<JsonObject> expected = signals.stream().map(signal -> SignalDocument.of(signal).json()).toList();
+            List<JsonObject> expected = signals.stream()
+                    .map(signal -> SignalDocument.of(signal).json())
+                    .toList();
             List<JsonObject> received = messages.stream()
                     .filter(message -> message.getString("symbol").equals(symbol))
                     .toList();

@@ -81,8 +81,9 @@ class ClusterIT {
             long classified = processes.metric("classification", "bourse_classification_states_total");
             return before == classified && sentStates(processes) == classified;
         });
-        await().pollInterval(Polling.SLOW).until(
-                () -> processes.metric("classification", "bourse_classification_signals_total") == recorder.count());
+        await().pollInterval(Polling.SLOW)
+                .until(() ->
+                        processes.metric("classification", "bourse_classification_signals_total") == recorder.count());
     }
 
     private static long sentStates(FourProcesses processes) {

@@ -82,7 +82,8 @@ class CrowdMarketIT {
 
         assertThat(bought.getString("status")).as(bought.encode()).isEqualTo("filled");
         await().pollInterval(Polling.SLOW)
-                .until(() -> !api.rows("marketdata/trades?symbol=AERO02", "trades").isEmpty());
+                .until(() ->
+                        !api.rows("marketdata/trades?symbol=AERO02", "trades").isEmpty());
         await().pollInterval(Polling.SLOW)
                 .until(() -> api.get("analysis/news?symbol=AERO01").encode().contains("Aldervane"));
         // The analysis follows the exchange, and knows a stock only after its first tick.
@@ -118,10 +119,9 @@ class CrowdMarketIT {
         awaitTheCopyOfTheMarket(vertx);
 
         // At first, no process has subscribed yet, and nobody can check the value.
-        await().until(
-                () -> change(CALLER_RATE, "none")
-                        .getString("detail")
-                        .matches("gateway.caller-rate: must be .*, but is 'none' \\(configuration in Redis\\).*"));
+        await().until(() -> change(CALLER_RATE, "none")
+                .getString("detail")
+                .matches("gateway.caller-rate: must be .*, but is 'none' \\(configuration in Redis\\).*"));
         assertThat(change("data.rejects.file", "/etc/cron.d/x").getString("detail"))
                 .startsWith("data.rejects.file cannot be changed remotely");
         assertThat(operator.get("configuration")).isEqualTo(JsonObject.of("version", 0, "values", JsonArray.of()));
@@ -136,7 +136,8 @@ class CrowdMarketIT {
         assertThat(priceAfter(actionTime, symbol)).isBetween(price / 2, price * 2);
         // Market data follows the exchange on its own, and can be behind the analysis.
         String later = "marketdata/trades?symbol=" + symbol + "&startTime=" + (actionTime + 1);
-        await().pollInterval(Polling.SLOW).until(() -> !api.rows(later, "trades").isEmpty());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> !api.rows(later, "trades").isEmpty());
         for (String service : List.of("marketdata", "analysis")) {
             List<JsonObject> candles =
                     api.rows(service + "/candles?resolution=60&limit=30&symbol=" + symbol, "candles");
@@ -150,8 +151,9 @@ class CrowdMarketIT {
     /** Waits until the analysis has a trade from well after a time, and returns its price. */
     private static double priceAfter(long micros, String symbol) {
         String state = "analysis/states/" + symbol;
-        await().pollInterval(Polling.SLOW).until(
-                () -> api.rows(state, "ticks").stream().anyMatch(tick -> tick.getLong("time") > micros + 1_500_000));
+        await().pollInterval(Polling.SLOW)
+                .until(() ->
+                        api.rows(state, "ticks").stream().anyMatch(tick -> tick.getLong("time") > micros + 1_500_000));
         return Double.parseDouble(api.rows(state, "ticks").getFirst().getString("price"));
     }
 
@@ -167,10 +169,10 @@ class CrowdMarketIT {
                 vertx, RedisAddress.parse(redis.url()), Duration.ofMinutes(1), opened -> Future.succeededFuture());
         await().until(link::isConnected);
         await().until(
-                () -> link.send(Request.cmd(Command.HLEN).arg("exchange:instruments"))
-                        .await()
-                        .toInteger(),
-                equalTo(STOCKS));
+                        () -> link.send(Request.cmd(Command.HLEN).arg("exchange:instruments"))
+                                .await()
+                                .toInteger(),
+                        equalTo(STOCKS));
         link.close().await();
     }
 

@@ -149,8 +149,8 @@ record OpenPorts(Process process, Path folder, int exchangePort, int fixPort, in
             await().pollInterval(Polling.SLOW)
                     .until(() -> user.send("GET", "reports/trades", "").statusCode(), equalTo(200));
 
-            strangersByPort.forEach(
-                    strangers -> strangers.open(ConnectionGuard.Limits.SHARE + 100, Strangers.unfinished("POST /v1/session")));
+            strangersByPort.forEach(strangers ->
+                    strangers.open(ConnectionGuard.Limits.SHARE + 100, Strangers.unfinished("POST /v1/session")));
             // The strangers have web's address too, and evict its idle connections to the groups. A call that takes one
             // in that moment fails. So each port accepts all of them first, and then web learns what was closed.
             ports.stream().filter(port -> port != fixPort).forEach(OpenPorts::awaitAnAnswer);

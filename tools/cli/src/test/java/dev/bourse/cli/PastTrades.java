@@ -12,7 +12,8 @@ import java.util.List;
 /** All trades of a stock up to a moment. A later trade has shown that no other one belongs to that moment. */
 record PastTrades(String symbol, List<JsonObject> trades) {
     static PastTrades of(MarketApi api, String symbol) {
-        await().pollInterval(Polling.SLOW).until(() -> !beforeTheNewest(api, symbol).isEmpty());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> !beforeTheNewest(api, symbol).isEmpty());
         return new PastTrades(symbol, beforeTheNewest(api, symbol));
     }
 

@@ -103,10 +103,11 @@ class RunIT {
     void aTradeIsInTheReportsAndInTheHistory() throws Exception {
         MarketApi user = api.demoUser();
         buy(user, "AERO02");
-        await().pollInterval(Polling.SLOW).until(() -> !user.rows("reports/trades", "rows").isEmpty());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> !user.rows("reports/trades", "rows").isEmpty());
         String query = "SELECT symbol FROM trades GROUP BY symbol";
-        await().pollInterval(Polling.SLOW).until(
-                () -> user.send("POST", "history/query", "{'sql':'" + query + "'}")
+        await().pollInterval(Polling.SLOW)
+                .until(() -> user.send("POST", "history/query", "{'sql':'" + query + "'}")
                         .body()
                         .contains("AERO02"));
 
@@ -196,9 +197,10 @@ class RunIT {
         await().pollInterval(Polling.SLOW).until(() -> !signalsOfTheEngine().isEmpty());
         STOCKS.forEach(stock -> changePhase(operator, stock, "halted"));
         // The crowd leaves a halted book.
-        await().pollInterval(Polling.SLOW).until(
-                () -> api.rows(BOOK + "AERO01", "bids"),
-                equalTo(List.of(JsonObject.of("price", "1.00", "quantity", "7", "orders", 1))));
+        await().pollInterval(Polling.SLOW)
+                .until(
+                        () -> api.rows(BOOK + "AERO01", "bids"),
+                        equalTo(List.of(JsonObject.of("price", "1.00", "quantity", "7", "orders", 1))));
         configure("set", "participants.rate=0");
         LiveAnalysis analysis = new LiveAnalysis(api, STOCKS);
         analysis.awaitAllTrades();
@@ -226,7 +228,8 @@ class RunIT {
         configure("unset", "participants.rate");
         STOCKS.forEach(stock -> changePhase(operator, stock, "continuous"));
 
-        await().pollInterval(Polling.SLOW).until(() -> signalsOfTheEngine().getFirst().getLong("time") > newest);
+        await().pollInterval(Polling.SLOW)
+                .until(() -> signalsOfTheEngine().getFirst().getLong("time") > newest);
         awaitOffers("AERO01");
         buy(user, "AERO01");
         await().pollInterval(Polling.SLOW)
@@ -283,16 +286,18 @@ class RunIT {
     /** Returns when market data shows the phase, and so all trades before it. A halt ends in two steps. */
     private static void changePhase(MarketApi operator, String stock, String phase) {
         String path = "instruments/" + stock + "/phase";
-        await().pollInterval(Polling.SLOW).until(
-                () -> String.valueOf(
-                        operator.call("PUT", path, "{'phase':'" + phase + "'}").getString("phase")),
-                equalTo(phase));
+        await().pollInterval(Polling.SLOW)
+                .until(
+                        () -> String.valueOf(operator.call("PUT", path, "{'phase':'" + phase + "'}")
+                                .getString("phase")),
+                        equalTo(phase));
         await().pollInterval(Polling.SLOW)
                 .until(() -> String.valueOf(api.get(BOOK + stock).getString("phase")), equalTo(phase));
     }
 
     private static void awaitOffers(String stock) {
-        await().pollInterval(Polling.SLOW).until(() -> !api.rows(BOOK + stock, "asks").isEmpty());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> !api.rows(BOOK + stock, "asks").isEmpty());
     }
 
     /** One share, which cannot be filled in pieces. */

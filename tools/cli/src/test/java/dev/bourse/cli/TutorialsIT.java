@@ -69,7 +69,8 @@ class TutorialsIT {
         // A reader is slower than the simulated traders, who have to fill the books first.
         MarketApi api = new MarketApi(market.page());
         await().pollInterval(Polling.SLOW)
-                .until(() -> !api.rows("marketdata/orderBook/L2?symbol=AERO01", "asks").isEmpty());
+                .until(() -> !api.rows("marketdata/orderBook/L2?symbol=AERO01", "asks")
+                        .isEmpty());
     }
 
     @AfterAll

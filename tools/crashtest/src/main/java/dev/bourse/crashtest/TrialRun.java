@@ -43,9 +43,8 @@ final class TrialRun {
         this.rules = rules;
         trader = sandbox.traders().getFirst();
         if (!trader.faults().equals(FaultScript.NONE)) {
-            throw new IllegalArgumentException(
-                    "the scenario must not have faults for " + trader.name()
-                            + ", because they come from the seeds or from --faults");
+            throw new IllegalArgumentException("the scenario must not have faults for " + trader.name()
+                    + ", because they come from the seeds or from --faults");
         }
         referee = new Referee(rules, baseline);
         recorder = new AccountRecorder(trader.account(), clock::micros, Dialects::orderIds);

@@ -66,7 +66,8 @@ final class BillOfMaterials {
 
     /** The libraries of a program that has the page and only some of the jars. */
     List<JsonObject> librariesOf(List<String> jars) throws IOException {
-        List<String> unlisted = jars.stream().filter(jar -> !jars().contains(jar)).toList();
+        List<String> unlisted =
+                jars.stream().filter(jar -> !jars().contains(jar)).toList();
         if (!unlisted.isEmpty()) {
             throw new IOException("tools/cli has other versions of " + unlisted + ". Set one version in pom.xml");
         }

@@ -58,7 +58,6 @@ record RecentQuery(
     }
 
     private static IllegalArgumentException rejection(JsonObject query, String field, String allowed) {
-        return new IllegalArgumentException(
-                field + " must be " + allowed + ", but is '" + query.getValue(field) + "'");
+        return new IllegalArgumentException(field + " must be " + allowed + ", but is '" + query.getValue(field) + "'");
     }
 }

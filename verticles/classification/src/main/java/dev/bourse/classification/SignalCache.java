@@ -126,8 +126,8 @@ final class SignalCache implements CacheSource {
                 }
             }
         }
-        messages.forEach(
-                message -> update.publish(SignalDocument.of(message.signal()).json().encode()));
+        messages.forEach(message ->
+                update.publish(SignalDocument.of(message.signal()).json().encode()));
     }
 
     /** The earlier owner may have ended before it sent its last signals, so they are sent now. */

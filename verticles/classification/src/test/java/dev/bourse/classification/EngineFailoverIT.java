@@ -84,10 +84,8 @@ class EngineFailoverIT {
             sendUntilOneHasSignalsOf("2");
             (hasPayload(first) ? first : second).kill();
             sendUntilAllHaveSignalsOf("2");
-            await().until(
-                    () -> flows.values().stream()
-                            .allMatch(
-                                    flow -> flow.stage().ready() && flow.stage().inFlight() == 0));
+            await().until(() -> flows.values().stream()
+                    .allMatch(flow -> flow.stage().ready() && flow.stage().inFlight() == 0));
 
             flows.keySet().forEach(partition -> assertEveryStep(logged(front.node(), partition)));
         }

@@ -9,8 +9,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Logs rejected records, ten per second on average. The next message has the number of those that were not logged.
- * Safe for all threads.
+ * Logs rejected records, ten per second on average. The next message has the number of those that were not logged. Safe
+ * for all threads.
  */
 final class RejectionLog implements RejectionListener {
     private static final Logger LOG = LoggerFactory.getLogger(RejectionLog.class);

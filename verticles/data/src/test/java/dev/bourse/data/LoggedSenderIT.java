@@ -161,8 +161,8 @@ final class LoggedSenderIT {
         log.passOthers();
         send(successor);
         await().until(
-                () -> List.copyOf(events),
-                equalTo(List.of("1 logged 7", "1 drained", "2 logged 7", "2 drained")));
+                        () -> List.copyOf(events),
+                        equalTo(List.of("1 logged 7", "1 drained", "2 logged 7", "2 drained")));
 
         log.release();
 

@@ -62,10 +62,9 @@ final class LostLogIT {
             await().until(() -> !applied.isEmpty());
             LogHead head = node.logs().ticks().head(0).await();
             assertThat(List.of(head.first(), applied.getFirst())).containsExactly(first, first);
-            await().until(
-                    () -> test.telemetry()
-                            .scrape()
-                            .contains("bourse_batches_lost_total{stage=\"ticks\"} " + (double) (first - 1 - SEEN)));
+            await().until(() -> test.telemetry()
+                    .scrape()
+                    .contains("bourse_batches_lost_total{stage=\"ticks\"} " + (double) (first - 1 - SEEN)));
             assertThat(test.telemetry().scrape()).contains("bourse_data_log_gone_total 1.0");
         }
     }

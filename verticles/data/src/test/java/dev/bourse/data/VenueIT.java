@@ -152,11 +152,11 @@ final class VenueIT {
         }
         assertThat(asks).isNotEmpty();
         await().until(
-                () -> logged(node, instrument, TickFlags.ASK).reversed().stream()
-                        .limit(asks.size())
-                        .map(tick -> tick.split(" ", 3)[2])
-                        .toList(),
-                equalTo(asks.reversed()));
+                        () -> logged(node, instrument, TickFlags.ASK).reversed().stream()
+                                .limit(asks.size())
+                                .map(tick -> tick.split(" ", 3)[2])
+                                .toList(),
+                        equalTo(asks.reversed()));
     }
 
     private static List<String> logged(Node node, Instrument instrument, int kind) {

@@ -76,7 +76,8 @@ public final class DialectGroup implements Group {
     private static Dialect.Api api(Dialect dialect, Settings settings) {
         Dialect.Api api = dialect.api(settings);
         if (api.enabled()) {
-            GatewayOptions.requireTls(settings, dialect.name() + ".host", api.address().host());
+            GatewayOptions.requireTls(
+                    settings, dialect.name() + ".host", api.address().host());
         }
         return api;
     }
@@ -86,6 +87,7 @@ public final class DialectGroup implements Group {
                 DialectServer.start(name, api, gateway.parts(), node.clock(), CandlePast.NONE, node.telemetry());
         servers.add(server);
         return server.port()
-                .onSuccess(port -> LOG.info("listening for clients of {} at {}", name, api.address().withPort(port)));
+                .onSuccess(port -> LOG.info(
+                        "listening for clients of {} at {}", name, api.address().withPort(port)));
     }
 }

@@ -124,7 +124,9 @@ public final class TradingVenue {
 
     Future<HttpServer> listen(String name, Dialect.Api served) {
         market.start();
-        return api.listeners().apply(name, served.address()).start(served.routes().apply(this));
+        return api.listeners()
+                .apply(name, served.address())
+                .start(served.routes().apply(this));
     }
 
     Future<Void> close() {

@@ -40,8 +40,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 import quickfix.field.ExecType;
 
 /**
- * Sends every field of an order through every protocol, and reads it back from the order that the exchange has accepted. A
- * new {@link OrderField} fails here until {@link #EXAMPLES} has it.
+ * Sends every field of an order through every protocol, and reads it back from the order that the exchange has
+ * accepted. A new {@link OrderField} fails here until {@link #EXAMPLES} has it.
  */
 class EveryProtocolIT {
     /**

@@ -302,8 +302,8 @@ class FixSessionsIT {
         venue.limitKeysTo(1);
         try {
             String rejection = await().until(
-                    () -> wire.send(buy("o" + wire.next)).read(),
-                    report -> FixFrames.field(report, 150).equals("8"));
+                            () -> wire.send(buy("o" + wire.next)).read(),
+                            report -> FixFrames.field(report, 150).equals("8"));
 
             assertThat(rejection).contains("58=too-many-requests");
         } finally {
@@ -367,9 +367,9 @@ class FixSessionsIT {
         try (FixWire client = new FixWire(buyer, new SessionID("FIXT.1.1", "BOOKS", "BOURSE"))) {
             client.logOn(venue.port(), extended ? "|1407=280" : "");
             String snapshot = await().until(
-                    () -> client.send("35=V|262=b|263=0|264=1|267=1|269=0|146=1|55=" + symbol)
-                            .read(),
-                    answer -> answer.contains("35=W"));
+                            () -> client.send("35=V|262=b|263=0|264=1|267=1|269=0|146=1|55=" + symbol)
+                                    .read(),
+                            answer -> answer.contains("35=W"));
             assertThat(snapshot.contains("779=")).isEqualTo(extended);
         }
     }

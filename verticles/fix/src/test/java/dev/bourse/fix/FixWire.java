@@ -41,17 +41,17 @@ public final class FixWire implements AutoCloseable {
     public String logOn(int port, String more) {
         int number = more.contains("141=Y") ? 1 : next;
         return await().until(
-                () -> {
-                    socket = sockets.createSocket("127.0.0.1", port);
-                    socket.setSoTimeout((int) PATIENCE.toMillis());
-                    socket.setTcpNoDelay(true);
-                    framer = new FixFramer();
-                    next = number;
-                    send("35=A|98=0|108=300|553=" + member.key() + "|554=" + member.secret()
-                            + (id.isFIXT() ? "|1137=9" : "") + more);
-                    return read();
-                },
-                answer -> !answer.isEmpty());
+                        () -> {
+                            socket = sockets.createSocket("127.0.0.1", port);
+                            socket.setSoTimeout((int) PATIENCE.toMillis());
+                            socket.setTcpNoDelay(true);
+                            framer = new FixFramer();
+                            next = number;
+                            send("35=A|98=0|108=300|553=" + member.key() + "|554=" + member.secret()
+                                    + (id.isFIXT() ? "|1137=9" : "") + more);
+                            return read();
+                        },
+                        answer -> !answer.isEmpty());
     }
 
     /** Sends fields that begin with MsgType. */

@@ -173,8 +173,7 @@ public final class TestVenue implements AutoCloseable {
     /** Sets the calls per second of each key. */
     void limitKeysTo(int rate) {
         GatewayParts parts = gateway.parts();
-        parts.context()
-                .runOnContext(called -> parts.admission().rates().change(new RateLimiter.Limits(1_000, rate)));
+        parts.context().runOnContext(called -> parts.admission().rates().change(new RateLimiter.Limits(1_000, rate)));
     }
 
     /** A further instrument of ACME with an empty book. */
@@ -264,8 +263,8 @@ public final class TestVenue implements AutoCloseable {
             request.header("Authorization", "Bearer " + token);
         }
         HttpResponse<String> response = await().until(
-                () -> http.send(request.build(), HttpResponse.BodyHandlers.ofString()),
-                answer -> answer.statusCode() != 503);
+                        () -> http.send(request.build(), HttpResponse.BodyHandlers.ofString()),
+                        answer -> answer.statusCode() != 503);
         assertThat(response.statusCode()).as(response.body()).isLessThan(300);
         return response.body().isEmpty() ? new JsonObject() : new JsonObject(response.body());
     }

@@ -98,8 +98,8 @@ final class DurableGateway {
             List<CheckedStore> checked = new ArrayList<>(List.of(usersStore));
             Optional<RedisLink> redis = redisAddress.map(this::connect);
             redis.ifPresent(link -> checked.add(new RedisStore(link, redisAddress.orElseThrow(), new SecureRandom())));
-            ProcessSurvey survey =
-                    new ProcessSurvey(vertx, redisAddress, node.map(own -> own.vertx().eventBus()));
+            ProcessSurvey survey = new ProcessSurvey(
+                    vertx, redisAddress, node.map(own -> own.vertx().eventBus()));
             GatewayServer server = new GatewayServer(
                     gateway, contract, new GatewayServer.Neighbours(checks(node), books(node), survey, redis));
             return load(checked, server::closeUnauthenticated)

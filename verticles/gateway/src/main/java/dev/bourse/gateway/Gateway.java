@@ -20,8 +20,8 @@ import java.security.SecureRandom;
 import java.util.Optional;
 
 /**
- * What every protocol needs: the model of the exchange, the users, and the admission of clients. It opens no port, so
- * a FIX process uses it alone, and {@link GatewayServer} adds the API. Runs on the context of its verticle.
+ * What every protocol needs: the model of the exchange, the users, and the admission of clients. It opens no port, so a
+ * FIX process uses it alone, and {@link GatewayServer} adds the API. Runs on the context of its verticle.
  */
 final class Gateway {
     /** The name of the group, and of the snapshots of its model. */

@@ -118,9 +118,13 @@ public final class GatewayGroup implements Group {
     /** Starts only the {@link #parts}, with another folder than that of the settings. */
     public Future<?> deployWithoutPorts(Clock clock, Telemetry telemetry, Settings settings, Path folder) {
         return options(settings)
-                .compose(options -> launch(options.forParts(folder), settings, clock, telemetry, durable -> durable
-                        .startWithoutApi()
-                        .map(parts -> new Deployed(durable, parts, Optional.empty()))));
+                .compose(options -> launch(
+                        options.forParts(folder),
+                        settings,
+                        clock,
+                        telemetry,
+                        durable -> durable.startWithoutApi()
+                                .map(parts -> new Deployed(durable, parts, Optional.empty()))));
     }
 
     /** The parts for further protocols, once the gateway is deployed. */
@@ -134,7 +138,8 @@ public final class GatewayGroup implements Group {
                 .map(api -> new Deployed(durable, api.server().parts(), Optional.of(api)));
         return options(settings)
                 .compose(options -> launch(options, settings, clock, telemetry, start))
-                .onSuccess(started -> started.api().ifPresent(api -> announce(gateway().options(), api.updated())));
+                .onSuccess(started ->
+                        started.api().ifPresent(api -> announce(gateway().options(), api.updated())));
     }
 
     private static Future<GatewayOptions> options(Settings settings) {
@@ -177,8 +182,7 @@ public final class GatewayGroup implements Group {
         parts().context().runOnContext(called -> parts().admission().rates().change(limits));
     }
 
-    private ExchangeAccess access(
-            GatewayOptions options, ExchangeAddress address, Clock clock, Telemetry telemetry) {
+    private ExchangeAccess access(GatewayOptions options, ExchangeAddress address, Clock clock, Telemetry telemetry) {
         Duration timeout = options.model().limits().timeout();
         FollowedOutputs.Source readers = ConnectedOutputs.over(() -> ownNode.map(node -> node.apply(timeout))
                 .orElseGet(() -> ExchangeConnection.remotePart(address, Gateway.NAME, timeout, GatewayGroup::warn)));
@@ -217,7 +221,8 @@ public final class GatewayGroup implements Group {
 
     /** The address for programs on this machine, once the gateway is deployed. */
     public Optional<GatewayEndpoint> endpoint() {
-        return api().map(api -> GatewayEndpoint.of(gateway().options(), api.ports().http()));
+        return api().map(api ->
+                GatewayEndpoint.of(gateway().options(), api.ports().http()));
     }
 
     /** The accounts of simulated traders, once the gateway is deployed. Use them on the context of the parts. */

@@ -82,7 +82,10 @@ final class GatewayServer {
         FeatureContext context = gateway.context();
         Clock clock = context.clock();
         ReportedReads reads = new ReportedReads(
-                gateway.stores().audit(), context.users(), clock, options.storage().auditReads());
+                gateway.stores().audit(),
+                context.users(),
+                clock,
+                options.storage().auditReads());
         return new Calls(
                         context.exchange(),
                         contract,
@@ -93,7 +96,8 @@ final class GatewayServer {
                                 context.users(), options.model().limits().maxInFlight()))
                 .putIndependent(Call.CONTRACT, request -> Future.succeededFuture(Reply.ok(contract.document())))
                 .putIndependent(
-                        Call.TIME, request -> Future.succeededFuture(Reply.ok(new Api.ServerTime().time(clock.micros()))))
+                        Call.TIME,
+                        request -> Future.succeededFuture(Reply.ok(new Api.ServerTime().time(clock.micros()))))
                 .putIndependent(Call.RECORD_READ, reads::record);
     }
 

@@ -55,7 +55,8 @@ public record NetworkOptions(
                 rates(settings),
                 Origin.list(settings, "gateway.allowed-origins"),
                 new GatewayApi.Sizes(
-                        MAX_BODY_BYTES, settings.integer("gateway.max-document", 2_000_000, 1_000, 10_000_000),
+                        MAX_BODY_BYTES,
+                        settings.integer("gateway.max-document", 2_000_000, 1_000, 10_000_000),
                         PreferenceStore.MAX_LENGTH),
                 settings.flag("gateway.binary", false) ? OptionalInt.of(binaryPort) : OptionalInt.empty());
     }

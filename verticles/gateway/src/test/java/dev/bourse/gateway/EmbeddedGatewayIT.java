@@ -105,10 +105,10 @@ class EmbeddedGatewayIT {
                 .isEqualTo("duplicate-client-order-id");
         marketMicros.addAndGet(TimeUnit.HOURS.toMicros(2));
         await().until(
-                () -> client.signed(ALICE, "GET", "/v1/routing/orders/1", null)
-                        .json()
-                        .getString("status"),
-                equalTo("expired"));
+                        () -> client.signed(ALICE, "GET", "/v1/routing/orders/1", null)
+                                .json()
+                                .getString("status"),
+                        equalTo("expired"));
     }
 
     @Test

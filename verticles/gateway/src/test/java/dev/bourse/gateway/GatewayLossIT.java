@@ -37,7 +37,10 @@ class GatewayLossIT {
                 GatewayProcess other = GatewayProcess.start(second, settings(nodes.port));
                 TestGateway atSecond = TestGateway.clientOf(second, other.port())) {
             String operator = atFirst.operator();
-            await().until(() -> atFirst.call("GET", "/v1/assets", operator, null).status(), equalTo(200));
+            await().until(
+                            () -> atFirst.call("GET", "/v1/assets", operator, null)
+                                    .status(),
+                            equalTo(200));
             atFirst.openMarket(operator);
             String ann = atFirst.user(operator, "ann", "trader");
             atFirst.openAccount(operator, ann);
@@ -92,18 +95,16 @@ class GatewayLossIT {
     private static void assertAlgorithmContinuesExactly(TestGateway gateway, String ann, String bob) {
         Supplier<JsonObject> parent =
                 () -> gateway.call("GET", "/v1/routing/orders/1", ann, null).json();
+        await().until(() ->
+                new BigDecimal(parent.get().getString("filledQuantity", "0")).compareTo(new BigDecimal("0.2")) > 0);
+        await().until(() -> !gateway.call("DELETE", "/v1/routing/orders/1", ann, null)
+                .json()
+                .getBoolean("working", true));
         await().until(
-                () -> new BigDecimal(parent.get().getString("filledQuantity", "0")).compareTo(new BigDecimal("0.2"))
-                        > 0);
-        await().until(
-                () -> !gateway.call("DELETE", "/v1/routing/orders/1", ann, null)
-                        .json()
-                        .getBoolean("working", true));
-        await().until(
-                () -> gateway.call("GET", "/v1/orders/client:offer", bob, null)
-                        .json()
-                        .getString("filledQuantity", ""),
-                equalTo(parent.get().getString("filledQuantity")));
+                        () -> gateway.call("GET", "/v1/orders/client:offer", bob, null)
+                                .json()
+                                .getString("filledQuantity", ""),
+                        equalTo(parent.get().getString("filledQuantity")));
     }
 
     private String[] settings(int exchangePort) {

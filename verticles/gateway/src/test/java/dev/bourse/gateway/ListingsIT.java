@@ -39,7 +39,10 @@ class ListingsIT {
                 first, TestGateway.start(folder.resolve("second"), settings(SeveralGatewaysIT.sharedWith(first))));
         operator = first.operator();
         for (TestGateway gateway : gateways) {
-            await().until(() -> gateway.call("GET", "/v1/assets", operator, null).status(), equalTo(200));
+            await().until(
+                            () -> gateway.call("GET", "/v1/assets", operator, null)
+                                    .status(),
+                            equalTo(200));
         }
         first.openMarket(operator);
     }
@@ -116,10 +119,10 @@ class ListingsIT {
                 .mapToObj(n -> gateways.getFirst().user(operator, "user" + n, "trader"))
                 .toList();
         await().until(
-                () -> gateways.getLast()
-                        .call("GET", "/v1/keys", users.getLast(), null)
-                        .status(),
-                equalTo(200));
+                        () -> gateways.getLast()
+                                .call("GET", "/v1/keys", users.getLast(), null)
+                                .status(),
+                        equalTo(200));
 
         assertThat(atOnce(n -> post(n, "/v1/account", users.get(n), TestGateway.documents())))
                 .extracting(answer -> expect(201, answer).json().getInteger("account"))

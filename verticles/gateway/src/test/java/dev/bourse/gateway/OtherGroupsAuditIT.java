@@ -91,10 +91,10 @@ class OtherGroupsAuditIT {
     @Test
     void changesByCommandsWaitForAGatewayAndCannotPassForOtherCalls() {
         await().until(
-                () -> Objects.requireNonNull(link.send(Request.cmd(Command.XLEN, CommandLog.STREAM))
-                                .await())
-                        .toLong(),
-                equalTo(0L));
+                        () -> Objects.requireNonNull(link.send(Request.cmd(Command.XLEN, CommandLog.STREAM))
+                                        .await())
+                                .toLong(),
+                        equalTo(0L));
 
         List<JsonObject> changes = entries("call=changeConfiguration");
         assertThat(changes)

@@ -232,9 +232,8 @@ class RestoredStoresIT {
                         .containsEntry("detachedUsers", List.of("broker"));
 
                 TestDatabase.run(database, "UPDATE gateway.market SET id = id + 1");
-                await().until(
-                        () -> !gateway.telemetry.health().liveness().values().stream()
-                                .allMatch(Health.Status::up));
+                await().until(() ->
+                        !gateway.telemetry.health().liveness().values().stream().allMatch(Health.Status::up));
             }
         }
     }

@@ -85,8 +85,10 @@ class RiskIT {
         String id = expect(201, place(ann, order("buy", "1.00", "35"))).json().getString("id");
 
         await().until(
-                () -> gateway.call("GET", "/v1/orders/" + id, ann, null).json().getString("status"),
-                equalTo("filled"));
+                        () -> gateway.call("GET", "/v1/orders/" + id, ann, null)
+                                .json()
+                                .getString("status"),
+                        equalTo("filled"));
     }
 
     @Test

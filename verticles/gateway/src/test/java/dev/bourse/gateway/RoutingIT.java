@@ -174,8 +174,8 @@ class RoutingIT {
         gateway.nowNanos.addAndGet(1_000_000_000);
 
         await().until(
-                this::reasons,
-                equalTo(List.of("not-allowed", "account-killed", "account-killed", "account-killed")));
+                        this::reasons,
+                        equalTo(List.of("not-allowed", "account-killed", "account-killed", "account-killed")));
     }
 
     @Test

@@ -251,8 +251,8 @@ class SequencerIT {
     /** Sends an order until its outcome is known, and checks that it was placed. */
     private static void untilAnswered(TestGateway gateway, String token, JsonObject body) {
         Answer answer = await().until(
-                () -> gateway.call("POST", "/v1/order", token, body),
-                next -> next.status() != 503 && next.status() != 504);
+                        () -> gateway.call("POST", "/v1/order", token, body),
+                        next -> next.status() != 503 && next.status() != 504);
         assertThat(answer.status()).as(answer.body().toString()).isIn(200, 201);
     }
 

@@ -141,9 +141,9 @@ class ServicesIT {
             String ann;
             try (TestGateway first = start("first", settings)) {
                 await().until(
-                        () -> first.call("GET", "/v1/assets", (String) null, null)
-                                .status(),
-                        equalTo(200));
+                                () -> first.call("GET", "/v1/assets", (String) null, null)
+                                        .status(),
+                                equalTo(200));
                 ann = market(first);
                 withdraw(first, ann, "rent");
                 await().until(() -> attempts(first, "failed"), equalTo(1L));
@@ -155,9 +155,9 @@ class ServicesIT {
                 List<TestGateway> both = List.of(second, third);
                 for (TestGateway gateway : both) {
                     await().until(
-                            () -> gateway.call("GET", "/v1/assets", (String) null, null)
-                                    .status(),
-                            equalTo(200));
+                                    () -> gateway.call("GET", "/v1/assets", (String) null, null)
+                                            .status(),
+                                    equalTo(200));
                 }
                 both.forEach(gateway -> gateway.nowNanos.addAndGet(TimeUnit.SECONDS.toNanos(30)));
                 await().until(() -> attempts(second, "delivered") + attempts(third, "delivered"), equalTo(1L));

@@ -110,11 +110,12 @@ class UserAlertsIT {
 
         RESULTS.put("ACME 105.00", MET);
 
-        await().pollInterval(Polling.SLOW).until(
-                () -> items(second, ann, "firings").stream()
-                        .map(firing -> firing.getJsonObject("delivery").getString("status"))
-                        .toList(),
-                equalTo(List.of("delivered", "delivered")));
+        await().pollInterval(Polling.SLOW)
+                .until(
+                        () -> items(second, ann, "firings").stream()
+                                .map(firing -> firing.getJsonObject("delivery").getString("status"))
+                                .toList(),
+                        equalTo(List.of("delivered", "delivered")));
         assertThat(items(first, ann, "alerts")).isEmpty();
         assertThat(RECEIVED)
                 .extracting(received -> received.headers().get("webhook-id"))
@@ -144,10 +145,11 @@ class UserAlertsIT {
     void aGatewayKnowsTheAlertsFromBeforeItsStart() {
         String version = first.call("GET", "/v1/alerts", operator, null).json().getString("version");
 
-        await().pollInterval(Polling.SLOW).until(
-                () -> second.call("GET", "/v1/alerts?version=" + version, operator, null)
-                        .json(),
-                equalTo(JsonObject.of("version", version)));
+        await().pollInterval(Polling.SLOW)
+                .until(
+                        () -> second.call("GET", "/v1/alerts?version=" + version, operator, null)
+                                .json(),
+                        equalTo(JsonObject.of("version", version)));
     }
 
     @Test
@@ -251,12 +253,13 @@ class UserAlertsIT {
             expect(503, gateway.call("DELETE", "/v1/alerts/a", user, null));
             database.start();
 
-            await().pollInterval(Polling.SLOW).until(
-                    () -> gateway.call("GET", "/v1/alerts", user, null)
-                            .json()
-                            .getJsonArray("firings", new JsonArray())
-                            .size(),
-                    equalTo(1));
+            await().pollInterval(Polling.SLOW)
+                    .until(
+                            () -> gateway.call("GET", "/v1/alerts", user, null)
+                                    .json()
+                                    .getJsonArray("firings", new JsonArray())
+                                    .size(),
+                            equalTo(1));
             assertThat(items(gateway, user, "alerts")).isEmpty();
         }
     }

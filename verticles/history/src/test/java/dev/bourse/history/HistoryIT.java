@@ -294,9 +294,10 @@ class HistoryIT {
 
         await().pollInterval(Polling.SLOW)
                 .until(() -> query("SELECT number, match FROM trades ORDER BY number"), equalTo(trades));
-        await().pollInterval(Polling.SLOW).until(
-                () -> query("SELECT sequence FROM ticks ORDER BY sequence"),
-                equalTo(List.of("1", "2", "3", "4", "5", "6")));
+        await().pollInterval(Polling.SLOW)
+                .until(
+                        () -> query("SELECT sequence FROM ticks ORDER BY sequence"),
+                        equalTo(List.of("1", "2", "3", "4", "5", "6")));
         assertThat(trades).hasSizeGreaterThan(100);
         String symbol = query("SELECT min(symbol) FROM trades").getFirst();
         JsonObject firstHour = new TradeCandleRequest(symbol, Period.HOUR, 0, 1, 1).json();
@@ -370,8 +371,8 @@ class HistoryIT {
 
     private void awaitTrades(List<Long> outputs) {
         await().until(
-                () -> query("SELECT number FROM trades ORDER BY number"),
-                equalTo(outputs.stream().map(String::valueOf).toList()));
+                        () -> query("SELECT number FROM trades ORDER BY number"),
+                        equalTo(outputs.stream().map(String::valueOf).toList()));
     }
 
     @Test
@@ -391,9 +392,10 @@ class HistoryIT {
 
         HistoryGroup second = start();
 
-        await().pollInterval(Polling.SLOW).until(
-                () -> query("SELECT sequence FROM ticks ORDER BY sequence"),
-                equalTo(List.of("1", "2", "3", "4", "5", "6")));
+        await().pollInterval(Polling.SLOW)
+                .until(
+                        () -> query("SELECT sequence FROM ticks ORDER BY sequence"),
+                        equalTo(List.of("1", "2", "3", "4", "5", "6")));
         second.stop().mapEmpty().await();
     }
 

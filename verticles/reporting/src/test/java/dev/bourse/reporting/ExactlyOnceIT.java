@@ -266,8 +266,8 @@ class ExactlyOnceIT {
             awaitOutput(exchange.size());
 
             await().until(
-                    () -> texts(days),
-                    equalTo(List.of("reporting.executions_20260106", "reporting.executions_20260205")));
+                            () -> texts(days),
+                            equalTo(List.of("reporting.executions_20260106", "reporting.executions_20260205")));
             assertThat(Totals.in(database).await().get("open"))
                     .isEqualTo(exchange.core().view().openOrders());
             String ledger =

@@ -123,10 +123,10 @@ class LiveReportsIT {
         assertThat(settings.faults()).isEmpty();
         GROUP.deploy(SESSIONS.withClock(NODE.node()), settings).mapEmpty().await();
         await().until(
-                () -> get("/v1/reports/live/turnover", token(Role.AUDITOR))
-                        .json()
-                        .getLong("sequence"),
-                equalTo((long) OUTPUTS.size()));
+                        () -> get("/v1/reports/live/turnover", token(Role.AUDITOR))
+                                .json()
+                                .getLong("sequence"),
+                        equalTo((long) OUTPUTS.size()));
     }
 
     @AfterAll
@@ -210,7 +210,8 @@ class LiveReportsIT {
     @Test
     @DisplayName("the process is ready, although its stored reports are not available")
     void withoutTheDatabase() {
-        await().until(() -> NODE.telemetry().health().readiness().values().stream().allMatch(Health.Status::up));
+        await().until(() ->
+                NODE.telemetry().health().readiness().values().stream().allMatch(Health.Status::up));
 
         assertThat(NODE.telemetry().health().readiness()).containsKeys("reporting", ReportingGroup.LIVE);
         assertThat(get("/v1/reports/trades", token(Role.AUDITOR)).json().getString("code"))
@@ -228,15 +229,14 @@ class LiveReportsIT {
         try {
             String auditor = token(Role.AUDITOR);
             await().until(
-                    () -> get(restored, "/v1/reports/live/turnover", auditor)
-                            .json()
-                            .getLong("sequence"),
-                    equalTo((long) OUTPUTS.size()));
+                            () -> get(restored, "/v1/reports/live/turnover", auditor)
+                                    .json()
+                                    .getLong("sequence"),
+                            equalTo((long) OUTPUTS.size()));
             assertThat(get(restored, "/v1/reports/trades", auditor).json().getString("code"))
                     .isEqualTo("not-configured");
-            await().until(
-                    () -> NODE.telemetry().health().readiness().values().stream()
-                            .allMatch(Health.Status::up));
+            await().until(() ->
+                    NODE.telemetry().health().readiness().values().stream().allMatch(Health.Status::up));
         } finally {
             restored.stop().await();
         }

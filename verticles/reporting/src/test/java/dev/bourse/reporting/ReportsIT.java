@@ -103,15 +103,17 @@ class ReportsIT {
         assertThat(settings.faults()).isEmpty();
         GROUP.deploy(SESSIONS.withClock(NODE.node()), settings).mapEmpty().await();
         await().until(
-                () -> get("trades", token(Role.AUDITOR)).json().getLong("sequence", 0L),
-                equalTo(MARKET.exchange.size()));
+                        () -> get("trades", token(Role.AUDITOR)).json().getLong("sequence", 0L),
+                        equalTo(MARKET.exchange.size()));
         awaitLive(GROUP);
     }
 
     private static void awaitLive(ReportingGroup group) {
         await().until(
-                () -> get(group, "live/turnover", token(Role.AUDITOR)).json().getLong("sequence"),
-                equalTo(MARKET.exchange.size()));
+                        () -> get(group, "live/turnover", token(Role.AUDITOR))
+                                .json()
+                                .getLong("sequence"),
+                        equalTo(MARKET.exchange.size()));
     }
 
     private static Settings settings() {

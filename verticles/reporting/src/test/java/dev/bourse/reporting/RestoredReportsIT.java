@@ -143,8 +143,8 @@ class RestoredReportsIT {
             try (Running running = new Running(exchange.trade(20).snapshot(), 0, limit)) {
                 running.awaitAll();
                 await().until(
-                        () -> texts("SELECT time - " + done + " < 86400000000 FROM reporting.position"),
-                        equalTo(List.of("true")));
+                                () -> texts("SELECT time - " + done + " < 86400000000 FROM reporting.position"),
+                                equalTo(List.of("true")));
             }
         }
         assertThat(texts(counts))
@@ -303,10 +303,10 @@ class RestoredReportsIT {
 
         void awaitAll() {
             await().until(
-                    () -> texts("SELECT output || ' ' || timelines FROM reporting.position")
-                                    .getFirst()
-                            + failure(),
-                    equalTo(exchange.size() + " " + exchange.timelines().text()));
+                            () -> texts("SELECT output || ' ' || timelines FROM reporting.position")
+                                            .getFirst()
+                                    + failure(),
+                            equalTo(exchange.size() + " " + exchange.timelines().text()));
         }
 
         @Override

@@ -99,8 +99,8 @@ class BackendsOnDemandIT {
         List<String> traded = closes("/v1/marketdata/candles?symbol=BTCUSDT&resolution=60&limit=" + minutes);
         assertThat(traded).hasSize(minutes);
         await().until(
-                () -> closes("/v1/analysis/candles?symbol=BTCUSDT&period=1m&limit=" + traded.size()),
-                equalTo(traded));
+                        () -> closes("/v1/analysis/candles?symbol=BTCUSDT&period=1m&limit=" + traded.size()),
+                        equalTo(traded));
         assertThat(read("/v1/reports/trades").getString("detail")).startsWith("A sandbox keeps no records");
 
         sandbox.reset().await();
@@ -122,19 +122,22 @@ class BackendsOnDemandIT {
                                 .getString("price"))
                         .multiply(new BigDecimal("0.98")));
         // A slow start of the analysis is answered with a request to try again.
-        await().pollInterval(Polling.SLOW).until(
-                () -> String.valueOf(call("PUT", "/v1/alerts/low", alice, alert).getString("id")),
-                equalTo("low"));
+        await().pollInterval(Polling.SLOW)
+                .until(
+                        () -> String.valueOf(
+                                call("PUT", "/v1/alerts/low", alice, alert).getString("id")),
+                        equalTo("low"));
         sandbox.save("waiting").await();
 
         call("POST", "/v1/sandbox/jump", sandbox.token(), "{'symbol':'BTCUSDT','percent':-5}");
         sandbox.market().step(Duration.ofSeconds(5)).await();
 
-        await().pollInterval(Polling.SLOW).until(
-                () -> call("GET", "/v1/alerts", alice, "")
-                        .getJsonArray("firings")
-                        .size(),
-                equalTo(1));
+        await().pollInterval(Polling.SLOW)
+                .until(
+                        () -> call("GET", "/v1/alerts", alice, "")
+                                .getJsonArray("firings")
+                                .size(),
+                        equalTo(1));
         sandbox.restore("waiting").await();
         assertThat(call("GET", "/v1/alerts", alice, "").getJsonArray("alerts")).hasSize(1);
     }

@@ -2,11 +2,11 @@ package dev.bourse.simulator;
 
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.CoreView;
-import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.core.PlannedMarket;
 import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.RejectedDecoder;

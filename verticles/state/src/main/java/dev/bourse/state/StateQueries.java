@@ -129,8 +129,7 @@ final class StateQueries {
         return names.stream()
                 .map(name -> BarInput.named(String.valueOf(name))
                         .orElseThrow(() -> new Rejection(
-                                400,
-                                "an input must be a name such as rsi_14_5m or bars_20_5m, but is '" + name + "'")))
+                                400, "an input must be a name such as rsi_14_5m or bars_20_5m, but is '" + name + "'")))
                 .distinct()
                 .toList();
     }

@@ -43,12 +43,13 @@ class StateLossIT {
             new StateGroup().deploy(node, Settings.of(Map.of())).await();
 
             await().until(
-                    () -> node.telemetry()
-                            .health()
-                            .readiness()
-                            .getOrDefault("state", Health.Status.up("there is no such check")),
-                    equalTo(Health.Status.down(
-                            "the states of partitions [3] are wrong, because ticks were lost with all of their copies")));
+                            () -> node.telemetry()
+                                    .health()
+                                    .readiness()
+                                    .getOrDefault("state", Health.Status.up("there is no such check")),
+                            equalTo(
+                                    Health.Status.down(
+                                            "the states of partitions [3] are wrong, because ticks were lost with all of their copies")));
             assertThat(alone.telemetry().scrape()).contains("bourse_batches_lost_total{stage=\"ticks\"");
         }
     }

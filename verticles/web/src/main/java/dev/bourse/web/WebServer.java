@@ -112,9 +112,7 @@ public final class WebServer extends VerticleBase {
                 new SortedRowsCache(market, options.sortInterval().toMillis());
         this.charts = new Charts(market, options.chartInterval().toMillis());
         this.warmUps = new FairPool(
-                "charts",
-                FairPool.Shares.inParts(MAX_WARM_UPS, 1),
-                FairPool.Shares.inParts(MAX_CHARTS, 1));
+                "charts", FairPool.Shares.inParts(MAX_WARM_UPS, 1), FairPool.Shares.inParts(MAX_CHARTS, 1));
         BrowserClients.Timing timing = new BrowserClients.Timing(
                 options.frameInterval().toMillis(),
                 HEARTBEAT_MILLIS,
@@ -305,11 +303,7 @@ public final class WebServer extends VerticleBase {
                 warmUps,
                 Party.of("charts"),
                 () -> new BarLookup(vertx, owners, history, upstreams.simulation())
-                        .before(
-                                chart.instrument(),
-                                chart.period(),
-                                Chart.BARS + Indicator.WARM_UP_BARS,
-                                BarLookup.NOW)
+                        .before(chart.instrument(), chart.period(), Chart.BARS + Indicator.WARM_UP_BARS, BarLookup.NOW)
                         .map(BarLookup.Found::all));
     }
 

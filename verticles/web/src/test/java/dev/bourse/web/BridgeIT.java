@@ -178,8 +178,7 @@ class BridgeIT {
                 .isEqualTo("sort must be one of symbol, last, change, volume, time, but is 'luck'");
         browser.request("jump", new JsonObject(), "c");
         JsonObject refusal = browser.reply("c");
-        assertThat(refusal.getString("message"))
-                .isEqualTo("op must be one of view, acknowledge, but is 'jump'");
+        assertThat(refusal.getString("message")).isEqualTo("op must be one of view, acknowledge, but is 'jump'");
         assertThat(refusal.getInteger("failureCode")).isEqualTo(400);
         JsonObject chart = JsonObject.of("id", 1, "symbol", "S00001", "period", "often");
         browser.request("view", JsonObject.of("charts", JsonArray.of(chart, chart)), "d");

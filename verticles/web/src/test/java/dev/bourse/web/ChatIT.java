@@ -40,16 +40,17 @@ class ChatIT {
                 TestNode victim = cluster.start("web")) {
             first.deploy(victim.node(), Settings.of(Map.of("web.port", "0"))).await();
             second.deploy(survivor.node(), Settings.of(Map.of("web.port", "0"))).await();
-            await().until(() -> survivor.node().hazelcast().getPartitionService().isClusterSafe());
+            await().until(() ->
+                    survivor.node().hazelcast().getPartitionService().isClusterSafe());
             String version = call(second, "bob", "GET", "", "").getString("version");
             String room =
                     "/" + call(first, "ann", "POST", "", "{\"name\":\"Rates\"}").getString("id");
             call(first, "ann", "PUT", room + "/members/bob", "");
             await().until(
-                    () -> call(second, "bob", "GET", "?version=" + version, "")
-                            .getJsonArray("rooms")
-                            .size(),
-                    equalTo(2));
+                            () -> call(second, "bob", "GET", "?version=" + version, "")
+                                    .getJsonArray("rooms")
+                                    .size(),
+                            equalTo(2));
             for (int number = 3; number <= 12; number++) {
                 assertThat(send(first, room, number)).isEqualTo(number);
             }
@@ -110,8 +111,8 @@ class ChatIT {
         String token = user.equals(UNVERIFIED) ? gateway.unverified(user) : gateway.token(user, Role.TRADER, user);
         HttpRequest request = request(web, token, method, path, body);
         HttpResponse<String> response = await().until(
-                () -> http.send(request, HttpResponse.BodyHandlers.ofString()),
-                answer -> answer.statusCode() != 503 && answer.statusCode() != 429);
+                        () -> http.send(request, HttpResponse.BodyHandlers.ofString()),
+                        answer -> answer.statusCode() != 503 && answer.statusCode() != 429);
         return new JsonObject(response.body());
     }
 

@@ -44,7 +44,9 @@ public final class ItchMessage {
         return type < LENGTHS.length ? LENGTHS[type] : 0;
     }
 
-    /** Moves to the message whose length prefix is at this offset. Its type and length need only {@link #HEAD_BYTES}. */
+    /**
+     * Moves to the message whose length prefix is at this offset. Its type and length need only {@link #HEAD_BYTES}.
+     */
     public ItchMessage wrap(byte[] buffer, int from) {
         this.bytes = buffer;
         this.at = from + PREFIX_BYTES;

@@ -91,7 +91,6 @@ public final class JsonValue {
     }
 
     private IllegalArgumentException expected(String allowed) {
-        return new IllegalArgumentException(
-                "%s must be %s, but is '%.60s'".formatted(name, allowed, text()));
+        return new IllegalArgumentException("%s must be %s, but is '%.60s'".formatted(name, allowed, text()));
     }
 }

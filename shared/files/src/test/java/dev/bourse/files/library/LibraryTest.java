@@ -111,8 +111,8 @@ final class LibraryTest {
 
     /** Loads the classes of this module again, and hides the libraries from them. */
     private static final class SmallInstallation extends ClassLoader {
-        private static final List<String> HIDDEN = List.of(
-                "org/duckdb/", "org/apache/arrow/", "org/apache/commons/", "com/github/luben/", "org/tukaani/");
+        private static final List<String> HIDDEN =
+                List.of("org/duckdb/", "org/apache/arrow/", "org/apache/commons/", "com/github/luben/", "org/tukaani/");
 
         SmallInstallation() {
             super(LibraryTest.class.getClassLoader());

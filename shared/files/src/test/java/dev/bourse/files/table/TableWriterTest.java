@@ -135,7 +135,11 @@ final class TableWriterTest {
         try (TableWriter table = TableFormat.ARROW.create(folder, "t", columns)) {
             for (int row = 0; row < 5_000; row++) {
                 long count = row % 3 == 0 ? TableWriter.ABSENT : row;
-                table.text("Zürich " + row).integer(count).integer(row).decimal(-row, 2).endRow();
+                table.text("Zürich " + row)
+                        .integer(count)
+                        .integer(row)
+                        .decimal(-row, 2)
+                        .endRow();
                 expected.add(Arrays.asList("Zürich " + row, row % 3 == 0 ? null : row, row, BigDecimal.valueOf(-row, 2))
                         .toString());
             }

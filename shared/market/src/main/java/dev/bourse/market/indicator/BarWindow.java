@@ -19,8 +19,7 @@ public record BarWindow(int count, BarSize size) implements BarInput {
     /** @throws IllegalArgumentException if the count is not allowed */
     public BarWindow {
         if (count < 1 || count > MAX_BARS) {
-            throw new IllegalArgumentException(
-                    "a window must have 1 to " + MAX_BARS + " bars, but has " + count);
+            throw new IllegalArgumentException("a window must have 1 to " + MAX_BARS + " bars, but has " + count);
         }
     }
 

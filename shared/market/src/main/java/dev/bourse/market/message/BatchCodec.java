@@ -55,8 +55,7 @@ public final class BatchCodec {
                 case TICKS -> decodeTicks(in, header, size);
                 case STATES -> decodeStates(in, header, size, version);
                 case SIGNALS -> decodeSignals(in, header, size, version);
-                default ->
-                    throw new IllegalArgumentException("the batch kind must be 1, 2 or 3, but is " + kind);
+                default -> throw new IllegalArgumentException("the batch kind must be 1, 2 or 3, but is " + kind);
             };
         } catch (BufferUnderflowException truncated) {
             throw new IllegalArgumentException("a batch of " + size + " is cut short", truncated);

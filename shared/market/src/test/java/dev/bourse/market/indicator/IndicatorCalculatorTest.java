@@ -129,8 +129,7 @@ class IndicatorCalculatorTest {
     @ParameterizedTest
     @ValueSource(strings = {"", "rsx", "rsi:", "rsi:0", "rsi:1.5", "rsi:1001", "rsi:14:2", "bollinger:20:NaN"})
     void anInvalidIndicatorIsRejectedWithWhatIsAllowed(String text) {
-        assertThatThrownBy(() -> Indicator.parse(text))
-                .hasMessageContainingAll("'" + text + "'", "must");
+        assertThatThrownBy(() -> Indicator.parse(text)).hasMessageContainingAll("'" + text + "'", "must");
     }
 
     private static void assertSettled(String column, IntFunction<Num> expected) {

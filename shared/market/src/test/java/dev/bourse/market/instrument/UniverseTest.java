@@ -42,8 +42,7 @@ class UniverseTest {
     @DisplayName("a symbol with other characters is rejected")
     @ValueSource(strings = {"", "A ", "A,B", "A\"B", "A\n", "äpfel"})
     void rejectsSymbols(String symbol) {
-        assertThatThrownBy(() -> instrument(1, symbol))
-                .hasMessageContainingAll("symbol must", "'" + symbol + "'");
+        assertThatThrownBy(() -> instrument(1, symbol)).hasMessageContainingAll("symbol must", "'" + symbol + "'");
     }
 
     @Test

@@ -116,7 +116,8 @@ public final class ApiGenerator {
     public static void main(String[] arguments) throws IOException {
         Map<?, ?> contract =
                 new Yaml(new SafeConstructor(new LoaderOptions())).load(Files.readString(Path.of(arguments[0])));
-        String source = new ApiGenerator(new Schema(contract).child("components").children("schemas")).source();
+        String source =
+                new ApiGenerator(new Schema(contract).child("components").children("schemas")).source();
         Path target = Path.of(arguments[1]);
         Files.createDirectories(target.getParent());
         Files.writeString(target, source);
@@ -125,7 +126,8 @@ public final class ApiGenerator {
     private String source() {
         schemas.forEach((name, schema) -> type(name, schema));
         StringBuilder source = new StringBuilder(HEAD);
-        documents.forEach((name, fields) -> source.append('\n').append(document(name, fields).indent(4)));
+        documents.forEach((name, fields) ->
+                source.append('\n').append(document(name, fields).indent(4)));
         return source.append("}\n").toString();
     }
 

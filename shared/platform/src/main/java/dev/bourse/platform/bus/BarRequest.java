@@ -7,8 +7,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
- * A request to the history for bars that the analysis does not have. The answer has the field {@code bars} in the
- * form of {@link BarJson}, oldest first.
+ * A request to the history for bars that the analysis does not have. The answer has the field {@code bars} in the form
+ * of {@link BarJson}, oldest first.
  *
  * @param symbol the instrument
  * @param period the length of a bar

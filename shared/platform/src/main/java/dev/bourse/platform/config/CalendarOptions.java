@@ -34,8 +34,7 @@ public record CalendarOptions(TradingCalendar calendar) {
         if (entry.value() instanceof String text) {
             return of(text, Path.of(file.name()), faults);
         }
-        faults.accept(
-                "calendar must be text: the name of a calendar, a file, or | and the lines of a file");
+        faults.accept("calendar must be text: the name of a calendar, a file, or | and the lines of a file");
         return TradingCalendar.of(TradingCalendar.CONTINUOUS);
     }
 

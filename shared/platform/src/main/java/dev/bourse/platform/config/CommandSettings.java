@@ -36,7 +36,8 @@ public final class CommandSettings implements IModelTransformer {
     public static void requireValid(Settings settings) {
         // Not a field, so that commands without a warning need not initialise logging.
         settings.warnings()
-                .forEach(warning -> LoggerFactory.getLogger(CommandSettings.class).warn("{}", warning));
+                .forEach(warning ->
+                        LoggerFactory.getLogger(CommandSettings.class).warn("{}", warning));
         StartFailure.unlessEmpty(settings.faults().stream()
                 .filter(fault -> fault.startsWith("--") || !fault.contains(" is not known"))
                 .toList());

@@ -24,8 +24,7 @@ public record LayoutOptions(StateLayout layout) {
             return new StateLayout(words.stream().map(Integer::valueOf).toList()).lookbacks();
         } catch (IllegalArgumentException notAllowed) {
             settings.fault(
-                    "state.lookbacks",
-                    "must be up to 8 ascending numbers from 2 to 10000, but is '" + words + "'");
+                    "state.lookbacks", "must be up to 8 ascending numbers from 2 to 10000, but is '" + words + "'");
             return List.of(DEFAULT_LOOKBACK);
         }
     }

@@ -310,8 +310,7 @@ public final class Settings {
 
     private void reject(String key, String text, String allowed) {
         String source = sources.find(key).map(SettingSources.Given::source).orElse("default");
-        faults.add(
-                key + ": must be " + allowed + ", but is '" + SecretMask.value(key, text) + "' (" + source + ")");
+        faults.add(key + ": must be " + allowed + ", but is '" + SecretMask.value(key, text) + "' (" + source + ")");
     }
 
     private static <T extends Comparable<T>> T within(T value, T min, T max) {

@@ -56,7 +56,10 @@ public final class ExplanationDocument {
     }
 
     private Api.SignalExplanation document(String verdict) {
-        return new Api.SignalExplanation().verdict(verdict).published(result(published)).states(states);
+        return new Api.SignalExplanation()
+                .verdict(verdict)
+                .published(result(published))
+                .states(states);
     }
 
     private static Api.EngineResult result(Signal signal) {
@@ -68,7 +71,10 @@ public final class ExplanationDocument {
             }
             inputs.add(json);
         }
-        return new Api.EngineResult().signal(SignalDocument.of(signal)).inputs(inputs).bytes(HexFormat.of().formatHex(bytes(signal)));
+        return new Api.EngineResult()
+                .signal(SignalDocument.of(signal))
+                .inputs(inputs)
+                .bytes(HexFormat.of().formatHex(bytes(signal)));
     }
 
     /** The encoded signal, without the header of its batch. */

@@ -25,7 +25,8 @@ public final class Pages {
             String name, int total, long after, long limit, IntFunction<ApiDocument> entry) {
         long end = Math.min(total, after + limit);
         JsonArray entries = new JsonArray();
-        LongStream.range(after, end).forEach(position -> entries.add(entry.apply((int) position).json()));
+        LongStream.range(after, end)
+                .forEach(position -> entries.add(entry.apply((int) position).json()));
         JsonObject page = new JsonObject().put("total", total).put(name, entries);
         return end < total ? page.put("next", String.valueOf(end)) : page;
     }

@@ -102,7 +102,9 @@ public final class CommandLines {
         ArgSpec argument = fault.getArgSpec();
         if (argument != null && fault.getValue() != null && argument.auxiliaryTypes()[0].isEnum()) {
             return name(argument) + " must be one of "
-                    + String.join(", ", argument.completionCandidates()).toLowerCase(Locale.ROOT).replace('_', '-')
+                    + String.join(", ", argument.completionCandidates())
+                            .toLowerCase(Locale.ROOT)
+                            .replace('_', '-')
                     + ", but is '" + fault.getValue() + "'";
         }
         return String.valueOf(fault.getMessage());

@@ -32,8 +32,7 @@ public record LogLevels(Level all, Map<String, Level> single) {
             @Nullable Level level = equals < 1 ? null : Level.toLevel(pair.substring(equals + 1), null);
             if (level == null) {
                 settings.fault(
-                        "log.levels",
-                        "must be logger=level, such as dev.bourse.state=DEBUG, but is '" + pair + "'");
+                        "log.levels", "must be logger=level, such as dev.bourse.state=DEBUG, but is '" + pair + "'");
             } else {
                 levels.put(pair.substring(0, equals), level);
             }

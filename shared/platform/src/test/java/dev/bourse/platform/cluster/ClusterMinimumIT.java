@@ -67,12 +67,11 @@ class ClusterMinimumIT {
 
             second.kill();
             // The protection detects the loss slightly later than the membership does.
-            await().until(
-                    () -> !first.node()
-                            .hazelcast()
-                            .getSplitBrainProtectionService()
-                            .getSplitBrainProtection(ClusterNames.QUORUM)
-                            .hasMinimumSize());
+            await().until(() -> !first.node()
+                    .hazelcast()
+                    .getSplitBrainProtectionService()
+                    .getSplitBrainProtection(ClusterNames.QUORUM)
+                    .hasMinimumSize());
 
             Future<?> refused = log.append(7, 1, List.of(entry(2)), Optional.empty());
             assertThat(Assertions.catchThrowable(() -> refused.await()))
@@ -116,7 +115,13 @@ class ClusterMinimumIT {
                 config.replace("<network>", "<lite-member enabled=\"true\"/>\n  <network>"));
         try (TestNode first = cluster.start("data");
                 TestNode web = cluster.with("cluster.config", lite.toString()).start("web")) {
-            await().until(() -> first.node().hazelcast().getCluster().getMembers().size(), equalTo(2));
+            await().until(
+                            () -> first.node()
+                                    .hazelcast()
+                                    .getCluster()
+                                    .getMembers()
+                                    .size(),
+                            equalTo(2));
             first.awaitReadiness("cluster", Health.Status.down("suspended: only 1 members visible, 2 required"));
             assertThat(web.node().hazelcast().getCluster().getLocalMember().isLiteMember())
                     .isTrue();

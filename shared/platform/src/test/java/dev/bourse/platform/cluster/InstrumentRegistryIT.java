@@ -84,8 +84,9 @@ class InstrumentRegistryIT {
             assertThat(registry.universe().instruments())
                     .containsExactly(draft("B", 1).withId(1));
             await().until(
-                    () -> List.copyOf(second.node().instruments().universe().instruments()),
-                    equalTo(List.of(draft("B", 1).withId(1))));
+                            () -> List.copyOf(
+                                    second.node().instruments().universe().instruments()),
+                            equalTo(List.of(draft("B", 1).withId(1))));
             assertThat(registry.add(draft("A", 1)).await().id()).isEqualTo(3);
         }
     }

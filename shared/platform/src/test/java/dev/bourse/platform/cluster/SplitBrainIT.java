@@ -108,8 +108,8 @@ class SplitBrainIT {
         joined();
         split();
         await().until(
-                () -> nodes.stream().map(node -> held(List.of(node))).toList(),
-                equalTo(List.of(PARTITIONS, PARTITIONS)));
+                        () -> nodes.stream().map(node -> held(List.of(node))).toList(),
+                        equalTo(List.of(PARTITIONS, PARTITIONS)));
         long before = last;
         write(nodes.get(0), 3);
         List<List<Long>> one = written(term, last);
@@ -118,9 +118,8 @@ class SplitBrainIT {
 
         heal();
         List<List<Long>> other = written(term, last);
-        await().until(
-                () -> data(nodes.get(0)).equals(data(nodes.get(1)))
-                        && List.of(one, other).contains(data(nodes.get(0))));
+        await().until(() -> data(nodes.get(0)).equals(data(nodes.get(1)))
+                && List.of(one, other).contains(data(nodes.get(0))));
         // Each partition has one epoch, and all earlier owners have stopped.
         await().until(() -> {
             Map<String, Long> all = new TreeMap<>();
@@ -134,7 +133,8 @@ class SplitBrainIT {
 
     private void joined() {
         await().until(() -> nodes.stream().allMatch(node -> members(node) == nodes.size()));
-        await().until(() -> nodes.getFirst().node().hazelcast().getPartitionService().isClusterSafe());
+        await().until(() ->
+                nodes.getFirst().node().hazelcast().getPartitionService().isClusterSafe());
         await().until(() -> held(nodes), equalTo(PARTITIONS));
     }
 

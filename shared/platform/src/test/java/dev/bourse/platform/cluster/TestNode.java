@@ -131,8 +131,9 @@ public final class TestNode implements AutoCloseable {
         int partitions = nodes[0].node().partitions().count();
         for (TestNode each : nodes) {
             await().until(
-                    () -> each.node().ownership().held(group).keySet(),
-                    equalTo(OwnershipPlan.of(partitions, each.id(), ids, Set.of()).acquire()));
+                            () -> each.node().ownership().held(group).keySet(),
+                            equalTo(OwnershipPlan.of(partitions, each.id(), ids, Set.of())
+                                    .acquire()));
         }
     }
 
@@ -143,8 +144,8 @@ public final class TestNode implements AutoCloseable {
     /** Waits for a status of a check. It follows the members and the partitions with a delay. */
     void awaitReadiness(String check, Health.Status expected) {
         await().until(
-                () -> telemetry.health().readiness().getOrDefault(check, Health.Status.down("absent")),
-                equalTo(expected));
+                        () -> telemetry.health().readiness().getOrDefault(check, Health.Status.down("absent")),
+                        equalTo(expected));
     }
 
     Membership membership() {

@@ -47,13 +47,18 @@ class VertxClusterIT {
             first.unregister().await();
             await().until(() -> ask(living), equalTo("late"));
             await().until(
-                    () -> asking.node()
-                            .hazelcast()
-                            .getMultiMap("__vertx.subs")
-                            .get(ADDRESS)
-                            .size(),
-                    equalTo(1));
-            await().until(() -> asking.node().hazelcast().getMap("__vertx.nodeInfo").size(), equalTo(2));
+                            () -> asking.node()
+                                    .hazelcast()
+                                    .getMultiMap("__vertx.subs")
+                                    .get(ADDRESS)
+                                    .size(),
+                            equalTo(1));
+            await().until(
+                            () -> asking.node()
+                                    .hazelcast()
+                                    .getMap("__vertx.nodeInfo")
+                                    .size(),
+                            equalTo(2));
         }
     }
 

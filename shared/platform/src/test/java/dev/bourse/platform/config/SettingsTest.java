@@ -91,8 +91,7 @@ class SettingsTest {
                         "a.wait: must be a time from 0ms to 2m with its unit (ms, s, m, h, d),"
                                 + " but is '5' (--a.wait)",
                         "a.colour: must be one of dark-red, blue, but is 'green' (--a.colour)",
-                        "a.address: must be host:port with a port from 0 to 65535,"
-                                + " but is 'nowhere' (--a.address)",
+                        "a.address: must be host:port with a port from 0 to 65535," + " but is 'nowhere' (--a.address)",
                         "a.flag: must be true or false, but is 'yes' (--a.flag)",
                         "a.file: must be a file that exists and can be read, but is '" + folder.resolve("absent")
                                 + "' (--a.file)",

@@ -23,7 +23,9 @@ import picocli.CommandLine.Option;
 /** Measures the parts of a restart: replay of a journal, snapshot, restore, and hash of the state. */
 @Command(name = "restart", description = "Replay of a journal, and snapshots.")
 final class CoreRestartBench implements Callable<Integer> {
-    /** Commands are generated and replayed in batches of this size, because the whole journal would not fit into memory. */
+    /**
+     * Commands are generated and replayed in batches of this size, because the whole journal would not fit into memory.
+     */
     private static final int PART = 10_000;
 
     @Option(names = "--commands", paramLabel = "N", description = "Commands in the journal.")

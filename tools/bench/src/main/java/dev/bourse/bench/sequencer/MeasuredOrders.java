@@ -68,7 +68,9 @@ final class MeasuredOrders {
         long step = setUpStep++ - 1;
         if (step < 0) {
             // At full speed, one second has as many client order ids as 15 have at the peak of a market.
-            return writer.lengthOf(writer.setCapacities(correlationId).idsPerSecond(IDS_PER_SECOND).idSeconds(1));
+            return writer.lengthOf(writer.setCapacities(correlationId)
+                    .idsPerSecond(IDS_PER_SECOND)
+                    .idSeconds(1));
         }
         if (step <= instruments) {
             return writer.addAsset(correlationId, (int) step + 1, 0, step == 0 ? "USD" : "S" + step);
@@ -77,9 +79,10 @@ final class MeasuredOrders {
         if (step < 2L * instruments) {
             int instrument = (int) (step / 2) + 1;
             return step % 2 == 0
-                    ? writer.lengthOf(writer.instrument(correlationId, instrument, instrument + 1, USD, "S" + instrument)
-                            .makerFeeBps(5)
-                            .takerFeeBps(10))
+                    ? writer.lengthOf(
+                            writer.instrument(correlationId, instrument, instrument + 1, USD, "S" + instrument)
+                                    .makerFeeBps(5)
+                                    .takerFeeBps(10))
                     : writer.changePhase(correlationId, instrument, Phase.CONTINUOUS);
         }
         step -= 2L * instruments;

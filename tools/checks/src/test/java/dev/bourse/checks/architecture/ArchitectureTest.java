@@ -282,7 +282,11 @@ class ArchitectureTest {
             }
         };
 
-        SlicesRuleDefinition.slices().assignedFrom(byFile).should().beFreeOfCycles().check(CLASSES);
+        SlicesRuleDefinition.slices()
+                .assignedFrom(byFile)
+                .should()
+                .beFreeOfCycles()
+                .check(CLASSES);
     }
 
     @Test

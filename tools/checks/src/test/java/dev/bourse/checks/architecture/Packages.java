@@ -133,7 +133,8 @@ final class Packages {
             "gateway.backoffice.webhooks");
 
     /** The names of the dialects, which are also their packages. All of these are wiring. */
-    static final List<String> DIALECTS = Dialects.ALL.stream().map(Dialect::name).toList();
+    static final List<String> DIALECTS =
+            Dialects.ALL.stream().map(Dialect::name).toList();
 
     /** Wiring types in core packages, each with its reason. */
     static final Set<String> WIRING_IN_CORE = Set.of(

@@ -85,7 +85,8 @@ class ProtocolDocumentTest {
             return type.equals("char") ? 1 : Integer.parseInt(type.replaceAll("\\D", "")) / Byte.SIZE;
         }
         Element defined = children(children(schema, "types").getFirst(), "*").stream()
-                .filter(each -> each.getAttribute("name").equals(type) && !each.getTagName().equals("validValue"))
+                .filter(each -> each.getAttribute("name").equals(type)
+                        && !each.getTagName().equals("validValue"))
                 .findFirst()
                 .orElseThrow();
         return length(schema, defined);
@@ -93,10 +94,14 @@ class ProtocolDocumentTest {
 
     private static int length(Element schema, Element type) {
         return switch (type.getTagName()) {
-            case "type" -> length(schema, type.getAttribute("primitiveType"))
-                    * (type.hasAttribute("length") ? Integer.parseInt(type.getAttribute("length")) : 1);
+            case "type" ->
+                length(schema, type.getAttribute("primitiveType"))
+                        * (type.hasAttribute("length") ? Integer.parseInt(type.getAttribute("length")) : 1);
             case "ref" -> length(schema, type.getAttribute("type"));
-            case "composite" -> children(type, "*").stream().mapToInt(part -> length(schema, part)).sum();
+            case "composite" ->
+                children(type, "*").stream()
+                        .mapToInt(part -> length(schema, part))
+                        .sum();
             default -> length(schema, type.getAttribute("encodingType"));
         };
     }

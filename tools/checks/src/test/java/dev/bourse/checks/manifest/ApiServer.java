@@ -65,7 +65,8 @@ final class ApiServer implements AutoCloseable {
                         + " --token-auth-file=tokens --authorization-mode=RBAC --service-cluster-ip-range=10.0.0.0/24"
                         + " --service-account-issuer=test --service-account-key-file=key"
                         + " --service-account-signing-key-file=key");
-        await().pollInterval(Polling.SLOW).until(() -> kubectl("get", "--raw=/readyz").text(), equalTo("ok"));
+        await().pollInterval(Polling.SLOW)
+                .until(() -> kubectl("get", "--raw=/readyz").text(), equalTo("ok"));
     }
 
     int port() {

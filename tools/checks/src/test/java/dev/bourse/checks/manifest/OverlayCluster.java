@@ -225,7 +225,9 @@ final class OverlayCluster implements AutoCloseable {
             Program.Result answer = http.isEmpty()
                     ? Program.run("bash", "-c", ": < /dev/tcp/" + pod.address() + "/" + pod.port(port))
                     : Program.run("curl", "-sS", "--noproxy", "*", "--fail-with-body", "-m", "5", url);
-            assertThat(answer.code()).as("%s answers %s", pod.name(), answer.text()).isZero();
+            assertThat(answer.code())
+                    .as("%s answers %s", pod.name(), answer.text())
+                    .isZero();
         });
     }
 

@@ -27,7 +27,8 @@ final class TreeFindings {
     static List<String> invertedPhrases(String name, String text) {
         List<String> lines = text.lines().toList();
         return IntStream.range(0, lines.size())
-                .filter(index -> INVERTED_PHRASE.matcher(lines.get(index).strip()).find())
+                .filter(index ->
+                        INVERTED_PHRASE.matcher(lines.get(index).strip()).find())
                 .mapToObj(index -> name + ":" + (index + 1) + " should say 'must be' or 'expected'")
                 .toList();
     }

@@ -177,9 +177,8 @@ final class TradingOptions {
                 new URLClassLoader(new URL[] {jar.toUri().toURL()}, TradingStrategy.class.getClassLoader());
         return ServiceLoader.load(TradingStrategy.class, loader)
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "--strategy must be a jar with META-INF/services/" + TradingStrategy.class.getName()
-                                + ", but is '" + jar + "'"));
+                .orElseThrow(() -> new IllegalArgumentException("--strategy must be a jar with META-INF/services/"
+                        + TradingStrategy.class.getName() + ", but is '" + jar + "'"));
     }
 
     static Duration duration(String option, String text) {

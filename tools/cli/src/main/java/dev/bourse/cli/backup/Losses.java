@@ -149,7 +149,8 @@ final class Losses {
     private static void add(ResultSet row, LossLists lists) throws SQLException {
         Change change = new Change(row.getLong(1), row.getLong(2), row.getInt(3));
         long id = row.getLong(5);
-        PricedQuantity deal = new PricedQuantity(row.getInt(6), row.getBoolean(7), row.getLong(8), row.getLong(9), row.getLong(14));
+        PricedQuantity deal =
+                new PricedQuantity(row.getInt(6), row.getBoolean(7), row.getLong(8), row.getLong(9), row.getLong(14));
         switch (row.getString(4)) {
             case "order" -> lists.order(change, id, deal);
             case "cancel" -> lists.cancel(change, id, deal);

@@ -2,8 +2,8 @@ package dev.bourse.cli.backup;
 
 import dev.bourse.cli.backup.LossLists.Change;
 import dev.bourse.cli.backup.LossLists.PricedQuantity;
-import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.message.MessageText;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
@@ -103,7 +103,8 @@ final class LostOutputs implements OutputListener, OutputConsumer, ExchangeState
 
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
-        PricedQuantity deal = new PricedQuantity(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
+        PricedQuantity deal = new PricedQuantity(
+                event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
         lists.order(change(event.accountId()), event.orderId(), deal);
     }
 
@@ -119,19 +120,22 @@ final class LostOutputs implements OutputListener, OutputConsumer, ExchangeState
 
     @Override
     public void onOrderCancelled(OrderCancelledDecoder event) {
-        PricedQuantity deal = new PricedQuantity(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
+        PricedQuantity deal = new PricedQuantity(
+                event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
         lists.cancel(change(event.accountId()), event.orderId(), deal);
     }
 
     @Override
     public void onExecuted(ExecutedDecoder event) {
-        PricedQuantity deal = new PricedQuantity(event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
+        PricedQuantity deal = new PricedQuantity(
+                event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
         lists.execution(change(event.accountId()), event.matchId(), deal, event.value(), event.fee());
     }
 
     @Override
     public void onAllocated(AllocatedDecoder event) {
-        PricedQuantity deal = new PricedQuantity(event.instrumentId(), event.side() == Side.BUY, event.quantity(), 0, sequence);
+        PricedQuantity deal =
+                new PricedQuantity(event.instrumentId(), event.side() == Side.BUY, event.quantity(), 0, sequence);
         lists.execution(change(event.accountId()), event.allocationId(), deal, event.value(), event.fee());
     }
 

@@ -121,8 +121,8 @@ final class StrategyOrders {
         for (String field : body.keySet()) {
             if (!allowed.contains(field)) {
                 throw Problem.of(
-                        ErrorCode.UNKNOWN_FIELD, "The field " + field + " is unknown, expected one of "
-                                + String.join(", ", allowed));
+                        ErrorCode.UNKNOWN_FIELD,
+                        "The field " + field + " is unknown, expected one of " + String.join(", ", allowed));
             }
         }
         body.replaceAll((field, value) -> value instanceof Number number ? new BigDecimal(number.toString()) : value);

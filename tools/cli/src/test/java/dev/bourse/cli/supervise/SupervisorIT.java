@@ -159,7 +159,12 @@ class SupervisorIT {
 
         private void awaitMore(String part, int times) {
             Awaitility.await(times + " lines with '" + part + "'")
-                    .until(this::all, lines -> lines.stream().filter(line -> line.contains(part)).count() >= times);
+                    .until(
+                            this::all,
+                            lines -> lines.stream()
+                                            .filter(line -> line.contains(part))
+                                            .count()
+                                    >= times);
             seen = all().size();
         }
 

@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param findings the most telling one first
  * @param baseline what later runs are compared with, if this one had no faults
  */
-public record TrialResult(Trial trial, Duration took, Evidence evidence, List<CrashFinding> findings, Baseline baseline) {
+public record TrialResult(
+        Trial trial, Duration took, Evidence evidence, List<CrashFinding> findings, Baseline baseline) {
     public boolean failed() {
         return !findings.isEmpty();
     }

@@ -52,9 +52,10 @@ class SandboxApplicationIT {
     @Test
     void everyPartOfTheSandboxRunsWithoutThem() throws Exception {
         Path errors = folder.resolve("errors");
-        Process sandbox = ChildProcess.withoutLog(
-                bourse("sandbox", "--port=0", "--paused", "--json", "--until-eof").redirectError(errors.toFile()));
-        try (HttpClient http = HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+        Process sandbox = ChildProcess.withoutLog(bourse("sandbox", "--port=0", "--paused", "--json", "--until-eof")
+                .redirectError(errors.toFile()));
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
             String line = sandbox.inputReader(StandardCharsets.UTF_8).readLine();
             assertThat(line).as(Files.readString(errors)).isNotNull();
             JsonObject ready = new JsonObject(line);

@@ -97,11 +97,7 @@ public final class ScriptedRun {
     }
 
     ScriptedRun hearsOfAFill(String id) {
-        transcript.add(new Reported(
-                tick(),
-                SOCKET,
-                new StreamReport("TRADE", id, "", "10", "99"),
-                Handling.DELIVERED));
+        transcript.add(new Reported(tick(), SOCKET, new StreamReport("TRADE", id, "", "10", "99"), Handling.DELIVERED));
         return this;
     }
 

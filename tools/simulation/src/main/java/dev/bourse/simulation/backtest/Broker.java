@@ -103,9 +103,8 @@ public final class Broker {
     public int instrumentId(String symbol) {
         Integer id = ids.get(symbol);
         if (id == null) {
-            throw new IllegalArgumentException(
-                    "symbol must be one of the market's symbols, such as "
-                            + ids.keySet().stream().sorted().limit(5).toList() + ", but is '" + symbol + "'");
+            throw new IllegalArgumentException("symbol must be one of the market's symbols, such as "
+                    + ids.keySet().stream().sorted().limit(5).toList() + ", but is '" + symbol + "'");
         }
         return id;
     }
@@ -296,7 +295,8 @@ public final class Broker {
         routes.apply(sent.instrumentId()).execute(() -> {
             boolean early = now() / MICROS < terms.from();
             switch (sent.command()) {
-                case Place(OwnOrder order) when account.isBankrupt() -> orders.refuse(order, RejectReason.ACCOUNT_CLOSED);
+                case Place(OwnOrder order)
+                when account.isBankrupt() -> orders.refuse(order, RejectReason.ACCOUNT_CLOSED);
                 case Place(OwnOrder order) when early -> orders.end(order, Event.REJECTED, "before-the-start");
                 case Place(OwnOrder order) -> orders.arrive(order);
                 case Target target -> {

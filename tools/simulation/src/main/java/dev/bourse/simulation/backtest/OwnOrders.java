@@ -334,7 +334,8 @@ final class OwnOrders extends OutputObserver {
         } else if (order.isInCore()) {
             replaceInCore(order, price, quantity, stopPrice, further);
         } else if (order.refusal(price, quantity, stopPrice, further).isPresent()) {
-            BrokenRule broken = order.refusal(price, quantity, stopPrice, further).orElseThrow();
+            BrokenRule broken =
+                    order.refusal(price, quantity, stopPrice, further).orElseThrow();
             refuseChange(order, broken.reason(), Optional.of(broken));
         } else {
             order.terms = order.terms.with(further);

@@ -29,8 +29,8 @@ record KlineInterval(String word, ZoneOffset zone) {
 
     static KlineInterval of(String word, String timeZone) {
         if (!WORDS.contains(word)) {
-            throw BinanceError.of(-1120, "Invalid interval.").because(
-                    "interval must be one of " + String.join(", ", WORDS));
+            throw BinanceError.of(-1120, "Invalid interval.")
+                    .because("interval must be one of " + String.join(", ", WORDS));
         }
         Matcher parts = ZONE.matcher(timeZone);
         if (parts.matches()) {

@@ -72,8 +72,7 @@ public final class AccountOperations {
     /** The fees in one symbol. */
     public Action commission(BinanceRequest request) {
         ListedInstrument instrument = request.instrument(venue);
-        return read(
-                request, account -> CommissionDocuments.ofSymbol(instrument, venue.fees(account, instrument)));
+        return read(request, account -> CommissionDocuments.ofSymbol(instrument, venue.fees(account, instrument)));
     }
 
     /** The fees in one symbol or in all, in the form of Binance's wallet. */
@@ -181,7 +180,8 @@ public final class AccountOperations {
     }
 
     private Future<OrderLeg> existing(BinanceRequest request, Account account, OrderLookup lookup) {
-        return directory.find(request.trader(), account, lookup)
+        return directory
+                .find(request.trader(), account, lookup)
                 .map(found -> found.orElseThrow(() -> BinanceError.of(-2013, "Order does not exist.")));
     }
 

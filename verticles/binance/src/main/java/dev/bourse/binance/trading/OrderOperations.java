@@ -187,7 +187,8 @@ public final class OrderOperations {
                     BinanceError.of(-1145, "Invalid cancelRestrictions"),
                     "ONLY_PARTIALLY_FILLED");
         }
-        return () -> directory.find(request.trader(), account, lookup)
+        return () -> directory
+                .find(request.trader(), account, lookup)
                 .compose(found -> {
                     OrderLeg leg = found.filter(cancellable).orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ORDER));
                     if (needsFill && leg.filled() == 0) {

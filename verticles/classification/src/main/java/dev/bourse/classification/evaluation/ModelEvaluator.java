@@ -52,9 +52,8 @@ public final class ModelEvaluator implements BatchEngine {
                 .distinct()
                 .toList();
         if (!restingClass().isEmpty() && !classes().contains(restingClass())) {
-            throw new IllegalArgumentException(
-                    "the property 'resting' must be one of " + String.join(", ", classes()) + ", but is '"
-                            + restingClass() + "'");
+            throw new IllegalArgumentException("the property 'resting' must be one of " + String.join(", ", classes())
+                    + ", but is '" + restingClass() + "'");
         }
         model.properties().forEach((property, text) -> {
             if (property.startsWith(REASON)) {
@@ -73,9 +72,8 @@ public final class ModelEvaluator implements BatchEngine {
                     reason + "belongs to no class, expected one of " + String.join(", ", classes()));
         }
         if (template.length() > SignalReason.MAX_TEMPLATE) {
-            throw new IllegalArgumentException(
-                    reason + "must have at most " + SignalReason.MAX_TEMPLATE + " characters, but has "
-                            + template.length());
+            throw new IllegalArgumentException(reason + "must have at most " + SignalReason.MAX_TEMPLATE
+                    + " characters, but has " + template.length());
         }
         List<String> named = IntStream.range(0, inputs.size())
                 .filter(input -> !inputs.get(input).isWindow())

@@ -42,8 +42,8 @@ class OnnxFormatTest {
         Path file = LinearModel.write(folder.resolve("trend.onnx"), WEIGHTS, Map.of());
         assertThatThrownBy(() -> new OnnxFormat().open(file))
                 .isInstanceOf(IllegalArgumentException.class)
-                .hasMessage("the property 'classes' is missing, expected two or more names with commas between"
-                        + " them");
+                .hasMessage(
+                        "the property 'classes' is missing, expected two or more names with commas between" + " them");
     }
 
     @Test

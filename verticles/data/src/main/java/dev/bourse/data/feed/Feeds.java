@@ -41,8 +41,7 @@ public final class Feeds {
             Feed feed = known.get(venueOf(name).orElse(name));
             if (feed == null) {
                 settings.fault(
-                        SETTING,
-                        "must be one of " + known.keySet() + " or the path of a file, but is '" + name + "'");
+                        SETTING, "must be one of " + known.keySet() + " or the path of a file, but is '" + name + "'");
             } else if (real && feed.name().equals(DEFAULT)) {
                 settings.fault(
                         SETTING,

@@ -73,11 +73,7 @@ final class VenueFeed implements Feed {
                     Feeds.SETTING,
                     "must name 1 to %s symbols with + between them, such as %s:%s, but is '%s:%s'"
                             .formatted(
-                                    MAX_MARKETS,
-                                    name(),
-                                    venue.profile().example(),
-                                    name(),
-                                    String.join("+", symbols)));
+                                    MAX_MARKETS, name(), venue.profile().example(), name(), String.join("+", symbols)));
         }
     }
 

@@ -177,10 +177,11 @@ final class ExchangeFeedTest {
 
         await().until(() -> List.copyOf(run.ticks()), equalTo(SESSION.ticks()));
         await().until(
-                () -> run.onContext(() -> Future.succeededFuture(run.feed().position(0)))
-                        .await()
-                        .mark("output"),
-                equalTo((long) SESSION.outputs().size()));
+                        () -> run.onContext(
+                                        () -> Future.succeededFuture(run.feed().position(0)))
+                                .await()
+                                .mark("output"),
+                        equalTo((long) SESSION.outputs().size()));
     }
 
     @Test
@@ -260,10 +261,11 @@ final class ExchangeFeedTest {
         acquire(Optional.empty(), all());
 
         await().until(
-                () -> run.onContext(() -> Future.succeededFuture(run.feed().position(0)))
-                        .await()
-                        .mark("output"),
-                equalTo((long) SESSION.outputs().size()));
+                        () -> run.onContext(
+                                        () -> Future.succeededFuture(run.feed().position(0)))
+                                .await()
+                                .mark("output"),
+                        equalTo((long) SESSION.outputs().size()));
         assertThat(run.ticks()).isEqualTo(SESSION.ticks());
     }
 
@@ -273,10 +275,11 @@ final class ExchangeFeedTest {
         acquire(Optional.empty(), all());
         await().until(() -> run.feed().report().ticks() == SESSION.ticks().size());
         await().until(
-                () -> run.onContext(() -> Future.succeededFuture(run.feed().position(0)))
-                        .await()
-                        .mark("output"),
-                equalTo((long) SESSION.outputs().size()));
+                        () -> run.onContext(
+                                        () -> Future.succeededFuture(run.feed().position(0)))
+                                .await()
+                                .mark("output"),
+                        equalTo((long) SESSION.outputs().size()));
 
         assertThat(run.ticks()).isEmpty();
     }

@@ -148,8 +148,7 @@ final class HostileVendorsIT {
 
     @Test
     void anHttpBodyAboveTheLimitIsNotReadToItsEnd() throws Exception {
-        int port = run.http(
-                new HttpFeed.Limits(64, 65_536, Duration.ofSeconds(15), Duration.ofSeconds(2)), Map.of());
+        int port = run.http(new HttpFeed.Limits(64, 65_536, Duration.ofSeconds(15), Duration.ofSeconds(2)), Map.of());
         String head = "POST /v1/ticks HTTP/1.1\r\nHost: localhost\r\n";
         try (Client declared = Client.of(port)) {
             declared.send(head + "Content-Length: " + HUGE + "\r\n\r\n");
@@ -238,8 +237,7 @@ final class HostileVendorsIT {
 
     @Test
     void strangersWithAllHttpConnectionsKeepNoVendorOut() throws Exception {
-        int port = run.http(
-                new HttpFeed.Limits(4, 1 << 20, Duration.ofMinutes(10), Duration.ofSeconds(2)), Map.of());
+        int port = run.http(new HttpFeed.Limits(4, 1 << 20, Duration.ofMinutes(10), Duration.ofSeconds(2)), Map.of());
         try (Strangers clients = new Strangers(port)) {
             clients.open(8, "");
             assertThat(post(port, "{\"timestamp\":1000,\"symbol\":\"ABC\",\"price\":1.5,\"size\":10}\n")

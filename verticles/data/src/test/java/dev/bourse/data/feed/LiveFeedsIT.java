@@ -207,8 +207,7 @@ final class LiveFeedsIT {
 
     @Test
     void anHttpBodyAboveTheLimitIsRejected() throws Exception {
-        int port = run.http(
-                new HttpFeed.Limits(64, 1_024, Duration.ofSeconds(15), Duration.ofSeconds(2)), Map.of());
+        int port = run.http(new HttpFeed.Limits(64, 1_024, Duration.ofSeconds(15), Duration.ofSeconds(2)), Map.of());
         String line = "{\"timestamp\":1000,\"symbol\":\"ABC\",\"price\":1.5,\"size\":10}\n";
 
         assertThat(post(port, line.repeat(100)).statusCode()).isEqualTo(413);
@@ -241,8 +240,7 @@ final class LiveFeedsIT {
 
     @Test
     void anHttpClientThatIsTooSlowIsDisconnected() throws Exception {
-        int port = run.http(
-                new HttpFeed.Limits(64, 1 << 20, Duration.ofMillis(200), Duration.ofSeconds(2)), Map.of());
+        int port = run.http(new HttpFeed.Limits(64, 1 << 20, Duration.ofMillis(200), Duration.ofSeconds(2)), Map.of());
         try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
             OutputStream output = socket.getOutputStream();
             output.write("POST /v1/ti".getBytes(StandardCharsets.US_ASCII));

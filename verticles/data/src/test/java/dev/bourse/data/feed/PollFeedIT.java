@@ -69,8 +69,10 @@ final class PollFeedIT {
         run.start(
                 new PollFeed(new PollFeed.Limits(1_024, Duration.ofSeconds(1), Duration.ofMillis(20))),
                 Map.of(
-                        "data.poll.url", "http://127.0.0.1:" + vendor.actualPort() + "/ticks",
-                        "data.poll.interval", "10ms"),
+                        "data.poll.url",
+                        "http://127.0.0.1:" + vendor.actualPort() + "/ticks",
+                        "data.poll.interval",
+                        "10ms"),
                 false);
         await().until(() -> unchanged.get() > 0);
         await().until(ended::get, equalTo(2));

@@ -174,8 +174,7 @@ public final class MarketSubscriptions {
         String symbol = fields.getString(Symbol.FIELD);
         return market.instrument(symbol)
                 .orElseThrow(() -> new MarketRequestException(
-                        MDReqRejReason.UNKNOWN_SYMBOL,
-                        "Symbol(55) must be in the SecurityList, but is " + symbol))
+                        MDReqRejReason.UNKNOWN_SYMBOL, "Symbol(55) must be in the SecurityList, but is " + symbol))
                 .definition();
     }
 

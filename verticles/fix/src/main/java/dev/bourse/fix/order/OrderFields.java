@@ -558,8 +558,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             time = TimeInForce.GFA;
         }
         if (time.value() >= TimeInForce.OPG.value() && client.model().version() < 3) {
-            throw invalid(
-                    "TimeInForce", OrderCodes.TIME_IN_FORCE, "no auction value until the exchange has version 3");
+            throw invalid("TimeInForce", OrderCodes.TIME_IN_FORCE, "no auction value until the exchange has version 3");
         }
         return time;
     }

@@ -277,9 +277,7 @@ public final class OrderMessages {
         }
         if (later || client.model().version() < 3) {
             throw fields.invalid(
-                    "Side",
-                    OrderCodes.SIDE,
-                    "absent " + (later ? "with CancelAfter" : "before version 3"));
+                    "Side", OrderCodes.SIDE, "absent " + (later ? "with CancelAfter" : "before version 3"));
         }
         return switch (fields.text(OrderCodes.SIDE)) {
             case "1" -> Sides.BUY;

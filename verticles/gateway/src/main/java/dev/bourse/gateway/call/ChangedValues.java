@@ -71,7 +71,10 @@ final class ChangedValues {
 
     private Optional<JsonObject> transfer(String id) {
         return id.matches("\\d{1,18}")
-                ? exchange.model().transfers().find(Long.parseLong(id)).map(found -> Documents.transfer(found).json())
+                ? exchange.model()
+                        .transfers()
+                        .find(Long.parseLong(id))
+                        .map(found -> Documents.transfer(found).json())
                 : Optional.empty();
     }
 
@@ -87,7 +90,9 @@ final class ChangedValues {
                 // A higher number means that the sessions have ended.
                 .put("sessionGeneration", user.credentials().generation());
         user.claim().map(AccountClaim::account).ifPresent(account -> json.put("account", account));
-        user.membership().ifPresent(member -> json.put("membership", FirmDocuments.membership(member).json()));
+        user.membership()
+                .ifPresent(member ->
+                        json.put("membership", FirmDocuments.membership(member).json()));
         return json;
     }
 

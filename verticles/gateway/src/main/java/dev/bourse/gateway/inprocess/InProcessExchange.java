@@ -81,7 +81,9 @@ public final class InProcessExchange implements Exchange, Outputs {
     /** Continues the work that did not fit into the budget of earlier commands, until the next command takes over. */
     private void runSlices() {
         while (driver.view().hasBacklog() && thread.getQueue().isEmpty() && !thread.isShutdown()) {
-            log.answer(driver.commandNumber() + 1, () -> driver.send(driver.writer().tick(0)));
+            log.answer(
+                    driver.commandNumber() + 1,
+                    () -> driver.send(driver.writer().tick(0)));
         }
     }
 

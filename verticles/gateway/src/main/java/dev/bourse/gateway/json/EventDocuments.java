@@ -18,9 +18,8 @@ public final class EventDocuments {
         Api.AccountEvent json =
                 ofOrder == null ? alone(Objects.requireNonNull(ofBalances)) : OrderDocuments.event(ofOrder);
         if (ofBalances != null) {
-            json.balances(ofBalances.balances().stream()
-                            .map(EventDocuments::balance)
-                            .toList());
+            json.balances(
+                    ofBalances.balances().stream().map(EventDocuments::balance).toList());
         }
         return json;
     }

@@ -41,7 +41,10 @@ public final class FirmDocuments {
         Api.FirmMember json = new Api.FirmMember().firm(member.firm()).role(member.role());
         return member.accounts().isEmpty()
                 ? json
-                : json.accounts(member.accounts().stream().sorted().map(Integer::longValue).toList());
+                : json.accounts(member.accounts().stream()
+                        .sorted()
+                        .map(Integer::longValue)
+                        .toList());
     }
 
     static List<Api.Unallocated> unallocated(Account account, ReadModel model) {

@@ -110,9 +110,8 @@ public final class OrderDocuments {
     public static Api.OrderPreview preview(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
         return CommandOutcome.of(answer, 0)
                 .problem(instrument, order.isBuy())
-                .map(problem -> new Api.OrderPreview()
-                        .accepted(false)
-                        .problem(new Api.Problem(Responses.document(problem))))
+                .map(problem ->
+                        new Api.OrderPreview().accepted(false).problem(new Api.Problem(Responses.document(problem))))
                 .orElseGet(() -> wouldAccept(instrument, order.isBuy(), answer));
     }
 
@@ -235,7 +234,9 @@ public final class OrderDocuments {
                 .revision(amendment.revision())
                 .reason(amendment.reason())
                 .before(TradeDocuments.terms(event.before(), instrument, event.tick()));
-        return amendment.cancels() ? json : json.with(TradeDocuments.terms(amendment.terms(), instrument, event.tick()));
+        return amendment.cancels()
+                ? json
+                : json.with(TradeDocuments.terms(amendment.terms(), instrument, event.tick()));
     }
 
     private static Api.AccountEvent replaced(Api.AccountEvent json, AccountEvent.Replaced replaced) {

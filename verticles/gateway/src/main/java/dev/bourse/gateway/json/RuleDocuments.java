@@ -59,11 +59,11 @@ public final class RuleDocuments {
         Api.Rules json = new Api.Rules()
                 .symbol(instrument.symbol())
                 .limits(limits(
-                                instrument,
-                                rules.maxOrderQuantity(),
-                                rules.maxOrderValue(),
-                                rules.maxPosition(),
-                                rules.maxDayVolume()))
+                        instrument,
+                        rules.maxOrderQuantity(),
+                        rules.maxOrderValue(),
+                        rules.maxPosition(),
+                        rules.maxDayVolume()))
                 .bounds(bounds(instrument, instrument.bounds()))
                 .durations(durations(instrument.durations()))
                 .fees(fees(instrument.fees()));
@@ -88,19 +88,19 @@ public final class RuleDocuments {
         AccountLimitsSetDecoder set = answer.lastOf(AccountLimitsSetDecoder::new);
         return new Api.AccountLimitsChanged()
                 .before(limits(
-                                set.oldMaxOpenOrders(),
-                                set.oldMaxOrdersPerSecond(),
-                                set.oldMaxOrderQuantity(),
-                                set.oldMaxOrderValue(),
-                                set.oldMaxPosition(),
-                                set.oldMaxDayVolume()))
+                        set.oldMaxOpenOrders(),
+                        set.oldMaxOrdersPerSecond(),
+                        set.oldMaxOrderQuantity(),
+                        set.oldMaxOrderValue(),
+                        set.oldMaxPosition(),
+                        set.oldMaxDayVolume()))
                 .after(limits(
-                                set.maxOpenOrders(),
-                                set.maxOrdersPerSecond(),
-                                set.maxOrderQuantity(),
-                                set.maxOrderValue(),
-                                set.maxPosition(),
-                                set.maxDayVolume()));
+                        set.maxOpenOrders(),
+                        set.maxOrdersPerSecond(),
+                        set.maxOrderQuantity(),
+                        set.maxOrderValue(),
+                        set.maxPosition(),
+                        set.maxDayVolume()));
     }
 
     /** The limits in an instrument, as the exchange has set them. */
@@ -109,17 +109,17 @@ public final class RuleDocuments {
         return new Api.LimitsChanged()
                 .symbol(instrument.symbol())
                 .before(limits(
-                                instrument,
-                                set.oldMaxOrderQuantity(),
-                                set.oldMaxOrderValue(),
-                                set.oldMaxPosition(),
-                                set.oldMaxDayVolume()))
+                        instrument,
+                        set.oldMaxOrderQuantity(),
+                        set.oldMaxOrderValue(),
+                        set.oldMaxPosition(),
+                        set.oldMaxDayVolume()))
                 .after(limits(
-                                instrument,
-                                set.maxOrderQuantity(),
-                                set.maxOrderValue(),
-                                set.maxPosition(),
-                                set.maxDayVolume()));
+                        instrument,
+                        set.maxOrderQuantity(),
+                        set.maxOrderValue(),
+                        set.maxPosition(),
+                        set.maxDayVolume()));
     }
 
     /** The bounds that the exchange has set. */
@@ -189,8 +189,7 @@ public final class RuleDocuments {
     private static Api.FeeSchedule feeSchedule(FeeSchedule fees, String source, ReadModel model) {
         Api.FeeSchedule json = new Api.FeeSchedule().with(fees(fees)).source(source);
         model.asset(fees.minimumAssetId())
-                .ifPresent(asset ->
-                        json.minimumFee(asset.text(fees.minimum())).minimumAsset(asset.symbol()));
+                .ifPresent(asset -> json.minimumFee(asset.text(fees.minimum())).minimumAsset(asset.symbol()));
         return json;
     }
 
@@ -217,7 +216,9 @@ public final class RuleDocuments {
         BreakerStatus breaker = model.circuitBreaker();
         List<Api.IndexMember> members = new ArrayList<>();
         breaker.weights()
-                .forEach((id, weight) -> members.add(new Api.IndexMember().symbol(model.instrument(id).orElseThrow().symbol()).weight(weight)));
+                .forEach((id, weight) -> members.add(new Api.IndexMember()
+                        .symbol(model.instrument(id).orElseThrow().symbol())
+                        .weight(weight)));
         IndexState index = breaker.index();
         return new Api.CircuitBreaker()
                 .rules(breakerRules(breaker.rules()))

@@ -65,8 +65,7 @@ final class Uploads {
     private void mountPreference(Router router, HttpMethod method, Call call, int maxLength) {
         router.route(method, PREFERENCE).handler(context -> receive(context, authorize(call, context), preferences));
         // A character takes up to three bytes.
-        router.route(method, PREFERENCE)
-                .handler(BodyHandler.create(false).setBodyLimit(3 * maxLength + OTHER_BYTES));
+        router.route(method, PREFERENCE).handler(BodyHandler.create(false).setBodyLimit(3 * maxLength + OTHER_BYTES));
     }
 
     private Principal authorize(Call call, RoutingContext context) {

@@ -228,8 +228,7 @@ final class OrderCalls {
                                 .sequence(answer.lastOutput())));
     }
 
-    private static void throwIfRejected(
-            CommandOutcome outcome, ListedInstrument instrument, boolean buy) {
+    private static void throwIfRejected(CommandOutcome outcome, ListedInstrument instrument, boolean buy) {
         outcome.problem(instrument, buy).ifPresent(problem -> {
             throw problem;
         });

@@ -89,9 +89,8 @@ final class ReadCalls {
                 found.add(OrderDocuments.order(order));
             }
         }
-        Api.Orders page = new Api.Orders()
-                .orders(found)
-                .sequence(exchange.model().applied());
+        Api.Orders page =
+                new Api.Orders().orders(found).sequence(exchange.model().applied());
         return Reply.ok(orders.hasNext() ? page.next(String.valueOf(last)) : page);
     }
 

@@ -139,7 +139,8 @@ class ReadModelTest {
     private void open() {
         core.send(writer.addAsset(1, USD, 2, "USD"));
         core.send(writer.addAsset(2, ACME, 0, "ACME"));
-        core.send(writer.lengthOf(writer.instrument(3, 7, ACME, USD, "ACME").makerFeeBps(10).takerFeeBps(20)));
+        core.send(writer.lengthOf(
+                writer.instrument(3, 7, ACME, USD, "ACME").makerFeeBps(10).takerFeeBps(20)));
         core.send(writer.changePhase(4, 7, Phase.CONTINUOUS));
         for (int account = 1; account <= ACCOUNTS; account++) {
             core.send(writer.openAccount(5, account));

@@ -84,7 +84,12 @@ class TradeCandlesTest {
     void aCandleThatStartsInTheRangeHasAllItsTradesAndAnExactTurnover() throws IOException {
         assertThat(find(Period.HOUR, 0, NOON + 1, 10))
                 .containsExactly(
-                        new Candle(LAST_WEEK, Prices.of(HUGE), HUGE, BigInteger.valueOf(HUGE).pow(2), 1),
+                        new Candle(
+                                LAST_WEEK,
+                                Prices.of(HUGE),
+                                HUGE,
+                                BigInteger.valueOf(HUGE).pow(2),
+                                1),
                         new Candle(NOON, new Prices(101, 105, 99, 99), 6, BigInteger.valueOf(608), 3));
     }
 

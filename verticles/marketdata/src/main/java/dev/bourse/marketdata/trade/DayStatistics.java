@@ -71,7 +71,8 @@ public final class DayStatistics {
     public void amend(AmendedTrade amended, Function<Day, Optional<Prices>> exact) {
         Candle sums = amended.sumsAfter(today.build());
         today.set(sums);
-        Prices before = new Prices(sums.prices().open(), sums.prices().high(), sums.prices().low(), last);
+        Prices before = new Prices(
+                sums.prices().open(), sums.prices().high(), sums.prices().low(), last);
         setRange(sums.trades() == 0 ? Prices.of(0) : exact.apply(copy()).orElse(amended.pricesAfter(before)));
     }
 

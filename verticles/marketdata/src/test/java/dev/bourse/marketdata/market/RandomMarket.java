@@ -1,9 +1,9 @@
 package dev.bourse.marketdata.market;
 
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.order.TickDivisor;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;

@@ -299,17 +299,12 @@ public final class Front extends VerticleBase {
                     } else if (passesUntouched(request, backend, format)) {
                         connectors
                                 .proxy()
-                                .forward(
-                                        routing,
-                                        backend.name(),
-                                        new Origin("http://" + Backends.HOST + ":" + port));
+                                .forward(routing, backend.name(), new Origin("http://" + Backends.HOST + ":" + port));
                     } else if (!request.canUpgradeToWebSocket()) {
                         new RestRelay(routing, format, connectors.calls(), port).start(trader);
                     } else if (trader.outage().isPositive()) {
                         RestRelay.refuse(
-                                request.resume().response(),
-                                format.restError(VenueError.UNAVAILABLE),
-                                trader.outage());
+                                request.resume().response(), format.restError(VenueError.UNAVAILABLE), trader.outage());
                     } else {
                         return present.during(upgrade(
                                 routing,
@@ -334,7 +329,9 @@ public final class Front extends VerticleBase {
     }
 
     private Backend backendOf(WireFormat format, String path) {
-        return format.equals(bourse) ? Backend.ofPath(path) : new Backend(format.rest().api());
+        return format.equals(bourse)
+                ? Backend.ofPath(path)
+                : new Backend(format.rest().api());
     }
 
     /** The page must show the real state while a program gets faults, and an upload is not trading. */
@@ -403,7 +400,8 @@ public final class Front extends VerticleBase {
                     client.pause().exceptionHandler(broken -> client.close());
                     attached.future()
                             .compose(present -> present.port(backend)
-                                    .compose(behind -> connector.connect(behind, Backends.HOST)
+                                    .compose(behind -> connector
+                                            .connect(behind, Backends.HOST)
                                             .onSuccess(socket -> join(backend, client, socket, present))))
                             .onFailure(absent -> client.close());
                 }))

@@ -18,8 +18,8 @@ public record MarketPace(boolean paused, BigDecimal speed) {
     public MarketPace {
         if (speed.compareTo(SLOWEST) < 0 || speed.compareTo(FASTEST) > 0) {
             throw Problem.of(
-                            ErrorCode.INVALID_FIELD, "speed must be from " + SLOWEST + " to " + FASTEST + ", but is "
-                                    + speed)
+                            ErrorCode.INVALID_FIELD,
+                            "speed must be from " + SLOWEST + " to " + FASTEST + ", but is " + speed)
                     .field("speed");
         }
     }

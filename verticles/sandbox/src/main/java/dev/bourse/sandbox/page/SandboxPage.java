@@ -87,9 +87,8 @@ public final class SandboxPage {
         Map<String, String> all = new HashMap<>(SETTINGS);
         all.putAll(ofMarket);
         Settings settings = Settings.of(all);
-        Future<?> deployed = vertx.eventBus()
-                .consumer(BarRequest.ADDRESS, bars::answer)
-                .completion();
+        Future<?> deployed =
+                vertx.eventBus().consumer(BarRequest.ADDRESS, bars::answer).completion();
         for (Group group : groups) {
             deployed = deployed.compose(before -> group.deploy(node, settings));
         }

@@ -145,7 +145,8 @@ class BinanceMarketIT {
                 // A gap only shows in the next message.
                 await().untilAsserted(() -> {
                     buy();
-                    assertThat(sandbox.front().transcript("alice").await().fired()).hasSameSizeAs(faults);
+                    assertThat(sandbox.front().transcript("alice").await().fired())
+                            .hasSameSizeAs(faults);
                 });
                 sandbox.market().step(Duration.ofSeconds(20)).await();
                 buy();

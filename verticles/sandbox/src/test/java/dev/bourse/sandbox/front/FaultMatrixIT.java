@@ -68,8 +68,7 @@ class FaultMatrixIT {
         boolean byRest = protocol.endsWith("-rest");
         program = PROGRAMS.computeIfAbsent(protocol, _ -> switch (protocol) {
             case "fix" -> new FaultedFixProgram(sandbox, trader);
-            case "bourse-rest", "bourse-socket" ->
-                new FaultedJsonProgram.OfBourse(vertx, sandbox, trader, byRest);
+            case "bourse-rest", "bourse-socket" -> new FaultedJsonProgram.OfBourse(vertx, sandbox, trader, byRest);
             default -> new FaultedJsonProgram.OfBinance(vertx, sandbox, trader, byRest);
         });
     }
@@ -357,16 +356,12 @@ class FaultMatrixIT {
     }
 
     private String word(String binance, String bourse, String fix) {
-        return protocol.equals("fix")
-                ? fix
-                : program instanceof FaultedJsonProgram.OfBinance ? binance : bourse;
+        return protocol.equals("fix") ? fix : program instanceof FaultedJsonProgram.OfBinance ? binance : bourse;
     }
 
     private void script(String items) {
         await(sandbox.front()
-                .inject(
-                        protocol,
-                        FaultScript.read(new JsonArray("[" + items.replace('\'', '"') + "]").getList())));
+                .inject(protocol, FaultScript.read(new JsonArray("[" + items.replace('\'', '"') + "]").getList())));
     }
 
     private Transcript transcript() {

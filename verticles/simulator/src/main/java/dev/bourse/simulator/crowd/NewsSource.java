@@ -52,7 +52,12 @@ final class NewsSource extends ActorQueue.Actor {
     private double secondThought;
 
     private NewsSource(
-            String subject, Wording wording, List<StockCrowd> stocks, Economy economy, SeededRandom random, double perHour) {
+            String subject,
+            Wording wording,
+            List<StockCrowd> stocks,
+            Economy economy,
+            SeededRandom random,
+            double perHour) {
         this.subject = subject;
         this.wording = wording;
         this.stocks = stocks;

@@ -52,7 +52,13 @@ final class Takers {
     private double average;
     private double usualSquare = 0.6;
 
-    Takers(CrowdStock stock, CrowdMix mix, CrowdVenue venue, StockValue valuation, MarketMakers makers, SeededRandom random) {
+    Takers(
+            CrowdStock stock,
+            CrowdMix mix,
+            CrowdVenue venue,
+            StockValue valuation,
+            MarketMakers makers,
+            SeededRandom random) {
         this.stock = stock;
         this.venue = venue;
         this.valuation = valuation;

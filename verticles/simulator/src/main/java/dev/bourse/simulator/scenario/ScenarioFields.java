@@ -66,9 +66,8 @@ public final class ScenarioFields {
     public void refuseOthers() {
         fields.keySet().stream()
                 .filter(name -> !asked.contains(name))
-                .forEach(
-                        name -> fault(name, "the field " + shown(name) + " is not allowed here, expected one of "
-                                + asked));
+                .forEach(name ->
+                        fault(name, "the field " + shown(name) + " is not allowed here, expected one of " + asked));
     }
 
     /**

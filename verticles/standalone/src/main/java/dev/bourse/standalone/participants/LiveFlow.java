@@ -151,7 +151,8 @@ final class LiveFlow {
             retry = Math.min(2 * retry, MAX_RETRY_MICROS);
             if (!Thread.currentThread().isInterrupted()) {
                 failures++;
-                failureReason = Objects.requireNonNullElse(failure.getMessage(), failure.toString()) + ". They try again";
+                failureReason =
+                        Objects.requireNonNullElse(failure.getMessage(), failure.toString()) + ". They try again";
                 LOG.warn("the simulated participants begin anew in {} ms: {}", pause / 1_000, failure.toString());
                 LOG.debug("cause of the new beginning", failure);
             }

@@ -46,8 +46,9 @@ public record ParticipantsOptions(
             List.of(SEED, STOCKS, SCENARIO)
                     .forEach(key -> settings.refuse(key, "because a recording is played in place of the crowd"));
             if (!CalendarOptions.from(settings).calendar().name().equals(TradingCalendar.CONTINUOUS)) {
-                settings.fault("calendar", "must be continuous with a recording, because the recording has its own"
-                        + " hours");
+                settings.fault(
+                        "calendar",
+                        "must be continuous with a recording, because the recording has its own" + " hours");
             }
         } else if (settings.text(SCENARIO).isPresent()) {
             settings.refuse(STOCKS, "because the scenario has the stocks");

@@ -121,14 +121,17 @@ public final class ChatService {
         Future<?> entering = caller.verified() ? chat.enter(user) : Future.succeededFuture();
         return entering.compose(
                         entered -> changeOf(user, request.text("version").orElse("")))
-                .map(changed -> new Api.ChatRooms().version(version(user)).rooms(chat.roomsOf(user).stream()
+                .map(changed -> new Api.ChatRooms()
+                        .version(version(user))
+                        .rooms(chat.roomsOf(user).stream()
                                 .map(ChatService::toJson)
                                 .toList()));
     }
 
     private Future<ApiDocument> messages(AccessToken caller, ApiRequest request) {
         return chat.read(request.required("room"), caller.user(), request.whole("after", 0))
-                .map(found -> new Api.ChatMessages().messages(found.stream().map(ChatMessage::toJson).toList()));
+                .map(found -> new Api.ChatMessages()
+                        .messages(found.stream().map(ChatMessage::toJson).toList()));
     }
 
     private Future<ApiDocument> create(AccessToken caller, ApiRequest request) {

@@ -111,9 +111,7 @@ public final class NewsService {
                         .field("Authorization"));
         NewsItem item = NewsItem.of(new JsonObject(Objects.requireNonNull(request.body())).put("vendor", vendor));
         if (item.time() / 1_000 > node.clock().millis() + AHEAD_MILLIS) {
-            throw Problem.of(
-                            ErrorCode.INVALID_FIELD,
-                            "time must be at most 60 s in the future, but is " + item.time())
+            throw Problem.of(ErrorCode.INVALID_FIELD, "time must be at most 60 s in the future, but is " + item.time())
                     .field("time");
         }
         return item;

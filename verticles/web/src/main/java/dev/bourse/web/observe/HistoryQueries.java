@@ -23,8 +23,8 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
- * Adds bars and signals of the history to those that the analysis has. Without a history, or if it does not answer
- * in time, there are no older ones. Call it on the clients' context. The answers arrive on the same context.
+ * Adds bars and signals of the history to those that the analysis has. Without a history, or if it does not answer in
+ * time, there are no older ones. Call it on the clients' context. The answers arrive on the same context.
  */
 public final class HistoryQueries {
     /** The first query of a process takes longest. */

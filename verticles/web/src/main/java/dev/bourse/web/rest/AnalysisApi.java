@@ -228,7 +228,8 @@ public final class AnalysisApi {
 
     private Future<JsonObject> companies() {
         return Future.succeededFuture(AnalysisDocuments.companies(
-                simulation.get().map(Simulation::companies).orElse(List.of())).json());
+                        simulation.get().map(Simulation::companies).orElse(List.of()))
+                .json());
     }
 
     private Future<JsonObject> state(ApiRequest request) {
@@ -236,8 +237,8 @@ public final class AnalysisApi {
         Future<JsonObject> state = owners.state(instrument.id());
         Future<List<Signal>> newest = owners.signals(instrument.id(), Optional.empty(), true, SIGNALS_OF_STATE)
                 .map(batch -> newestOfEachEngine(batch.signals()));
-        return state.compose(
-                answer -> newest.map(newestSignals -> StateDocument.of(instrument, answer, newestSignals, index()).json()));
+        return state.compose(answer -> newest.map(newestSignals ->
+                StateDocument.of(instrument, answer, newestSignals, index()).json()));
     }
 
     private @Nullable BigDecimal index() {
@@ -264,7 +265,8 @@ public final class AnalysisApi {
                 .before(instrument, period, needed, end)
                 .compose(found -> vertx.executeBlocking(
                         () -> AnalysisDocuments.candles(
-                                instrument, period, indicators, found.invented(), found.real(), limit).json(),
+                                        instrument, period, indicators, found.invented(), found.real(), limit)
+                                .json(),
                         false));
     }
 
@@ -315,7 +317,9 @@ public final class AnalysisApi {
                         .map(batch -> batch.signals().reversed())
                 : Future.succeededFuture(signals.ring(neutral).newest(limit, wanted::matches));
         return found.compose(newest -> history.signals(wanted, newest))
-                .map(list -> new Api.Signals().signals(AnalysisDocuments.signals(list)).json());
+                .map(list -> new Api.Signals()
+                        .signals(AnalysisDocuments.signals(list))
+                        .json());
     }
 
     private static List<Signal> newestOfEachEngine(List<Signal> oldestFirst) {

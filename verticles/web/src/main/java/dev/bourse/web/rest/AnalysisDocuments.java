@@ -43,7 +43,8 @@ final class AnalysisDocuments {
         bars.subList(0, first).forEach(calculator::add);
         List<Bar> candles = new ArrayList<>(bars.subList(first, bars.size()));
         candles.replaceAll(calculator::annotate);
-        List<Api.AnalysisCandle> encoded = candles.stream().map(BarJson::document).toList();
+        List<Api.AnalysisCandle> encoded =
+                candles.stream().map(BarJson::document).toList();
         for (int index = first; index < invented.size(); index++) {
             encoded.get(index - first).simulated(true);
         }

@@ -13,8 +13,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Finds bars in the analysis, then in the history, then in the simulation. REST and the charts of frames both use
- * it, so that their indicators form one line. Used on the clients' context.
+ * Finds bars in the analysis, then in the history, then in the simulation. REST and the charts of frames both use it,
+ * so that their indicators form one line. Used on the clients' context.
  *
  * @param simulation empty if no bars may be invented
  */

@@ -70,7 +70,11 @@ final class StateDocument {
             return null;
         }
         BigDecimal market = index.movePointLeft(3);
-        return new Api.StateIndex().return_(market.subtract(BigDecimal.ONE).doubleValue()).relative(last.divide(base, MathContext.DECIMAL64).subtract(market).doubleValue());
+        return new Api.StateIndex()
+                .return_(market.subtract(BigDecimal.ONE).doubleValue())
+                .relative(last.divide(base, MathContext.DECIMAL64)
+                        .subtract(market)
+                        .doubleValue());
     }
 
     private Api.StateSession session() {
@@ -109,8 +113,7 @@ final class StateDocument {
     private void average(List<Api.StateAveragesItem> averages, String kind, String period, StateField field) {
         BigDecimal value = value(field);
         if (value != null) {
-            averages.add(
-                    new Api.StateAveragesItem().kind(kind).period(period).price(value));
+            averages.add(new Api.StateAveragesItem().kind(kind).period(period).price(value));
         }
     }
 

@@ -152,8 +152,7 @@ final class FrameWriter {
     private static String error(PageView.ChartView chart) {
         return switch (chart) {
             case PageView.InvalidChart invalid -> invalid.reason();
-            case PageView.Bars bars ->
-                "symbol must be the symbol of an instrument, but is '" + bars.symbol() + "'";
+            case PageView.Bars bars -> "symbol must be the symbol of an instrument, but is '" + bars.symbol() + "'";
         };
     }
 

@@ -83,8 +83,7 @@ public record PageView(
         int[] sorted = ids.sorted().toArray();
         for (int i = 1; i < sorted.length; i++) {
             if (sorted[i] == sorted[i - 1]) {
-                throw new IllegalArgumentException(
-                        field + ".id must be unique, but '" + sorted[i] + "' appears twice");
+                throw new IllegalArgumentException(field + ".id must be unique, but '" + sorted[i] + "' appears twice");
             }
         }
     }

@@ -14,7 +14,8 @@ class StateDocumentTest {
         JsonObject answer = JsonObject.of("fields", JsonObject.of("SESSION_OPEN", 20_000L, "LAST", 19_900L));
 
         JsonObject state = StateDocument.of(
-                new Instrument(0, "ACME", 2, 0, 1, 1, 0), answer, List.of(), new BigDecimal("1010.0000")).json();
+                        new Instrument(0, "ACME", 2, 0, 1, 1, 0), answer, List.of(), new BigDecimal("1010.0000"))
+                .json();
 
         assertThat(state.getJsonObject("index")).isEqualTo(JsonObject.of("return", 0.01, "relative", -0.015));
     }

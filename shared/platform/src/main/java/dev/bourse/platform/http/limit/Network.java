@@ -9,8 +9,7 @@ package dev.bourse.platform.http.limit;
 public record Network(Address address, int prefix) {
     public Network {
         if (prefix < 0 || prefix > address.bits()) {
-            throw new IllegalArgumentException(
-                    "the prefix must be from 0 to " + address.bits() + ", but is " + prefix);
+            throw new IllegalArgumentException("the prefix must be from 0 to " + address.bits() + ", but is " + prefix);
         }
     }
 

@@ -1,9 +1,9 @@
 package dev.bourse.exchange.client;
 
-import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.envelope.AnswerDecoder;
 import dev.bourse.exchange.envelope.MessageHeaderDecoder;
 import dev.bourse.exchange.envelope.Repeat;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.schema.CoreSchema;
 import dev.bourse.exchange.schema.Widening;
 import dev.bourse.exchange.session.Messages;

@@ -212,8 +212,8 @@ public final class ArchivedOutputs implements FollowedOutputs {
 
     private void pass(Replayer.Batch batch) {
         if (sequence.take(batch.bytes(), 0, batch.bytes().capacity(), consumer) < 0) {
-            throw new IllegalStateException(node + " sent outputs up to " + batch.lastOutput() + " without output "
-                    + sequence.next());
+            throw new IllegalStateException(
+                    node + " sent outputs up to " + batch.lastOutput() + " without output " + sequence.next());
         }
     }
 

@@ -85,8 +85,7 @@ public final class ProtocolGenerator {
                         return MessageHeaderEncoder.ENCODED_LENGTH + command.sbeBlockLength();
                     }
                 %s}
-                """.formatted(
-                        codecs(schema.commands(), "Encoder"), each(schema.commands(), ProtocolGenerator::writers));
+                """.formatted(codecs(schema.commands(), "Encoder"), each(schema.commands(), ProtocolGenerator::writers));
     }
 
     private static String writers(Message command) {
@@ -206,7 +205,8 @@ public final class ProtocolGenerator {
                         return this;
                     }
                 %s}
-                """.formatted(codecs(schema.outputs(), "Encoder"), each(schema.outputs(), output -> """
+                """.formatted(codecs(schema.outputs(), "Encoder"), each(schema.outputs(), output ->
+                """
 
                 /** $description. */
                 public $NameEncoder $name() {
@@ -341,12 +341,14 @@ public final class ProtocolGenerator {
 
     /** Repeats a template for each message, indented as a member of a class. */
     private static String each(List<Message> messages, Function<Message, String> template) {
-        return join(messages, message -> template.apply(message)
-                .replace("$Name", message.name())
-                .replace("$name", message.variable())
-                .replace("$NAME", message.constant())
-                .replace("$description", message.description())
-                .indent(4));
+        return join(
+                messages,
+                message -> template.apply(message)
+                        .replace("$Name", message.name())
+                        .replace("$name", message.variable())
+                        .replace("$NAME", message.constant())
+                        .replace("$description", message.description())
+                        .indent(4));
     }
 
     private static <T> String join(List<T> items, Function<T, String> text) {

@@ -138,15 +138,14 @@ record SbeSchema(String javaPackage, List<Topic> topics, List<Message> messages)
     private static Field field(Element field, Map<String, Element> types) {
         String name = field.getAttribute("type");
         Element type = types.get(name);
-        String javaType =
-                switch (type == null ? name : type.getAttribute("primitiveType")) {
-                    case "int64" -> "long";
-                    case "int32", "uint16" -> "int";
-                    case "uint8" -> "short";
-                    case "char" -> "String";
-                    case "Flag" -> "boolean";
-                    default -> name;
-                };
+        String javaType = switch (type == null ? name : type.getAttribute("primitiveType")) {
+            case "int64" -> "long";
+            case "int32", "uint16" -> "int";
+            case "uint8" -> "short";
+            case "char" -> "String";
+            case "Flag" -> "boolean";
+            default -> name;
+        };
         boolean optional = type != null && type.getAttribute("presence").equals("optional");
         return new Field(
                 field.getAttribute("name"), field.getAttribute("description"), javaType, optional, since(field));

@@ -4,8 +4,8 @@ import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.Market;
 import dev.bourse.exchange.core.table.OrderRecords;
-import dev.bourse.exchange.core.table.Schedule;
 import dev.bourse.exchange.core.table.PackedSymbols;
+import dev.bourse.exchange.core.table.Schedule;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.matching.SelfTradePrevention;
@@ -30,11 +30,9 @@ import dev.bourse.exchange.state.Timelines;
 /** The current state of a core. Use it on the core's thread. */
 final class CoreExchangeState implements ExchangeState {
     private final CoreState state;
-    
 
     CoreExchangeState(CoreState state) {
         this.state = state;
-        
     }
 
     @Override

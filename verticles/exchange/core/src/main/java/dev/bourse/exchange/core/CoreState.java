@@ -11,12 +11,12 @@ import dev.bourse.exchange.core.admission.OrderCommands;
 import dev.bourse.exchange.core.admission.ReplaceAdmission;
 import dev.bourse.exchange.core.admission.ShortAdmission;
 import dev.bourse.exchange.core.command.AccountCommands;
-import dev.bourse.exchange.core.command.ScheduleCommands;
 import dev.bourse.exchange.core.command.CommandReader;
 import dev.bourse.exchange.core.command.Firms;
 import dev.bourse.exchange.core.command.FixSessions;
 import dev.bourse.exchange.core.command.MarketCommands;
 import dev.bourse.exchange.core.command.ReadAhead;
+import dev.bourse.exchange.core.command.ScheduleCommands;
 import dev.bourse.exchange.core.command.TickCommands;
 import dev.bourse.exchange.core.command.TimelineCommands;
 import dev.bourse.exchange.core.command.TradeAmendments;
@@ -57,55 +57,264 @@ final class CoreState extends CoreTables {
     final OrderMoney money = new OrderMoney(balances, exposures, orders, contingent, fees);
     final KeyRisk keyRisk = new KeyRisk(numbering, accounts, capacities, orders);
     final ShortPositions shortPositions = new ShortPositions(accounts, balances, instruments, store, orders);
-    final FirmRisk firmRisk = new FirmRisk(numbering, accounts, balances, exposures, rules, blockTrades, orders, shortPositions);
-    final BalanceAdjustments balanceAdjustments = new BalanceAdjustments(numbering, assets, accounts, balances, exitPositions, shortPositions);
-    final TransferCommands transferCommands = new TransferCommands(numbering, assets, accounts, balances, daySums, holdings, markets, announcements, identity, transfers, balanceAdjustments);
-    final AllocationCommands allocationCommands = new AllocationCommands(numbering, accounts, balances, exposures, blockTrades, holdings, instruments, identity, allocations, exitPositions, firmRisk, balanceAdjustments);
+    final FirmRisk firmRisk =
+            new FirmRisk(numbering, accounts, balances, exposures, rules, blockTrades, orders, shortPositions);
+    final BalanceAdjustments balanceAdjustments =
+            new BalanceAdjustments(numbering, assets, accounts, balances, exitPositions, shortPositions);
+    final TransferCommands transferCommands = new TransferCommands(
+            numbering,
+            assets,
+            accounts,
+            balances,
+            daySums,
+            holdings,
+            markets,
+            announcements,
+            identity,
+            transfers,
+            balanceAdjustments);
+    final AllocationCommands allocationCommands = new AllocationCommands(
+            numbering,
+            accounts,
+            balances,
+            exposures,
+            blockTrades,
+            holdings,
+            instruments,
+            identity,
+            allocations,
+            exitPositions,
+            firmRisk,
+            balanceAdjustments);
 
     // Orders
     final TermChanges termChanges = new TermChanges(numbering, orders, expiries, contingent, violation);
-    final Settlement settlement = new Settlement(version, numbering, accounts, balances, accountLimits, exposures, holdings, index, markets, phaseTimers, store, orders, expiries, exitPositions, contingent, fees, money, keyRisk, shortPositions, firmRisk, termChanges);
+    final Settlement settlement = new Settlement(
+            version,
+            numbering,
+            accounts,
+            balances,
+            accountLimits,
+            exposures,
+            holdings,
+            index,
+            markets,
+            phaseTimers,
+            store,
+            orders,
+            expiries,
+            exitPositions,
+            contingent,
+            fees,
+            money,
+            keyRisk,
+            shortPositions,
+            firmRisk,
+            termChanges);
     final Listings listings = new Listings(accounts, balances, instruments, phaseTimers, store, orders, settlement);
     final ContingentStops stops = new ContingentStops(store, orders, contingent, settlement);
-    final Exits exits = new Exits(version, numbering, accounts, balances, exposures, backlog, store, orders, exitPositions, contingent, settlement, stops);
-    final Brackets brackets = new Brackets(accounts, exposures, orders, contingent, fees, money, shortPositions, settlement, exits);
-    final Matching matching = new Matching(version, backlog, exitPositions, contingent, settlement, stops, exits, brackets);
-    final Margins margins = new Margins(numbering, assets, accounts, balances, instruments, store, orders, contingent, shortPositions, balanceAdjustments, settlement);
-    final MassCancels massCancels = new MassCancels(numbering, accounts, exposures, instruments, store, orders, expiries, contingent, settlement);
+    final Exits exits = new Exits(
+            version,
+            numbering,
+            accounts,
+            balances,
+            exposures,
+            backlog,
+            store,
+            orders,
+            exitPositions,
+            contingent,
+            settlement,
+            stops);
+    final Brackets brackets =
+            new Brackets(accounts, exposures, orders, contingent, fees, money, shortPositions, settlement, exits);
+    final Matching matching =
+            new Matching(version, backlog, exitPositions, contingent, settlement, stops, exits, brackets);
+    final Margins margins = new Margins(
+            numbering,
+            assets,
+            accounts,
+            balances,
+            instruments,
+            store,
+            orders,
+            contingent,
+            shortPositions,
+            balanceAdjustments,
+            settlement);
+    final MassCancels massCancels = new MassCancels(
+            numbering, accounts, exposures, instruments, store, orders, expiries, contingent, settlement);
     final CancelTimers cancelTimers = new CancelTimers(numbering, accounts, capacities, massCancels);
 
     // Admission
-    final ShortAdmission shortAdmission = new ShortAdmission(accounts, balances, store, orders, shortPositions, firmRisk, exits);
+    final ShortAdmission shortAdmission =
+            new ShortAdmission(accounts, balances, store, orders, shortPositions, firmRisk, exits);
     final BoundChecks bounds = new BoundChecks(balances, orders, termChanges, shortAdmission);
     final OptionAdmission options = new OptionAdmission(accounts, fees, cancelTimers, violation);
-    final OrderAdmission admission = new OrderAdmission(version, numbering, accounts, balances, accountLimits, exposures, capacities, rules, holdings, clientOrderIds, orders, contingent, fees, firmRisk, exits, shortAdmission, bounds, options, violation);
-    final ReplaceAdmission change = new ReplaceAdmission(version, numbering, accounts, balances, exposures, rules, orders, contingent, fees, money, shortPositions, firmRisk, termChanges, exits, shortAdmission, bounds, violation);
+    final OrderAdmission admission = new OrderAdmission(
+            version,
+            numbering,
+            accounts,
+            balances,
+            accountLimits,
+            exposures,
+            capacities,
+            rules,
+            holdings,
+            clientOrderIds,
+            orders,
+            contingent,
+            fees,
+            firmRisk,
+            exits,
+            shortAdmission,
+            bounds,
+            options,
+            violation);
+    final ReplaceAdmission change = new ReplaceAdmission(
+            version,
+            numbering,
+            accounts,
+            balances,
+            exposures,
+            rules,
+            orders,
+            contingent,
+            fees,
+            money,
+            shortPositions,
+            firmRisk,
+            termChanges,
+            exits,
+            shortAdmission,
+            bounds,
+            violation);
     final KeyAdmission key = new KeyAdmission(version, orders, keyRisk, termChanges, violation);
     final DryRun dryRun = new DryRun(numbering, accounts, fees);
-    final OrderCommands orderCommands = new OrderCommands(version, numbering, accounts, accountLimits, instruments, orders, contingent, keyRisk, termChanges, settlement, exits, shortAdmission, admission, change, key, dryRun);
+    final OrderCommands orderCommands = new OrderCommands(
+            version,
+            numbering,
+            accounts,
+            accountLimits,
+            instruments,
+            orders,
+            contingent,
+            keyRisk,
+            termChanges,
+            settlement,
+            exits,
+            shortAdmission,
+            admission,
+            change,
+            key,
+            dryRun);
 
     // Corporate actions
-    final Adjustments adjustments = new Adjustments(numbering, assets, accounts, balances, exposures, blockTrades, instruments, store, orders, contingent, money, keyRisk, shortPositions, balanceAdjustments, transferCommands, allocationCommands, settlement);
-    final CorporateActions actions = new CorporateActions(numbering, assets, instruments, markets, identity, adjustments);
+    final Adjustments adjustments = new Adjustments(
+            numbering,
+            assets,
+            accounts,
+            balances,
+            exposures,
+            blockTrades,
+            instruments,
+            store,
+            orders,
+            contingent,
+            money,
+            keyRisk,
+            shortPositions,
+            balanceAdjustments,
+            transferCommands,
+            allocationCommands,
+            settlement);
+    final CorporateActions actions =
+            new CorporateActions(numbering, assets, instruments, markets, identity, adjustments);
 
     // Trading phases
-    final Phases phases = new Phases(version, numbering, instruments, markets, randomEnds, phaseTimers, store, settlement, exits, matching);
+    final Phases phases = new Phases(
+            version, numbering, instruments, markets, randomEnds, phaseTimers, store, settlement, exits, matching);
     final CircuitBreaker breaker = new CircuitBreaker(numbering, instruments, index, markets, phases);
-    final TradingDays days = new TradingDays(numbering, instruments, markets, store, shortPositions, settlement, massCancels, actions, phases, breaker);
-    final Timers timers = new Timers(numbering, markets, phaseTimers, backlog, announcements, expiries, transferCommands, margins, massCancels, cancelTimers, phases, breaker, days);
+    final TradingDays days = new TradingDays(
+            numbering, instruments, markets, store, shortPositions, settlement, massCancels, actions, phases, breaker);
+    final Timers timers = new Timers(
+            numbering,
+            markets,
+            phaseTimers,
+            backlog,
+            announcements,
+            expiries,
+            transferCommands,
+            margins,
+            massCancels,
+            cancelTimers,
+            phases,
+            breaker,
+            days);
 
     // Commands
-    final AccountCommands accountCommands = new AccountCommands(numbering, assets, accounts, balances, accountLimits, capacities, shortPositions);
+    final AccountCommands accountCommands =
+            new AccountCommands(numbering, assets, accounts, balances, accountLimits, capacities, shortPositions);
     final TickCommands tickCommands = new TickCommands(numbering, orders, contingent, money, settlement);
-    final MarketCommands marketCommands = new MarketCommands(version, numbering, assets, capacities, instruments, markets, identity, orderIdRetention, store, listings, actions, phases, breaker, tickCommands);
+    final MarketCommands marketCommands = new MarketCommands(
+            version,
+            numbering,
+            assets,
+            capacities,
+            instruments,
+            markets,
+            identity,
+            orderIdRetention,
+            store,
+            listings,
+            actions,
+            phases,
+            breaker,
+            tickCommands);
     final ScheduleCommands calendars = new ScheduleCommands(numbering, markets, days, timers);
-    final TimelineCommands timelineCommands = new TimelineCommands(numbering, balances, identity, transfers, orders, settlement);
+    final TimelineCommands timelineCommands =
+            new TimelineCommands(numbering, balances, identity, transfers, orders, settlement);
     final Firms firms = new Firms(numbering, accounts, capacities, identity);
     final FixSessions fixSessions = new FixSessions(numbering);
-    final TradeAmendments amendments = new TradeAmendments(numbering, accounts, balances, exposures, blockTrades, instruments, identity, shortPositions, balanceAdjustments, settlement, breaker);
+    final TradeAmendments amendments = new TradeAmendments(
+            numbering,
+            accounts,
+            balances,
+            exposures,
+            blockTrades,
+            instruments,
+            identity,
+            shortPositions,
+            balanceAdjustments,
+            settlement,
+            breaker);
     final VersionOffers offers = new VersionOffers(numbering, version, this::switched);
     final CommandOutputs commandOutputs = new CommandOutputs(numbering, violation);
-    final CommandReader commands = new CommandReader(version, numbering, randomEnds, identity, fees, transferCommands, allocationCommands, margins, massCancels, cancelTimers, orderCommands, actions, breaker, days, accountCommands, marketCommands, calendars, timelineCommands, firms, fixSessions, amendments, offers, commandOutputs, this::hash);
+    final CommandReader commands = new CommandReader(
+            version,
+            numbering,
+            randomEnds,
+            identity,
+            fees,
+            transferCommands,
+            allocationCommands,
+            margins,
+            massCancels,
+            cancelTimers,
+            orderCommands,
+            actions,
+            breaker,
+            days,
+            accountCommands,
+            marketCommands,
+            calendars,
+            timelineCommands,
+            firms,
+            fixSessions,
+            amendments,
+            offers,
+            commandOutputs,
+            this::hash);
     final ReadAhead readAhead = new ReadAhead(accounts, exposures, instruments, clientOrderIds, store, orders);
 
     CoreState(int expectedOrders, int keptIds) {
@@ -127,7 +336,8 @@ final class CoreState extends CoreTables {
         return hash.value();
     }
 
-    /** Saves or loads everything: first counters and tables, then each instrument with its book, then what refers to
+    /**
+     * Saves or loads everything: first counters and tables, then each instrument with its book, then what refers to
      * instruments and orders. Equal states give equal numbers, whether a core has applied all commands or was loaded.
      */
     void transfer(Snapshot snapshot) {

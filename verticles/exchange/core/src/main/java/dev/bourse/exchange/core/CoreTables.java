@@ -56,8 +56,9 @@ class CoreTables {
     final Backlog backlog = new Backlog();
     final Announcements announcements = new Announcements();
     final Identity identity = new Identity(numbering, assets, accounts, instruments);
-    final Retention orderIdRetention = new Retention(numbering, accounts.ledger(), Ledger.ORDER_IDS, 1, Retention.LATEST);
-    
+    final Retention orderIdRetention =
+            new Retention(numbering, accounts.ledger(), Ledger.ORDER_IDS, 1, Retention.LATEST);
+
     final ClientIds clientOrderIds;
     final CoreTransfers transfers;
     final AllocationRecords allocations;

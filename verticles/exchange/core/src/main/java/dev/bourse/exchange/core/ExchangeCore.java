@@ -27,7 +27,7 @@ public final class ExchangeCore {
     final CoreState state;
     private final Invariants invariants;
     private final CoreView view;
-    
+
     private final CommandSubject subject = new CommandSubject();
     /** Not part of the state and never read. It prevents the compiler from removing the reads of {@code readAhead}. */
     @SuppressWarnings("UnusedVariable")
@@ -46,7 +46,6 @@ public final class ExchangeCore {
         state = new CoreState(expectedOrders, keptIds);
         invariants = new Invariants(state);
         view = new CoreView(state, invariants);
-        
     }
 
     /**
@@ -74,7 +73,8 @@ public final class ExchangeCore {
 
         // Timers that became due while the exchange was down belong to the new timeline, so they wait for the next
         // command.
-        if (state.timers.first() <= state.numbering.timestamp && !state.commands.beginsTimeline(buffer, offset, length)) {
+        if (state.timers.first() <= state.numbering.timestamp
+                && !state.commands.beginsTimeline(buffer, offset, length)) {
             state.timers.run();
             state.matching.runSlice();
             settle();

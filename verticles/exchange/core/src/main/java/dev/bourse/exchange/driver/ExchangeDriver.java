@@ -2,8 +2,8 @@ package dev.bourse.exchange.driver;
 
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.core.ExchangeCore;
-import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.market.snapshot.ByteSnapshot;
 import java.nio.ByteOrder;

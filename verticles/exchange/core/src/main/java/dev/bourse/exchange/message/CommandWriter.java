@@ -201,7 +201,8 @@ public final class CommandWriter extends CommandEncoders {
      * Sets the tick table of an instrument. It uses the given divisor, which is the current one or a multiple of it.
      */
     public int setTicks(long correlationId, int instrumentId, int tickDivisor, TickTable table) {
-        SetTicksEncoder ticks = setTicks(correlationId).instrumentId(instrumentId).tickDivisor(tickDivisor);
+        SetTicksEncoder ticks =
+                setTicks(correlationId).instrumentId(instrumentId).tickDivisor(tickDivisor);
         for (int row = 0; row < TickTable.MAX_RANGES; row++) {
             ticks.steps(row, table.stepAt(row)).starts(row, table.startAt(row));
         }

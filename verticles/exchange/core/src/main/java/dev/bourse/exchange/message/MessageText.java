@@ -21,7 +21,8 @@ public final class MessageText {
      * header.
      */
     public String text(DirectBuffer buffer, int offset) {
-        MessageDecoderFlyweight decoder = MessageTable.newDecoder(header.wrap(buffer, offset).templateId());
+        MessageDecoderFlyweight decoder =
+                MessageTable.newDecoder(header.wrap(buffer, offset).templateId());
         if (decoder == null) {
             return "Unknown templateId=" + header.templateId() + " schemaId=" + header.schemaId();
         }

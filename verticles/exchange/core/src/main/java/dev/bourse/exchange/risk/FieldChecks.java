@@ -131,7 +131,9 @@ public final class FieldChecks {
         if (!order.timeInForce.rests()) {
             return violation.of(INVALID_OCO, OrderRule.TIME_OF_OCO, TIME_IN_FORCE, order.timeInForce.code(), 0);
         }
-        return order.displayQuantity == 0 ? VALID : violation.of(INVALID_OCO, OrderRule.ICEBERG_OF_OCO, DISPLAY_QUANTITY);
+        return order.displayQuantity == 0
+                ? VALID
+                : violation.of(INVALID_OCO, OrderRule.ICEBERG_OF_OCO, DISPLAY_QUANTITY);
     }
 
     /** An exit must be able to leave the book and to return at any time. */
@@ -189,25 +191,37 @@ public final class FieldChecks {
             case STOP_LIMIT -> time.rests() || time == TimeInForce.IOC;
         };
         OrderRule rule = order.isMarket() ? OrderRule.TIME_OF_MARKET : OrderRule.TIME_OF_STOP;
-        return allowed ? VALID : violation.of(INVALID_TIME_IN_FORCE, rule, TIME_IN_FORCE, time.code(), order.type.code());
+        return allowed
+                ? VALID
+                : violation.of(INVALID_TIME_IN_FORCE, rule, TIME_IN_FORCE, time.code(), order.type.code());
     }
 
     private static RejectReason checkIceberg(OrderIntent order, Violation violation) {
         if (!order.timeInForce.rests()) {
-            return violation.of(INVALID_DISPLAY_QUANTITY, OrderRule.ICEBERG_OF_TIME, DISPLAY_QUANTITY, 0, order.timeInForce.code());
+            return violation.of(
+                    INVALID_DISPLAY_QUANTITY, OrderRule.ICEBERG_OF_TIME, DISPLAY_QUANTITY, 0, order.timeInForce.code());
         }
         return order.type == OrderType.STOP
-                ? violation.of(INVALID_DISPLAY_QUANTITY, OrderRule.ICEBERG_OF_TYPE, DISPLAY_QUANTITY, 0, order.type.code())
-                : checkPart(INVALID_DISPLAY_QUANTITY, DISPLAY_QUANTITY, order.displayQuantity, order.quantity, violation);
+                ? violation.of(
+                        INVALID_DISPLAY_QUANTITY, OrderRule.ICEBERG_OF_TYPE, DISPLAY_QUANTITY, 0, order.type.code())
+                : checkPart(
+                        INVALID_DISPLAY_QUANTITY, DISPLAY_QUANTITY, order.displayQuantity, order.quantity, violation);
     }
 
     private static RejectReason checkMinimum(OrderIntent order, Violation violation) {
         if (order.isStop()) {
-            return violation.of(INVALID_MINIMUM_QUANTITY, OrderRule.MINIMUM_OF_TYPE, MINIMUM_QUANTITY, 0, order.type.code());
+            return violation.of(
+                    INVALID_MINIMUM_QUANTITY, OrderRule.MINIMUM_OF_TYPE, MINIMUM_QUANTITY, 0, order.type.code());
         }
         return order.isBudget() || order.timeInForce.isForAuction()
-                ? violation.of(INVALID_MINIMUM_QUANTITY, OrderRule.MINIMUM_OF_TIME, MINIMUM_QUANTITY, 0, order.timeInForce.code())
-                : checkPart(INVALID_MINIMUM_QUANTITY, MINIMUM_QUANTITY, order.minimumQuantity, order.quantity, violation);
+                ? violation.of(
+                        INVALID_MINIMUM_QUANTITY,
+                        OrderRule.MINIMUM_OF_TIME,
+                        MINIMUM_QUANTITY,
+                        0,
+                        order.timeInForce.code())
+                : checkPart(
+                        INVALID_MINIMUM_QUANTITY, MINIMUM_QUANTITY, order.minimumQuantity, order.quantity, violation);
     }
 
     /** For an immediate-or-cancel order, the expire time is a deadline for its arrival. */
@@ -255,13 +269,16 @@ public final class FieldChecks {
     }
 
     /** Checks a field that is a part of the order's quantity. */
-    private static RejectReason checkPart(RejectReason reason, OrderField field, long lots, long quantity, Violation violation) {
+    private static RejectReason checkPart(
+            RejectReason reason, OrderField field, long lots, long quantity, Violation violation) {
         return lots > 0 && lots <= quantity
                 ? VALID
-                : violation.of(reason, lots > 0 ? OrderRule.ABOVE_QUANTITY : OrderRule.NOT_POSITIVE, field, lots, quantity);
+                : violation.of(
+                        reason, lots > 0 ? OrderRule.ABOVE_QUANTITY : OrderRule.NOT_POSITIVE, field, lots, quantity);
     }
 
-    private static RejectReason checkRange(RejectReason reason, OrderField field, long value, long max, Violation violation) {
+    private static RejectReason checkRange(
+            RejectReason reason, OrderField field, long value, long max, Violation violation) {
         return value > 0 && value <= max
                 ? VALID
                 : violation.of(reason, value > 0 ? OrderRule.TOO_LARGE : OrderRule.NOT_POSITIVE, field, value, max);

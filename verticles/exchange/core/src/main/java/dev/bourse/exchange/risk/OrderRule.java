@@ -76,7 +76,8 @@ public enum OrderRule {
     NOT_ABOVE_TAKE_PROFIT(55, "The stop loss {value} must be above the take profit, {bound}"),
     LOSS_LIMIT_TOO_LOW(56, "The limit {value} is too far below the stop loss, {bound}"),
     LOSS_LIMIT_TOO_HIGH(57, "The limit {value} is too far above the stop loss, {bound}"),
-    EXIT_ABOVE_LIMIT_OF_SALE(58, "The {field} {value} must be at most {cover} % above the lowest price of the sale, {bound}"),
+    EXIT_ABOVE_LIMIT_OF_SALE(
+            58, "The {field} {value} must be at most {cover} % above the lowest price of the sale, {bound}"),
     EXIT_ABOVE_MARKET_SALE(59, "The {field} {value} must be at most {cover} % above the lowest price of the sale"),
 
     // Orders that may only reduce

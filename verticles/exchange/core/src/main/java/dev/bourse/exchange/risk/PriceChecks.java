@@ -25,7 +25,8 @@ import dev.bourse.exchange.protocol.ReplaceOrderDecoder;
 
 /**
  * All checks of an order's prices, for new orders and for changes: which prices it must have, how they relate to each
- * other, and the price collar. Prices are in ticks, and 0 is no price. Each check returns the reason for a rejection, or NULL_VAL, and notes the broken rule in a {@link Violation}.
+ * other, and the price collar. Prices are in ticks, and 0 is no price. Each check returns the reason for a rejection,
+ * or NULL_VAL, and notes the broken rule in a {@link Violation}.
  *
  * <p>The collar keeps a buy from being too far above the market price, and a sell too far below it. The other direction
  * has no limit. For a stop order, the stop price counts as the market price.
@@ -89,7 +90,8 @@ public final class PriceChecks {
     public static RejectReason checkChange(OrderTerms open, long price, long stopPrice, Violation violation) {
         boolean hasLimit = open.type != OrderType.STOP && open.type != OrderType.MARKET;
         if (price != UNCHANGED && (price < 1 || !hasLimit)) {
-            return violation.of(INVALID_PRICE, hasLimit ? OrderRule.NOT_POSITIVE : OrderRule.NEW_LIMIT, PRICE, price, 0);
+            return violation.of(
+                    INVALID_PRICE, hasLimit ? OrderRule.NOT_POSITIVE : OrderRule.NEW_LIMIT, PRICE, price, 0);
         }
         if (stopPrice != UNCHANGED && (stopPrice < 1 || open.stopPrice == 0)) {
             OrderRule rule = open.stopPrice == 0 ? OrderRule.NEW_STOP_PRICE : OrderRule.NOT_POSITIVE;
@@ -139,14 +141,21 @@ public final class PriceChecks {
         if (reason == VALID && isOutsideCollar(book, !buy, limit, loss)) {
             return buy
                     ? violation.of(INVALID_BRACKET, OrderRule.LOSS_LIMIT_TOO_LOW, STOP_LOSS_LIMIT_PRICE, limit, loss)
-                    : violation.of(INVALID_STOP_LIMIT_PRICE, OrderRule.LOSS_LIMIT_TOO_HIGH, STOP_LOSS_LIMIT_PRICE, limit, loss);
+                    : violation.of(
+                            INVALID_STOP_LIMIT_PRICE,
+                            OrderRule.LOSS_LIMIT_TOO_HIGH,
+                            STOP_LOSS_LIMIT_PRICE,
+                            limit,
+                            loss);
         }
         return reason;
     }
 
     /** Checks the bracket of a short sale without a limit. The error has no price, which could reveal icebergs. */
     public static RejectReason checkExitOfMarketSale(long worstPrice, OrderOptions options, Violation violation) {
-        return paysForExit(worstPrice, options) ? VALID : unpaidExit(OrderRule.EXIT_ABOVE_MARKET_SALE, 0, options, violation);
+        return paysForExit(worstPrice, options)
+                ? VALID
+                : unpaidExit(OrderRule.EXIT_ABOVE_MARKET_SALE, 0, options, violation);
     }
 
     /** Returns whether the collateral of a short sale at a price pays for the exit order of its bracket. */
@@ -155,7 +164,8 @@ public final class PriceChecks {
     }
 
     private static RejectReason unpaidExit(OrderRule rule, long salePrice, OrderOptions options, Violation violation) {
-        OrderField highest = options.stopLossLimitPrice() >= options.takeProfitPrice() ? STOP_LOSS_LIMIT_PRICE : TAKE_PROFIT_PRICE;
+        OrderField highest =
+                options.stopLossLimitPrice() >= options.takeProfitPrice() ? STOP_LOSS_LIMIT_PRICE : TAKE_PROFIT_PRICE;
         return violation.of(INVALID_BRACKET, rule, highest, options.get(highest), salePrice);
     }
 
@@ -174,12 +184,15 @@ public final class PriceChecks {
             return violation.of(INVALID_OCO, rule, STOP_PRICE, stopPrice, last);
         }
         if (options.ocoLimitPrice() == 0) {
-            return buy ? violation.of(INVALID_STOP_LIMIT_PRICE, OrderRule.OCO_BUY_WITHOUT_STOP_LIMIT, OCO_LIMIT_PRICE) : VALID;
+            return buy
+                    ? violation.of(INVALID_STOP_LIMIT_PRICE, OrderRule.OCO_BUY_WITHOUT_STOP_LIMIT, OCO_LIMIT_PRICE)
+                    : VALID;
         }
         long limit = options.ocoLimitAt(stopPrice);
         return limit > 0 && !isOutsideCollar(book, buy, limit, stopPrice)
                 ? VALID
-                : violation.of(INVALID_STOP_LIMIT_PRICE, OrderRule.STOP_LIMIT_TOO_FAR, OCO_LIMIT_PRICE, limit, stopPrice);
+                : violation.of(
+                        INVALID_STOP_LIMIT_PRICE, OrderRule.STOP_LIMIT_TOO_FAR, OCO_LIMIT_PRICE, limit, stopPrice);
     }
 
     /** The stop loss of a short sale buys, and so needs a limit like any stop that buys. */
@@ -205,12 +218,14 @@ public final class PriceChecks {
         OrderField upper = buy ? TAKE_PROFIT_PRICE : STOP_LOSS_PRICE;
         long low = options.get(lower);
         long high = options.get(upper) == 0 ? Long.MAX_VALUE : options.get(upper);
-        long entry = stopPrice != 0 ? stopPrice : price != 0 ? price : book.guard().market();
+        long entry =
+                stopPrice != 0 ? stopPrice : price != 0 ? price : book.guard().market();
         if (entry == OrderBook.NO_PRICE) {
             OrderRule rule = buy ? OrderRule.NOT_BELOW_TAKE_PROFIT : OrderRule.NOT_ABOVE_TAKE_PROFIT;
             return low < high
                     ? VALID
-                    : violation.of(INVALID_BRACKET, rule, STOP_LOSS_PRICE, options.stopLossPrice(), options.takeProfitPrice());
+                    : violation.of(
+                            INVALID_BRACKET, rule, STOP_LOSS_PRICE, options.stopLossPrice(), options.takeProfitPrice());
         }
         if (low >= entry) {
             OrderRule rule = stopPrice != 0

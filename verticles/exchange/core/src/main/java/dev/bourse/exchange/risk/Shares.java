@@ -58,6 +58,10 @@ public final class Shares {
      */
     public static RejectReason check(Accounts accounts, int account, int counter, int used, int capacity) {
         int holder = accounts.holder(account);
-        return check(accounts.ledger().get(holder + counter), used, capacity, accounts.isFirm(holder) ? OF_FIRM : OF_ACCOUNT);
+        return check(
+                accounts.ledger().get(holder + counter),
+                used,
+                capacity,
+                accounts.isFirm(holder) ? OF_FIRM : OF_ACCOUNT);
     }
 }

@@ -1,6 +1,6 @@
 /**
- * Knows which fields each version of the core's messages has. Messages of any version flow in, and their lengths
- * and complete messages flow out.
+ * Knows which fields each version of the core's messages has. Messages of any version flow in, and their lengths and
+ * complete messages flow out.
  */
 @NullMarked
 package dev.bourse.exchange.schema;

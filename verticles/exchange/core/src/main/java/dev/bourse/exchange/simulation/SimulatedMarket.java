@@ -95,9 +95,10 @@ final class SimulatedMarket {
     private int instrumentCommand(long correlationId, int instrument, int part) {
         return switch (part) {
             case 0 ->
-                writer.lengthOf(writer.instrument(correlationId, instrument, instrument + 1, USD, "S" + instrument + "/USD")
-                        .makerFeeBps(5)
-                        .takerFeeBps(10));
+                writer.lengthOf(
+                        writer.instrument(correlationId, instrument, instrument + 1, USD, "S" + instrument + "/USD")
+                                .makerFeeBps(5)
+                                .takerFeeBps(10));
             case 1 -> writer.setPriceBands(correlationId, instrument, 9_000, 5_000, REFERENCE_PRICE);
             case 2 ->
                 writer.lengthOf(writer.setInstrumentLimits(correlationId)

@@ -250,7 +250,8 @@ class AmendmentRulesTest {
 
     @Test
     void onlyATradeOfTodayGivesBackTheDaysVolume() {
-        exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxDayVolume(100)));
+        exchange.send(
+                w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxDayVolume(100)));
         ExchangeTrade yesterday = trade(100, 1000);
         endDay();
         ExchangeTrade today = trade(100, 1000);

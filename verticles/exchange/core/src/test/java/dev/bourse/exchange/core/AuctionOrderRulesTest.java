@@ -279,7 +279,8 @@ class AuctionOrderRulesTest {
 
     @Test
     void aLowLimitForTheCloseDoesNotEvadeTheLargestValueOfAnOrder() {
-        exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxOrderValue(9_999)));
+        exchange.send(
+                w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxOrderValue(9_999)));
 
         assertThat(reason(limit(BOB, Side.SELL, 1, TimeInForce.CLS))).isEqualTo("MAX_ORDER_VALUE");
         assertThat(reason(market(BOB, Side.SELL, 10, TimeInForce.CLS))).isEqualTo("MAX_ORDER_VALUE");

@@ -173,10 +173,12 @@ class BrokenRuleTest {
     void aRejectionNamesTheBrokenRuleAndItsField(String line) {
         BrokenRule broken = reject(line);
 
-        String text = broken.text((field, number) -> BigDecimal.valueOf(number, field.unit() == OrderField.Unit.LOTS ? 0 : 2)
-                .toPlainString());
+        String text =
+                broken.text((field, number) -> BigDecimal.valueOf(number, field.unit() == OrderField.Unit.LOTS ? 0 : 2)
+                        .toPlainString());
 
-        assertThat(broken.field().word() + ": " + text).isEqualTo(line.replaceFirst(".*\\|", "").strip());
+        assertThat(broken.field().word() + ": " + text)
+                .isEqualTo(line.replaceFirst(".*\\|", "").strip());
     }
 
     /** Only a backtest can change an order that has not reached the core yet. */
@@ -216,8 +218,13 @@ class BrokenRuleTest {
             command = replace(exchange, fields(orderAndChange.getLast()));
         }
         List<BrokenRule> found = new ArrayList<>();
-        exchange.core.apply(new UnsafeBuffer(command), 0, command.length, exchange.now, (buffer, offset, length) ->
-                BrokenRule.of(new RejectedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()))
+        exchange.core.apply(
+                new UnsafeBuffer(command),
+                0,
+                command.length,
+                exchange.now,
+                (buffer, offset, length) -> BrokenRule.of(
+                                new RejectedDecoder().wrapAndApplyHeader(buffer, offset, new MessageHeaderDecoder()))
                         .ifPresent(found::add));
         assertThat(found).hasSize(1);
         return found.getFirst();

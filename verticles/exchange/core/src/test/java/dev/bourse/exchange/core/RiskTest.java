@@ -149,21 +149,21 @@ class RiskTest {
     void partOfTheLimits() {
         limitInstrument(10, 0, 0, 7);
         assertThat(exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0)
-                .instrumentId(ACME_USD)
-                .maxOrderValue(5_000)
-                .maxDayVolume(0))))
+                        .instrumentId(ACME_USD)
+                        .maxOrderValue(5_000)
+                        .maxDayVolume(0))))
                 .containsExactly("InstrumentLimitsSet instrumentId=7 padding=[0,0,0,0] maxOrderQuantity=10"
                         + " maxOrderValue=5000 maxPosition=0 maxDayVolume=0 oldMaxOrderQuantity=10 oldMaxOrderValue=0"
                         + " oldMaxPosition=0 oldMaxDayVolume=7");
         limitAccount(5, 6, 0, 0, 0, 0);
-        assertThat(exchange.send(w -> w.lengthOf(w.setAccountLimits(0).accountId(ALICE).maxOrdersPerSecond(-1))))
+        assertThat(exchange.send(
+                        w -> w.lengthOf(w.setAccountLimits(0).accountId(ALICE).maxOrdersPerSecond(-1))))
                 .singleElement()
                 .asString()
                 .contains("maxOpenOrders=5 maxOrdersPerSecond=-1 oldMaxOpenOrders=5 oldMaxOrdersPerSecond=6");
         assertThat(reason(exchange.buy(ALICE, 1, 100))).isEqualTo("ORDER_RATE");
-        assertThat(reason(exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0)
-                .instrumentId(ACME_USD)
-                .maxOrderQuantity(-2)))))
+        assertThat(reason(exchange.send(w -> w.lengthOf(
+                        w.setInstrumentLimits(0).instrumentId(ACME_USD).maxOrderQuantity(-2)))))
                 .isEqualTo("INVALID_LIMIT");
         assertThat(exchange.send(w -> w.setFees(0, ACME_USD, KEEP_INT, 0)))
                 .containsExactly(

@@ -233,7 +233,8 @@ class RuleBookTest {
     @Test
     void aLowLimitInAnAuctionDoesNotEvadeTheLargestValueOfAnOrder() {
         begin(3);
-        exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxOrderValue(50_000)));
+        exchange.send(
+                w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxOrderValue(50_000)));
         exchange.phase(Phase.OPENING_AUCTION);
         exchange.sell(BOB, 50, 1);
 

@@ -84,7 +84,8 @@ class SharesTest {
     @ValueSource(strings = {"limit", "stop", "bracket"})
     @DisplayName("a firm with many accounts cannot fill the exchange or a side with orders of any kind")
     void aFirmHasAShareOfTheOrders(String kind) {
-        apply(writer.lengthOf(writer.setCapacities(0).orders(4_000).ordersPerSide(2_000).ordersPerAccount(100)));
+        apply(writer.lengthOf(
+                writer.setCapacities(0).orders(4_000).ordersPerSide(2_000).ordersPerAccount(100)));
         firm(40, false);
 
         int placed = untilRefused(i -> resting(FIRM + 1 + i % 40, kind, 10 + i % 50));

@@ -275,7 +275,8 @@ class ShortSaleRulesTest {
         assertThat(reason(limit(FIRM, 1))).isEqualTo("ACCOUNT_IS_FIRM");
         assertThat(reason(limit(FIRM + 1, 1))).isEqualTo("ACCOUNT_IS_BLOCK");
         exchange.send(w -> w.lengthOf(w.setAccountLimits(0).accountId(FIRM).maxPosition(15)));
-        exchange.send(w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxPosition(10)));
+        exchange.send(
+                w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxPosition(10)));
         for (int account : new int[] {FIRM + 2, FIRM + 3}) {
             exchange.send(w -> w.openFirmAccount(0, FIRM, "client" + account, false));
             exchange.deposit(account, USD, 50_000);

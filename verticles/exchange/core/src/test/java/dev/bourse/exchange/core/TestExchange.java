@@ -95,9 +95,8 @@ final class TestExchange {
         new MessageHeaderEncoder().wrap(exchange.buffer, 0).version(version);
         exchange.apply(length);
         exchange.send(w -> w.addAsset(2, ACME, 0, "ACME"));
-        exchange.send(w -> w.lengthOf(w.instrument(3, ACME_USD, ACME, USD, "ACME/USD")
-                .makerFeeBps(10)
-                .takerFeeBps(20)));
+        exchange.send(w -> w.lengthOf(
+                w.instrument(3, ACME_USD, ACME, USD, "ACME/USD").makerFeeBps(10).takerFeeBps(20)));
         exchange.phase(Phase.CONTINUOUS);
         for (int account : new int[] {ALICE, BOB}) {
             exchange.send(w -> w.openAccount(4, account));

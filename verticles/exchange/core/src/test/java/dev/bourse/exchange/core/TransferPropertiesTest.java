@@ -102,7 +102,9 @@ class TransferPropertiesTest {
                     INSTRUMENT, new Units(2, 1, ONE, ONE, BigInteger.valueOf(30), BigInteger.valueOf(70)));
             send(w -> w.addAsset(0, 1, 2, "USD"));
             send(w -> w.addAsset(0, 2, 0, "ACME"));
-            send(w -> w.lengthOf(w.instrument(0, INSTRUMENT, 2, 1, "ACME/USD").makerFeeBps(30).takerFeeBps(70)));
+            send(w -> w.lengthOf(w.instrument(0, INSTRUMENT, 2, 1, "ACME/USD")
+                    .makerFeeBps(30)
+                    .takerFeeBps(70)));
             send(w -> w.changePhase(0, INSTRUMENT, Phase.CONTINUOUS));
             for (int account = 1; account <= ACCOUNTS; account++) {
                 int each = account;

@@ -41,7 +41,12 @@ final class DamageWatch {
     private long pausedTicks;
     private int ticksToReview;
 
-    DamageWatch(Member self, RunningFolder lists, NodeComponents components, RepairCounts counts, Consumer<String> repaired) {
+    DamageWatch(
+            Member self,
+            RunningFolder lists,
+            NodeComponents components,
+            RepairCounts counts,
+            Consumer<String> repaired) {
         this.self = self;
         this.lists = lists;
         this.components = components;
@@ -137,7 +142,8 @@ final class DamageWatch {
     }
 
     /** Returns the damage that is left in the file. */
-    private @Nullable Damage repair(Inventory inventory, NodeComponents.Progress progress, Damage suspected) throws IOException {
+    private @Nullable Damage repair(Inventory inventory, NodeComponents.Progress progress, Damage suspected)
+            throws IOException {
         Damage damage = confirm(inventory, progress, suspected.recording(), suspected.position());
         while (damage != null) {
             CatalogEntry recording = inventory.recording(damage.recording()).orElseThrow();

@@ -385,7 +385,12 @@ public final class NodeRepair implements AutoCloseable {
                         ? NodeReport.Condition.EMPTY
                         : found.outputs() != null ? NodeReport.Condition.FLAWED : NodeReport.Condition.SOUND;
         return new NodeReport(
-                self.node(), condition, NodeReport.Role.NONE, 0, JournalHead.ofNode(self.directory()), found.inventory());
+                self.node(),
+                condition,
+                NodeReport.Role.NONE,
+                0,
+                JournalHead.ofNode(self.directory()),
+                found.inventory());
     }
 
     /** One run of the components. */

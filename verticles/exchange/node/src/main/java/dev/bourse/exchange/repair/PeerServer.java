@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Answers the other nodes. They can ask for this node's {@link NodeReport}, and for a part of a recording that the report
- * lists. Nothing that they send changes a file. Only verified frames are sent, so damage does not spread. Each
+ * Answers the other nodes. They can ask for this node's {@link NodeReport}, and for a part of a recording that the
+ * report lists. Nothing that they send changes a file. Only verified frames are sent, so damage does not spread. Each
  * connection has a thread. Thread-safe.
  */
 final class PeerServer implements AutoCloseable {

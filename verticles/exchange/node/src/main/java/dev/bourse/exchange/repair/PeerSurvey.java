@@ -187,7 +187,8 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
     private Copy copy(List<NodeReport> candidates, Inventory.End least, NodeReport own) {
         List<Integer> sources = candidates.stream()
                 .filter(report -> report.canRun()
-                        && (report.role() != NodeReport.Role.NONE || report.end().compareTo(least) >= 0))
+                        && (report.role() != NodeReport.Role.NONE
+                                || report.end().compareTo(least) >= 0))
                 .sorted(Comparator.comparing(NodeReport::condition)
                         .thenComparing(NodeReport::role)
                         .thenComparing(NodeReport::end)

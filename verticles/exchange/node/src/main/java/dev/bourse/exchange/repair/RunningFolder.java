@@ -46,8 +46,9 @@ final class RunningFolder {
             List<CatalogEntry> recordings = new ArrayList<>(catalog().recordings());
             // The journal is measured last, so that it has the commands of all outputs.
             recordings.sort(Comparator.comparing(CatalogEntry::isJournal));
-            recordings.replaceAll(each ->
-                    each.stop() == CatalogEntry.OPEN ? each.between(each.start(), components.recorded(each.id())) : each);
+            recordings.replaceAll(each -> each.stop() == CatalogEntry.OPEN
+                    ? each.between(each.start(), components.recorded(each.id()))
+                    : each);
             recordings.sort(Comparator.comparingLong(CatalogEntry::id));
             if (recordings.stream().allMatch(each -> each.stop() >= each.start())) {
                 return new Inventory(entries, recordings, seal.vote());

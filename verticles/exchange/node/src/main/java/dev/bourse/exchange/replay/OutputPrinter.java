@@ -1,7 +1,7 @@
 package dev.bourse.exchange.replay;
 
-import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.message.MessageText;
+import dev.bourse.exchange.message.OutputConsumer;
 import java.io.PrintWriter;
 import org.agrona.DirectBuffer;
 

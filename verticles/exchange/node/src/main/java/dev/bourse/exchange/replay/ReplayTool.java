@@ -24,9 +24,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** {@code replay JOURNAL}: replays a journal up to a command, and prints the state of the exchange. */
-@Command(
-        name = "replay",
-        description = "Replays a journal or a day of it, and prints the state of the exchange.")
+@Command(name = "replay", description = "Replays a journal or a day of it, and prints the state of the exchange.")
 public final class ReplayTool implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;

@@ -72,8 +72,7 @@ class AccessRightsTest {
     void processesWithoutASecretHaveNoSession() {
         try (MediaDriver driver = driver("stranger", null)) {
             assertThatThrownBy(() -> session(driver, stranger()).close()).isInstanceOf(AeronException.class);
-            assertThatThrownBy(() ->
-                            archive(driver, stranger(), SHORT_TIMEOUT).close())
+            assertThatThrownBy(() -> archive(driver, stranger(), SHORT_TIMEOUT).close())
                     .isInstanceOf(AeronException.class);
         }
         assertThat(node().refused()).isPositive();

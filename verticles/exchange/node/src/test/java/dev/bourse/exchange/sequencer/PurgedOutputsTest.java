@@ -89,7 +89,8 @@ class PurgedOutputsTest {
                             new FollowedDigest(source, directory.resolve("other")).readTo(client.lastOutput());
                     FollowedDigest old = new FollowedDigest(source, folder).readTo(client.lastOutput())) {
                 assertThat(fresh.starts).containsExactly("FIRST 0 missed 0", "EXCHANGE_STATE " + atState + " missed 0");
-                assertThat(old.starts).containsExactly("EXCHANGE_STATE " + atState + " missed " + (atState - atSnapshot));
+                assertThat(old.starts)
+                        .containsExactly("EXCHANGE_STATE " + atState + " missed " + (atState - atSnapshot));
                 assertThat(old.model.hash).isEqualTo(fresh.model.hash);
             }
         }

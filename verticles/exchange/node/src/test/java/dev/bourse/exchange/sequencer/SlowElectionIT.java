@@ -21,8 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 class SlowElectionIT {
     private static final int NODES = 2;
-    private static final NodeTimeouts TIMEOUTS =
-            new NodeTimeouts(Duration.ofSeconds(1), Duration.ofNanos(10));
+    private static final NodeTimeouts TIMEOUTS = new NodeTimeouts(Duration.ofSeconds(1), Duration.ofNanos(10));
 
     @TempDir
     Path directory;

@@ -96,7 +96,8 @@ final class TestMarket {
 
     /** Sets the maximum number of open orders of an account. */
     byte[] allowOpenOrders(int account, int orders) {
-        return command(w -> w.lengthOf(w.setAccountLimits(next()).accountId(account).maxOpenOrders(orders)));
+        return command(
+                w -> w.lengthOf(w.setAccountLimits(next()).accountId(account).maxOpenOrders(orders)));
     }
 
     /** Returns an order that expires at the end of the day. */

@@ -205,7 +205,8 @@ final class AccountCalls {
                 .verification(account.kyc())
                 .since(account.kycMicros())
                 .user(owner.map(User::name).orElse(""))
-                .documents(Documents.documents(claim.map(AccountClaim::documents).orElse(List.of())));
+                .documents(
+                        Documents.documents(claim.map(AccountClaim::documents).orElse(List.of())));
         payees.legalName(account.id()).ifPresent(json::legalName);
         checks.id(account).ifPresent(json::check);
         claim.filter(decided -> decided.decision().equals(Fields.word(Kyc.REJECTED)))

@@ -57,9 +57,8 @@ final class AttachmentCalls {
                 .limit(limit)
                 .map(account -> Documents.account(account, exchange.model()))
                 .toList();
-        return Reply.ok(new Api.UnattachedAccounts()
-                .accounts(found)
-                .next(Pages.next(found, limit, Api.Account::account)));
+        return Reply.ok(
+                new Api.UnattachedAccounts().accounts(found).next(Pages.next(found, limit, Api.Account::account)));
     }
 
     /** The database allows one user for each account, so the second of two concurrent calls fails. */

@@ -58,7 +58,8 @@ final class DestinationCalls {
                         .readSingle(request.principal(), request.parameters())
                         .id();
         return store.ofAccount(account)
-                .map(all -> Reply.ok(new Api.Destinations().destinations(all.stream().map(Payees::document).toList())));
+                .map(all -> Reply.ok(new Api.Destinations()
+                        .destinations(all.stream().map(Payees::document).toList())));
     }
 
     /** The same destination again is no error, so the call can be repeated. */

@@ -97,8 +97,8 @@ final class DocumentCalls {
                         .type(document.type())
                         .fileName(document.fileName())
                         .content(Base64.getEncoder()
-                                        .encodeToString(file.orElseThrow(
-                                                () -> unknown("The trader has not sent the file yet"))))));
+                                .encodeToString(
+                                        file.orElseThrow(() -> unknown("The trader has not sent the file yet"))))));
     }
 
     private static KycDocument document(Optional<User> user, String sha256) {

@@ -59,13 +59,13 @@ final class Payments implements OpenRequests {
 
     private Future<Reply> answer(Transfer transfer, Fields body) {
         TransferState next = body.choice("status", ANSWERS);
-        Api.PaymentAnswered answered = new Api.PaymentAnswered().id(String.valueOf(transfer.id())).status(next);
+        Api.PaymentAnswered answered =
+                new Api.PaymentAnswered().id(String.valueOf(transfer.id())).status(next);
         return transfers
                 .move(transfer, List.of(next), TransferCalls.reason(body))
                 .compose(reason -> {
                     if (reason == RejectReason.NULL_VAL || reason == RejectReason.TRANSFER_REPEATED) {
-                        return Future.succeededFuture(
-                                Reply.ok(answered.repeated(reason != RejectReason.NULL_VAL)));
+                        return Future.succeededFuture(Reply.ok(answered.repeated(reason != RejectReason.NULL_VAL)));
                     }
                     Future<Void> restarted =
                             WAITS.contains(reason) ? webhooks.restart(id(transfer)) : Future.succeededFuture();

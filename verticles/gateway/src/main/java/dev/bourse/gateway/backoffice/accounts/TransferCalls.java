@@ -186,7 +186,8 @@ final class TransferCalls {
                                         ErrorCode.TRANSFER_REPEATED,
                                         "The same transfer was made before, and is no longer stored here")
                                 .field("reference"));
-                Api.Transferred done = new Api.Transferred(Documents.transfer(transfer).json())
+                Api.Transferred done = new Api.Transferred(
+                                Documents.transfer(transfer).json())
                         .with(Documents.balance(
                                 transfer.terms().asset(),
                                 accounts.account(account)

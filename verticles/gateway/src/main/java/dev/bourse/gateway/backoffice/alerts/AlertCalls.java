@@ -84,8 +84,8 @@ final class AlertCalls {
 
     private Future<Reply> all(String user) {
         return books.read(user)
-                .map(read -> Reply.ok(AlertJson.document(read.book(), books.limits(user))
-                        .version(String.valueOf(read.version()))));
+                .map(read -> Reply.ok(
+                        AlertJson.document(read.book(), books.limits(user)).version(String.valueOf(read.version()))));
     }
 
     private Future<Reply> set(Request request) {

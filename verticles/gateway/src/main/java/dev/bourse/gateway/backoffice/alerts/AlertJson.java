@@ -74,7 +74,10 @@ final class AlertJson {
     }
 
     static Api.WebhookOutcome document(Outcome outcome) {
-        return new Api.WebhookOutcome().time(outcome.timeMillis() * 1_000).delivered(outcome.delivered()).result(outcome.result());
+        return new Api.WebhookOutcome()
+                .time(outcome.timeMillis() * 1_000)
+                .delivered(outcome.delivered())
+                .result(outcome.result());
     }
 
     /** The condition as it is sent to the analysis. */
@@ -86,7 +89,9 @@ final class AlertJson {
                 .splitTime(alert.splitTime());
         return switch (alert.condition()) {
             case Alert.OnPrice onPrice ->
-                json.type("price").direction(onPrice.direction()).price(onPrice.price().toPlainString());
+                json.type("price")
+                        .direction(onPrice.direction())
+                        .price(onPrice.price().toPlainString());
             case Alert.OnSignal onSignal ->
                 json.type("signal").engine(unlessEmpty(onSignal.engine())).class_(unlessEmpty(onSignal.signalClass()));
         };

@@ -91,7 +91,8 @@ final class AlertWatch {
 
     private Future<?> check(AlertRound round, List<Waiting> batch) {
         return analysis.check(batch.stream()
-                        .map(waiting -> AlertJson.condition(waiting.alert(), waiting.searchTime()).json())
+                        .map(waiting -> AlertJson.condition(waiting.alert(), waiting.searchTime())
+                                .json())
                         .toList())
                 .andThen(answer -> {
                     if (answer.failed()) {

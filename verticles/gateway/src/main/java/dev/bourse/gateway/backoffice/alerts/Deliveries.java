@@ -87,7 +87,10 @@ final class Deliveries {
                     Firing firing = taken.get();
                     Webhook webhook = change.after().webhook().orElseThrow();
                     SignedMessage message = SignedMessage.of(
-                            firing.id(), "alert.fired", firing.cause().time(), AlertJson.document(firing).json());
+                            firing.id(),
+                            "alert.fired",
+                            firing.cause().time(),
+                            AlertJson.document(firing).json());
                     return post(user, webhook, message)
                             .compose(outcome -> books.change(user, book -> book.endAttempt(firing, webhook, outcome)));
                 });

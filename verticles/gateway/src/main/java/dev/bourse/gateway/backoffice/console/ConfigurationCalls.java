@@ -61,7 +61,8 @@ final class ConfigurationCalls {
             current.values()
                     .forEach((key, value) ->
                             values.add(new Api.ConfigurationValue().key(key).value(value)));
-            return Reply.ok(new Api.ConfigurationInForce().version(current.version()).values(values));
+            return Reply.ok(
+                    new Api.ConfigurationInForce().version(current.version()).values(values));
         });
     }
 
@@ -122,9 +123,8 @@ final class ConfigurationCalls {
     private static Reply reply(ChangeResult result) {
         return switch (result) {
             case Changed changed ->
-                Reply.ok(new Api.ConfigurationAnswer()
-                        .version(changed.version())
-                        .notes(List.copyOf(changed.notes())));
+                Reply.ok(
+                        new Api.ConfigurationAnswer().version(changed.version()).notes(List.copyOf(changed.notes())));
             case Refused refused ->
                 throw Problem.of(ErrorCode.INVALID_FIELD, String.join(". ", refused.faults()))
                         .field("values");

@@ -58,7 +58,8 @@ final class OverviewCalls {
             ReadModel model = exchange.model();
             Api.Overview json = new Api.Overview()
                     .openOrders(model.openOrders().size())
-                    .traders(users.all().stream().filter(OverviewCalls::isTrader).count())
+                    .traders(
+                            users.all().stream().filter(OverviewCalls::isTrader).count())
                     .firms(model.firms().all().size())
                     .accounts(accounts(model))
                     .verifications(waiting(model.pending().stream().map(Account::kycMicros)))
@@ -87,7 +88,11 @@ final class OverviewCalls {
                 reduceOnly += isReduceOnly(account) ? 1 : 0;
             }
         }
-        return new Api.AccountCounts().open(open).killed(killed).withdrawalsFrozen(frozen).reduceOnly(reduceOnly);
+        return new Api.AccountCounts()
+                .open(open)
+                .killed(killed)
+                .withdrawalsFrozen(frozen)
+                .reduceOnly(reduceOnly);
     }
 
     private static boolean isReduceOnly(Account account) {

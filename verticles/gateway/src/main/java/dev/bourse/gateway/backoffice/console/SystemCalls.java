@@ -118,9 +118,7 @@ final class SystemCalls {
     private Future<Reply> latency(Fields parameters) {
         int seconds = (int) parameters.whole("seconds", 1, MAX_SECONDS, 10);
         if (!PERIODS.contains(seconds)) {
-            throw Problem.of(
-                            ErrorCode.INVALID_PARAMETER,
-                            "seconds must be 1, 10 or 60, but is " + seconds)
+            throw Problem.of(ErrorCode.INVALID_PARAMETER, "seconds must be 1, 10 or 60, but is " + seconds)
                     .field("seconds");
         }
         return shared(
@@ -137,8 +135,7 @@ final class SystemCalls {
                                 ErrorCode.INVALID_PARAMETER,
                                 "hop must be one of " + FlowHop.words() + ", but is '" + name + "'")
                         .field("hop"));
-        SurveyQuery.Bursts query =
-                HopBursts.query(hop, now(), (int) parameters.whole("seconds", 1, MAX_SECONDS, 10));
+        SurveyQuery.Bursts query = HopBursts.query(hop, now(), (int) parameters.whole("seconds", 1, MAX_SECONDS, 10));
         return survey.ask(query, SurveyQuery.Bursts.Answer.class)
                 .compose(answers -> reply(() -> HopBursts.of(query, answers)));
     }

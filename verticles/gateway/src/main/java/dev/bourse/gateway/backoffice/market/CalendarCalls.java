@@ -104,12 +104,13 @@ final class CalendarCalls {
 
     private Api.TradingCalendar calendar() {
         MarketPlan plan = exchange.model().plan();
-        Map<LocalDate, List<Planned>> days =
-                plan.planned().stream().collect(Collectors.groupingBy(Planned::date, TreeMap::new, Collectors.toList()));
+        Map<LocalDate, List<Planned>> days = plan.planned().stream()
+                .collect(Collectors.groupingBy(Planned::date, TreeMap::new, Collectors.toList()));
         return new Api.TradingCalendar()
                 .time(TimeUnit.MILLISECONDS.toMicros(clock.millis()))
                 .calendar(plan.calendar())
-                .date(plan.planned().isEmpty()
+                .date(
+                        plan.planned().isEmpty()
                                 ? plan.date().toString()
                                 : days.keySet().iterator().next().toString())
                 .phase(plan.phase())
@@ -117,7 +118,8 @@ final class CalendarCalls {
     }
 
     private static Api.CalendarDay day(List<Planned> planned) {
-        Api.CalendarDay day = new Api.CalendarDay().date(planned.getFirst().date().toString());
+        Api.CalendarDay day =
+                new Api.CalendarDay().date(planned.getFirst().date().toString());
         List<Api.CalendarDayPhasesItem> phases = new ArrayList<>();
         for (Planned each : planned) {
             if (each.endsDay()) {

@@ -80,8 +80,7 @@ final class TradeCalls {
                     if (rejection != null && rejection != RejectReason.AMENDMENT_REPEATED) {
                         throw problem(answer, instrument(trade), revision);
                     }
-                    return Reply.ok(
-                            document(trade).repeated(unlessFalse(rejection != null)));
+                    return Reply.ok(document(trade).repeated(unlessFalse(rejection != null)));
                 });
     }
 

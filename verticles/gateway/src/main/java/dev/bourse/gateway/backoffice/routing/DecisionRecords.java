@@ -34,7 +34,11 @@ final class DecisionRecords {
     /** New results for a decision that is stored. */
     static ParentStore.Sealed results(int number, List<ChildResult> results) {
         return new ParentStore.Sealed(
-                number, "", "", ApiDocument.array(results.stream().map(DecisionRecords::result).toList()).encode());
+                number,
+                "",
+                "",
+                ApiDocument.array(results.stream().map(DecisionRecords::result).toList())
+                        .encode());
     }
 
     /** The record for the API. It is verified if it is unchanged and its inputs give its child orders again. */
@@ -43,7 +47,9 @@ final class DecisionRecords {
         boolean verified = key.verifies(sealed(order, stored.number(), stored.content()), stored.seal())
                 && read(content).isReproducible();
         List<Api.ChildResult> results = new JsonArray(stored.results())
-                .stream().map(result -> new Api.ChildResult((JsonObject) result)).toList();
+                .stream()
+                        .map(result -> new Api.ChildResult((JsonObject) result))
+                        .toList();
         return content.number(stored.number()).results(results).verified(verified);
     }
 

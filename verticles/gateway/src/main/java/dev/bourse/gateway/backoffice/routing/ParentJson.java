@@ -31,7 +31,8 @@ final class ParentJson {
     /** An order for the API. */
     static Api.ParentOrder document(ParentStore.Stored stored) {
         ParentOrder order = read(stored);
-        Api.ParentOrder json = new Api.ParentOrder().id(String.valueOf(stored.id())).with(visible(order));
+        Api.ParentOrder json =
+                new Api.ParentOrder().id(String.valueOf(stored.id())).with(visible(order));
         if (order.instruction().algorithm() == Algorithm.VWAP) {
             json.flatProfile(order.instruction().curve().equals(VolumeCurve.FLAT));
         }

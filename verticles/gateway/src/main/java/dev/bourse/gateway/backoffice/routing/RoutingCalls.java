@@ -216,7 +216,8 @@ final class RoutingCalls {
                         parameters.whole("after", 0, Long.MAX_VALUE, 0),
                         limit)
                 .map(orders -> orders.stream().map(ParentJson::document).toList())
-                .map(page -> Reply.ok(new Api.ParentOrders().orders(page).next(Pages.next(page, limit, Api.ParentOrder::id))));
+                .map(page -> Reply.ok(
+                        new Api.ParentOrders().orders(page).next(Pages.next(page, limit, Api.ParentOrder::id))));
     }
 
     private Future<Reply> decisions(Request request) {
@@ -227,8 +228,7 @@ final class RoutingCalls {
                         .map(found -> found.stream()
                                 .map(each -> records.document(order.id(), each))
                                 .toList()))
-                .map(documents ->
-                        Reply.ok(new Api.RoutingDecisions()
+                .map(documents -> Reply.ok(new Api.RoutingDecisions()
                         .decisions(documents)
                         .next(Pages.next(documents, limit, Api.RoutingDecision::number))));
     }

@@ -61,8 +61,8 @@ public record RoutingOptions(
             }
             if (markets.put(market.instrument() + "=" + venue, market) != null) {
                 settings.fault(
-                        "routing.markets", market.instrument() + " must have only one market at " + venue
-                                + ", but has two");
+                        "routing.markets",
+                        market.instrument() + " must have only one market at " + venue + ", but has two");
             }
         }
         return List.copyOf(markets.values());

@@ -38,7 +38,10 @@ final class VenueJson {
     }
 
     static Api.RoutingVenue venue(VenueQuotes venue, long now) {
-        Api.RoutingVenue json = new Api.RoutingVenue().venue(venue.venue()).access(venue.access()).feeBps(venue.feeBps());
+        Api.RoutingVenue json = new Api.RoutingVenue()
+                .venue(venue.venue())
+                .access(venue.access())
+                .feeBps(venue.feeBps());
         return venue.access() == VenueQuotes.Access.UNAVAILABLE
                 ? json
                 : json.ageMicros(venue.age(now)).latencyMicros(venue.latency());

@@ -103,7 +103,8 @@ final class Venues {
     private VenueQuotes quotes(RoutingOptions.Market market, JsonArray books) {
         Api.VenueBook book = books.stream()
                 .map(each -> new Api.VenueBook((JsonObject) each))
-                .filter(each -> market.venue().equals(each.venue()) && each.time().isPresent())
+                .filter(each ->
+                        market.venue().equals(each.venue()) && each.time().isPresent())
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the feed has no book"));
         long time = book.time().orElseThrow();

@@ -163,8 +163,11 @@ final class DemoCalls implements SimulatedAccounts {
                     // Another user may have taken the name in the meantime.
                     return newest.withSignIn(IdentityCalls.newName(request.body(), gateway.users()), hash);
                 }))
-                .map(named -> Reply.ok(
-                        new Api.User().user(user).role(Role.TRADER.word()).demo(true).signInName(name)));
+                .map(named -> Reply.ok(new Api.User()
+                        .user(user)
+                        .role(Role.TRADER.word())
+                        .demo(true)
+                        .signInName(name)));
     }
 
     private static void requireUnnamed(User user) {

@@ -263,7 +263,8 @@ final class IdentityCalls {
 
     /** Starts a session of an authenticated user, and returns its tokens. */
     JsonObject begin(String user) {
-        return tokens(user, sessions.begin(user, RandomIds.next(random), clock.millis())).json();
+        return tokens(user, sessions.begin(user, RandomIds.next(random), clock.millis()))
+                .json();
     }
 
     private Api.Tokens tokens(String user, Sessions.Tokens tokens) {

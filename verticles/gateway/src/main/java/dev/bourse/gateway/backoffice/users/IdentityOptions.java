@@ -62,8 +62,7 @@ public record IdentityOptions(
                         settings.duration("gateway.refresh-lifetime", "12h", "1m", "30d"),
                         Math.max(SESSIONS, maxUsers)),
                 settings.integer("gateway.max-nonces", 1_000_000, 100, 100_000_000),
-                new PasswordOptions(
-                        cost, settings.integer("gateway.attempts-per-minute", 60, 1, 1_000_000) / 60.0),
+                new PasswordOptions(cost, settings.integer("gateway.attempts-per-minute", 60, 1, 1_000_000) / 60.0),
                 registration(settings),
                 maxUsers,
                 FirstPassword.from(settings, cost));

@@ -175,9 +175,9 @@ final class KeyCalls {
                 .label(key.label())
                 .creationTime(key.createdMillis() * 1_000)
                 .scopes(Arrays.stream(Scope.values())
-                                .filter(key.scopes()::contains)
-                                .map(Scope::word)
-                                .toList())
+                        .filter(key.scopes()::contains)
+                        .map(Scope::word)
+                        .toList())
                 .addresses(key.networks().stream().map(Network::toString).toList())
                 .limits(KeyLimitsJson.document(key.limits()).orElse(null))
                 .expireTime(unlessZero(key.expiresMillis() * 1_000));

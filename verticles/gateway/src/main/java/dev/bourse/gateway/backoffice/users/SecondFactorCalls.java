@@ -28,7 +28,12 @@ final class SecondFactorCalls {
     private final Clock clock;
 
     SecondFactorCalls(
-            Users users, UserChanges changes, SecondFactorCodes codes, SecondFactors factors, IdentityCalls identity, Clock clock) {
+            Users users,
+            UserChanges changes,
+            SecondFactorCodes codes,
+            SecondFactors factors,
+            IdentityCalls identity,
+            Clock clock) {
         this.users = users;
         this.changes = changes;
         this.codes = codes;
@@ -49,8 +54,7 @@ final class SecondFactorCalls {
         User user = own(request);
         boolean enrolled = user.credentials().secondFactor().isPresent();
         Api.SecondFactor status = new Api.SecondFactor().enrolled(enrolled).required(users.needsSecondFactor(user));
-        return Reply.ok(
-                enrolled ? status.recoveryCodesLeft(factors.factor(user).recoveryCodesLeft()) : status);
+        return Reply.ok(enrolled ? status.recoveryCodesLeft(factors.factor(user).recoveryCodesLeft()) : status);
     }
 
     private Future<Reply> enrol(Request request) {

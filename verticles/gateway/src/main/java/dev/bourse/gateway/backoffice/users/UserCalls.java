@@ -72,8 +72,7 @@ final class UserCalls {
         Fields body = request.body();
         Role role = body.choice("role", ROLES);
         return create(body, (name, hash) -> User.created(name, role, clock.millis(), hash, false))
-                .map(user ->
-                        Reply.created(new Api.User().user(user.name()).role(role.word())));
+                .map(user -> Reply.created(new Api.User().user(user.name()).role(role.word())));
     }
 
     /** Creates a member of a firm with the name and the password in a body. */

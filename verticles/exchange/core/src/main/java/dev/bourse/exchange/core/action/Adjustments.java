@@ -69,8 +69,6 @@ public final class Adjustments {
     private final ActionOutputs outputs;
     private final OrderOutputs orderOutputs;
     private final MarketOutputs marketOutputs;
-    
-    
 
     /** A holder's change in units of the asset and in money. The signs are reversed for a short position. */
     private record Entitlement(int account, BigInteger units, BigInteger money) {}
@@ -112,8 +110,6 @@ public final class Adjustments {
         outputs = new ActionOutputs(numbering);
         orderOutputs = new OrderOutputs(numbering, orders);
         marketOutputs = new MarketOutputs(numbering);
-        
-        
     }
 
     /** Returns why a split or a dividend could not take effect now, or NULL_VAL. */
@@ -141,7 +137,8 @@ public final class Adjustments {
         Terms terms = action.terms();
         Adjustment ofAsset = adjustment(named, terms, named);
         List<AdjustedOrder> books = instrumentsOf(named)
-                .map(instrument -> new AdjustedOrder(orders, contingent,  instrument, adjustment(named, terms, instrument)))
+                .map(instrument ->
+                        new AdjustedOrder(orders, contingent, instrument, adjustment(named, terms, instrument)))
                 .filter(book -> book.adjustment.isSplit() || book.adjustment.priceCut() > 0)
                 .toList();
         books.forEach(this::cancelOrders);

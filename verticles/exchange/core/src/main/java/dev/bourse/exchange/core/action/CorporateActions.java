@@ -134,8 +134,7 @@ public final class CorporateActions {
             return;
         }
         List<CorporateAction> due = scheduled.values().stream()
-                .filter(action ->
-                        action.exDate() <= date && instruments.get(action.instrument()).marketId == marketId)
+                .filter(action -> action.exDate() <= date && instruments.get(action.instrument()).marketId == marketId)
                 .sorted(Comparator.comparingInt(CorporateAction::exDate))
                 .toList();
         for (CorporateAction action : due) {
@@ -213,8 +212,9 @@ public final class CorporateActions {
         if (terms.kind() != ActionKind.SYMBOL_CHANGE) {
             return adjustments.check(instrument, terms);
         }
-        boolean taken = instruments.hasSymbol(PackedSymbols.part(terms.symbol(), 0), PackedSymbols.part(terms.symbol(), 1))
-                || reservedSymbols.getOrDefault(terms.symbol(), instrument.id) != instrument.id;
+        boolean taken =
+                instruments.hasSymbol(PackedSymbols.part(terms.symbol(), 0), PackedSymbols.part(terms.symbol(), 1))
+                        || reservedSymbols.getOrDefault(terms.symbol(), instrument.id) != instrument.id;
         return taken ? RejectReason.INSTRUMENT_EXISTS : RejectReason.NULL_VAL;
     }
 

@@ -42,7 +42,12 @@ public final class KeyAdmission {
     private long collarBps;
     private long allowed;
 
-    public KeyAdmission(VersionInForce version, OrderRecords orders, KeyRisk keyRisk, TermChanges termChanges, Violation violation) {
+    public KeyAdmission(
+            VersionInForce version,
+            OrderRecords orders,
+            KeyRisk keyRisk,
+            TermChanges termChanges,
+            Violation violation) {
         this.violation = violation;
         this.version = version;
         this.orders = orders;
@@ -125,13 +130,17 @@ public final class KeyAdmission {
 
     private RejectReason checkLegs(CoreInstrument instrument, boolean buy, OrderOptions options, long ocoStopPrice) {
         if (collarBps != 0 && options.isOco() && options.ocoLimitAt(ocoStopPrice) == 0) {
-            return violation.of(RejectReason.KEY_NEEDS_PRICE, OrderRule.KEY_STOP_LEG_WITHOUT_LIMIT, OrderField.OCO_LIMIT_PRICE);
+            return violation.of(
+                    RejectReason.KEY_NEEDS_PRICE, OrderRule.KEY_STOP_LEG_WITHOUT_LIMIT, OrderField.OCO_LIMIT_PRICE);
         }
         if (options.isOco()) {
             return checkPrice(instrument, buy, options.ocoLimitAt(ocoStopPrice), ocoStopPrice);
         }
         if (collarBps != 0 && options.stopLossPrice() != 0 && options.stopLossLimitPrice() == 0) {
-            return violation.of(RejectReason.KEY_NEEDS_PRICE, OrderRule.KEY_STOP_LOSS_WITHOUT_LIMIT, OrderField.STOP_LOSS_LIMIT_PRICE);
+            return violation.of(
+                    RejectReason.KEY_NEEDS_PRICE,
+                    OrderRule.KEY_STOP_LOSS_WITHOUT_LIMIT,
+                    OrderField.STOP_LOSS_LIMIT_PRICE);
         }
         return options.stopLossPrice() == 0
                 ? RejectReason.NULL_VAL

@@ -63,7 +63,8 @@ public final class OptionAdmission {
             order.quantity = lotsForAmount(order, instrument, request);
             request.quantity = order.quantity;
             if (order.quantity == 0) {
-                OrderRule rule = order.isMarket() ? OrderRule.AMOUNT_BELOW_LOT_IN_BOOK : OrderRule.AMOUNT_BELOW_LOT_AT_PRICE;
+                OrderRule rule =
+                        order.isMarket() ? OrderRule.AMOUNT_BELOW_LOT_IN_BOOK : OrderRule.AMOUNT_BELOW_LOT_AT_PRICE;
                 return violation.of(RejectReason.INVALID_ORDER_AMOUNT, rule, OrderField.AMOUNT, options.amount(), 0);
             }
         }

@@ -92,7 +92,8 @@ public final class OrderAdmission {
             Exits exits,
             ShortAdmission shortAdmission,
             BoundChecks bounds,
-            OptionAdmission options, Violation violation) {
+            OptionAdmission options,
+            Violation violation) {
         this.violation = violation;
         this.version = version;
         this.numbering = numbering;
@@ -195,7 +196,9 @@ public final class OrderAdmission {
     }
 
     private RejectReason checkTrigger(OrderIntent order, CoreInstrument instrument) {
-        return version.since(3) && instrument.triggersAtOnce(order.buy, order.stopPrice) && !order.options.triggersAtOnce()
+        return version.since(3)
+                        && instrument.triggersAtOnce(order.buy, order.stopPrice)
+                        && !order.options.triggersAtOnce()
                 ? RejectReason.STOP_WOULD_TRIGGER
                 : RejectReason.NULL_VAL;
     }
@@ -221,8 +224,7 @@ public final class OrderAdmission {
             return instrument.delisted ? RejectReason.INSTRUMENT_DELISTED : RejectReason.PHASE_REFUSES_ORDERS;
         }
         // The proceeds of a short sale pay for the exit of its bracket, and an auction does not promise any.
-        boolean market =
-                order.isMarket() && version.since(3) && !(order.sellsShort() && order.options.isBracket());
+        boolean market = order.isMarket() && version.since(3) && !(order.sellsShort() && order.options.isBracket());
         boolean stays = order.timeInForce.rests() || (market && order.timeInForce == TimeInForce.IOC);
         boolean canWait = order.isStop() || order.timeInForce.isForAuction() || (stays && order.minimumQuantity == 0);
         return canWait ? RejectReason.NULL_VAL : cannotWait(order);

@@ -227,9 +227,7 @@ public final class OrderCommands {
         int account = orders.account(order);
         settlement.begin(instrument);
         makeRoom(instrument, order, change.quantity() - terms.filled - terms.remaining);
-        settlement
-                .incoming()
-                .replace(terms.remaining, change.quantity(), change.stopPrice(), /* byCore= */ false);
+        settlement.incoming().replace(terms.remaining, change.quantity(), change.stopPrice(), /* byCore= */ false);
         reason = ProtocolReasons.of(
                 termChanges.peak() == 0
                         ? instrument.book.replace(

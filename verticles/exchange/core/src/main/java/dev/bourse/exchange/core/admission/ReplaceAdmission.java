@@ -55,7 +55,7 @@ public final class ReplaceAdmission {
     private final Violation violation;
 
     private final TickChecks ticks = new TickChecks();
-    
+
     private long price;
     private long quantity;
     private long stopPrice;
@@ -83,7 +83,8 @@ public final class ReplaceAdmission {
             TermChanges changes,
             Exits exits,
             ShortAdmission shortAdmission,
-            BoundChecks bounds, Violation violation) {
+            BoundChecks bounds,
+            Violation violation) {
         this.violation = violation;
         this.version = version;
         this.numbering = numbering;
@@ -101,7 +102,6 @@ public final class ReplaceAdmission {
         this.exits = exits;
         this.shortAdmission = shortAdmission;
         this.bounds = bounds;
-        
     }
 
     /** Returns the limit after the change. */
@@ -134,8 +134,7 @@ public final class ReplaceAdmission {
         }
         return reason == RejectReason.PRICE_COLLAR
                 ? PriceChecks.worst(instrument.book, orders.isBuy(order), collarStop)
-                : bounds.allowed(
-                        reason, instrument, firmRisk.limit(reason, orders.account(order), instrument));
+                : bounds.allowed(reason, instrument, firmRisk.limit(reason, orders.account(order), instrument));
     }
 
     /** Returns the reason for a rejection, or NULL_VAL. */
@@ -168,11 +167,26 @@ public final class ReplaceAdmission {
         if (orders.hasOptions(order) && exceedsAmount(instrument, order, terms)) {
             long amount = contingent.get(order).options.amount();
             return lots > terms.remaining
-                    ? violation.of(RejectReason.EXCEEDS_ORDER_AMOUNT, OrderRule.QUANTITY_ABOVE_AMOUNT, OrderField.QUANTITY, quantity, amount)
-                    : violation.of(RejectReason.EXCEEDS_ORDER_AMOUNT, OrderRule.PRICE_ABOVE_AMOUNT, OrderField.PRICE, price, amount);
+                    ? violation.of(
+                            RejectReason.EXCEEDS_ORDER_AMOUNT,
+                            OrderRule.QUANTITY_ABOVE_AMOUNT,
+                            OrderField.QUANTITY,
+                            quantity,
+                            amount)
+                    : violation.of(
+                            RejectReason.EXCEEDS_ORDER_AMOUNT,
+                            OrderRule.PRICE_ABOVE_AMOUNT,
+                            OrderField.PRICE,
+                            price,
+                            amount);
         }
         if (changes.peak() > quantity) {
-            return violation.of(RejectReason.INVALID_DISPLAY_QUANTITY, OrderRule.ABOVE_QUANTITY, OrderField.DISPLAY_QUANTITY, changes.peak(), quantity);
+            return violation.of(
+                    RejectReason.INVALID_DISPLAY_QUANTITY,
+                    OrderRule.ABOVE_QUANTITY,
+                    OrderField.DISPLAY_QUANTITY,
+                    changes.peak(),
+                    quantity);
         }
         if (stopPrice != terms.stopPrice
                 && terms.type != OrderType.LIMIT
@@ -250,7 +264,8 @@ public final class ReplaceAdmission {
         TickTable grid = instrument.book.grid();
         long trailing = options.trailingStop(buy, last, grid);
         if (trailing < 1) {
-            return violation.of(RejectReason.INVALID_STOP_PRICE, OrderRule.TRAIL_TOO_WIDE, FieldChecks.trailField(options));
+            return violation.of(
+                    RejectReason.INVALID_STOP_PRICE, OrderRule.TRAIL_TOO_WIDE, FieldChecks.trailField(options));
         }
         if (command.price() == NONE && price != 0) {
             long shifted = Math.max(grid.lowest(), price + (trailing - stopPrice));

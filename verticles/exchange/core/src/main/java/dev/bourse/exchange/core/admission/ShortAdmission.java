@@ -62,7 +62,7 @@ public final class ShortAdmission {
      * @param value the result of {@link ShortPositions#saleValue}
      */
     RejectReason checkSale(int account, CoreInstrument instrument, int order, long lots, long value) {
-        
+
         Collateral sums = positions.collateral(account, instrument.quoteAssetId);
         ShortPosition position = positions.find(account, instrument.baseAssetId);
         if (accounts.isReduceOnly(account)) {
@@ -132,7 +132,7 @@ public final class ShortAdmission {
      * @param held what the order must hold for it
      */
     RejectReason checkBuy(int account, CoreInstrument instrument, int order, long lots, long held) {
-        
+
         ShortPosition position = positions.find(account, instrument.baseAssetId);
         long covered = position == null ? 0 : positions.coveredBy(position, instrument, order, lots);
         long moreHeld = held - (order < 0 ? 0 : orders.held(order));

@@ -272,12 +272,7 @@ public final class FixSessions {
     }
 
     private SessionChangedEncoder beginResult(SessionResult result, int id, long epoch) {
-        return numbering
-                .begin()
-                .sessionChanged()
-                .epoch(epoch)
-                .sessionId(id)
-                .result(result);
+        return numbering.begin().sessionChanged().epoch(epoch).sessionId(id).result(result);
     }
 
     /** Saves or loads all sessions with their words. */

@@ -16,8 +16,8 @@ import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.Markets;
 import dev.bourse.exchange.core.table.OptionalLimits;
-import dev.bourse.exchange.core.table.Retention;
 import dev.bourse.exchange.core.table.PackedSymbols;
+import dev.bourse.exchange.core.table.Retention;
 import dev.bourse.exchange.matching.BookImage;
 import dev.bourse.exchange.matching.MatchingPolicy;
 import dev.bourse.exchange.matching.OrderBook;
@@ -77,7 +77,6 @@ public final class MarketCommands {
     private final TickCommands tickCommands;
 
     private final MarketOutputs outputs;
-    
 
     public MarketCommands(
             VersionInForce version,
@@ -108,7 +107,6 @@ public final class MarketCommands {
         this.breaker = breaker;
         this.tickCommands = tickCommands;
         outputs = new MarketOutputs(numbering);
-        
     }
 
     RejectReason addAsset(AddAssetDecoder command, CommandSubject subject) {
@@ -133,9 +131,7 @@ public final class MarketCommands {
 
     RejectReason addInstrument(AddInstrumentDecoder command, CommandSubject subject) {
         subject.set(0, command.instrumentId(), 0);
-        int id = command.instrumentId() == CommandWriter.NEXT_ID
-                ? identity.nextInstrument()
-                : command.instrumentId();
+        int id = command.instrumentId() == CommandWriter.NEXT_ID ? identity.nextInstrument() : command.instrumentId();
         RejectReason reason = checkInstrument(id, command);
         if (reason != RejectReason.NULL_VAL) {
             return reason;
@@ -388,7 +384,8 @@ public final class MarketCommands {
         int symbolAt = command.offset() + AddInstrumentDecoder.symbolEncodingOffset();
         if (actions.reservesSymbol(command.symbol())
                 || instruments.hasSymbol(
-                        PackedSymbols.part(command.buffer(), symbolAt), PackedSymbols.part(command.buffer(), symbolAt + Long.BYTES))) {
+                        PackedSymbols.part(command.buffer(), symbolAt),
+                        PackedSymbols.part(command.buffer(), symbolAt + Long.BYTES))) {
             return RejectReason.INSTRUMENT_EXISTS;
         }
         if (!assets.exists(command.baseAssetId()) || !assets.exists(command.quoteAssetId())) {

@@ -145,8 +145,7 @@ public final class ReadAhead {
             sum += ledger.readHoldingAhead(holdings[i]) + clientOrderIds.readAhead(hashes[i]);
         }
         for (int i = 0; i < placeCount; i++) {
-            sum += store.readTailAhead(levels[i])
-                    + orders.readLinksAhead(accounts.newestOrder(addresses[i]));
+            sum += store.readTailAhead(levels[i]) + orders.readLinksAhead(accounts.newestOrder(addresses[i]));
         }
         sum += clientOrderIds.readOldestAhead(placeCount);
         int from = orderCount;

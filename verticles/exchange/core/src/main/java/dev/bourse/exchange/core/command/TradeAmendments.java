@@ -203,8 +203,8 @@ public final class TradeAmendments {
     /** An amendment is kept for as long as its trade can be amended, so that no trade is reversed twice. */
     private boolean hasRoom(long match) {
         return amended.replacedBy(match)
-                .map(oldest -> instruments.get(oldest.instrument()).trades.check(oldest.match())
-                        != RejectReason.NULL_VAL)
+                .map(oldest ->
+                        instruments.get(oldest.instrument()).trades.check(oldest.match()) != RejectReason.NULL_VAL)
                 .orElse(true);
     }
 
@@ -257,9 +257,7 @@ public final class TradeAmendments {
     private RejectReason checkSide(Change side, CoreInstrument instrument, CommandSubject subject) {
         subject.set(side.party.account(), instrument.id, 0);
         RejectReason reason = accounts.checkOpen(side.account);
-        return reason == RejectReason.NULL_VAL
-                        && accounts.isBlock(side.account)
-                        && !isUnallocated(side, instrument)
+        return reason == RejectReason.NULL_VAL && accounts.isBlock(side.account) && !isUnallocated(side, instrument)
                 ? RejectReason.TRADE_ALLOCATED
                 : reason;
     }
@@ -318,8 +316,7 @@ public final class TradeAmendments {
         AdjustmentCause cause =
                 command.newQuantity() == 0 ? AdjustmentCause.TRADE_CANCELLED : AdjustmentCause.TRADE_CORRECTED;
         for (Move move : moves) {
-            balanceAdjustments.adjust(
-                    move.account, move.asset, move.amount, 0, cause, instrument, command.matchId());
+            balanceAdjustments.adjust(move.account, move.asset, move.amount, 0, cause, instrument, command.matchId());
         }
     }
 
@@ -357,8 +354,7 @@ public final class TradeAmendments {
             addTraded(exposures.ofFirm(exposure), side.lots());
         }
         if (accounts.isBlock(side.account)) {
-            blockTrades.add(
-                    BlockTrades.key(accountId, instrument.id, side.buy), side.lots(), side.value(), side.fee());
+            blockTrades.add(BlockTrades.key(accountId, instrument.id, side.buy), side.lots(), side.value(), side.fee());
         }
         TradeAmendment amendment = new TradeAmendment(
                 identity.nextId(),

@@ -230,7 +230,8 @@ public final class AllocationCommands {
     }
 
     private void end(ClientId reference, AllocationState result) {
-        assert allocation.state == AllocationState.PENDING && result != AllocationState.PENDING : "an allocation ends once";
+        assert allocation.state == AllocationState.PENDING && result != AllocationState.PENDING
+                : "an allocation ends once";
         balances.release(balances.find(block(), asset(allocation.buy)), amount(allocation.buy));
         accounts.addOpenGiveUps(block(), -1);
         balanceAdjustments.changed(block(), asset(allocation.buy));

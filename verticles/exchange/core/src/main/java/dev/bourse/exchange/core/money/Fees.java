@@ -44,11 +44,7 @@ public final class Fees {
     private record Saved(int accountId, FeeSchedule schedule) {}
 
     public Fees(
-            VersionInForce version,
-            OutputNumbering numbering,
-            Assets assets,
-            Accounts accounts,
-            OrderRecords orders) {
+            VersionInForce version, OutputNumbering numbering, Assets assets, Accounts accounts, OrderRecords orders) {
         this.version = version;
         this.numbering = numbering;
         this.assets = assets;

@@ -54,7 +54,8 @@ public final class FirmRisk {
     }
 
     /** Checks an order with its lots and value after a change, of which some lots are new. */
-    public RejectReason checkChange(int firm, CoreInstrument instrument, boolean buy, long lots, long value, long moreLots) {
+    public RejectReason checkChange(
+            int firm, CoreInstrument instrument, boolean buy, long lots, long value, long moreLots) {
         RejectReason reason = rules.checkSize(firm, unlimited, lots, value);
         if (reason == RejectReason.NULL_VAL) {
             reason = rules.checkRate(firm, numbering.timestamp);

@@ -34,11 +34,7 @@ public final class OrderMoney {
     private final Int2IntHashMap prepaid = new Int2IntHashMap(0);
 
     public OrderMoney(
-            Balances balances,
-            Exposures exposures,
-            OrderRecords orders,
-            ContingentOrders contingent,
-            Fees fees) {
+            Balances balances, Exposures exposures, OrderRecords orders, ContingentOrders contingent, Fees fees) {
         this.balances = balances;
         this.exposures = exposures;
         this.orders = orders;
@@ -69,7 +65,8 @@ public final class OrderMoney {
             return exact;
         }
         long value = openValue(instrument, buy, price, lots);
-        assert value * instrument.tickDivisor + prepaid.get(buy) >= exact : "a buy never pays less than its fills are worth";
+        assert value * instrument.tickDivisor + prepaid.get(buy) >= exact
+                : "a buy never pays less than its fills are worth";
         setPrepaid(buy, prepaid.get(buy) + value * instrument.tickDivisor - exact);
         return value;
     }

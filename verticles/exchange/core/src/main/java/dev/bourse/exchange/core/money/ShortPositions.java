@@ -59,11 +59,7 @@ public final class ShortPositions {
     private long[] parts = {};
 
     public ShortPositions(
-            Accounts accounts,
-            Balances balances,
-            Instruments instruments,
-            OrderStore store,
-            OrderRecords orders) {
+            Accounts accounts, Balances balances, Instruments instruments, OrderStore store, OrderRecords orders) {
         this.accounts = accounts;
         this.balances = balances;
         this.instruments = instruments;
@@ -123,7 +119,8 @@ public final class ShortPositions {
 
     /** Removes a position that is empty, so all its numbers are 0 for its next use. */
     public void remove(ShortPosition position) {
-        assert position.isEmpty() && position.value == 0 && position.countedRequired == 0 : "an empty position is worth nothing, and needs no collateral";
+        assert position.isEmpty() && position.value == 0 && position.countedRequired == 0
+                : "an empty position is worth nothing, and needs no collateral";
         List<ShortPosition> all = position.instrument.shorts;
         ShortPosition last = all.removeLast();
         if (position.index < all.size()) {
@@ -230,9 +227,7 @@ public final class ShortPositions {
     /** Reads the lots of the position's orders again, which a split has changed. Their amounts stay. */
     public void recount(ShortPosition position) {
         for (int pass = 0; pass < 2; pass++) {
-            for (int order = accounts.newestOrder(position.owner.account);
-                    order >= 0;
-                    order = orders.older(order)) {
+            for (int order = accounts.newestOrder(position.owner.account); order >= 0; order = orders.older(order)) {
                 boolean buy = orders.isBuy(order);
                 if (buy == (pass == 1) && lots(order) != 0 && orders.instrumentId(order) == position.instrument.id) {
                     long open = store.openInAll(order);
@@ -430,8 +425,8 @@ public final class ShortPositions {
 
     private void count(ShortPosition position) {
         Collateral sums = position.collateral;
-        long orderValue = ShortPosition.orderValue(
-                position.saleValue, saleUnits(position), balances.available(position.balance));
+        long orderValue =
+                ShortPosition.orderValue(position.saleValue, saleUnits(position), balances.available(position.balance));
         long required = position.required(orderValue);
         sums.changed |= orderValue != position.countedOrderValue || required != position.countedRequired;
         sums.orderValue += orderValue - position.countedOrderValue;

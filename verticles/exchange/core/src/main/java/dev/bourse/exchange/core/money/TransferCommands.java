@@ -410,8 +410,7 @@ public final class TransferCommands {
     }
 
     private boolean overflows() {
-        return transfer.type == TransferType.DEPOSIT
-                && assets.total(transfer.assetId) > Money.MAX - transfer.amount;
+        return transfer.type == TransferType.DEPOSIT && assets.total(transfer.assetId) > Money.MAX - transfer.amount;
     }
 
     /** Adds a transfer that waits for approval, unless the day's sum stays within the asset's limit. */

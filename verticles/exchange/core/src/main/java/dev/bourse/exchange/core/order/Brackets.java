@@ -87,7 +87,9 @@ public final class Brackets {
         if (joined.buy) {
             exits.beforeGrowth(joined, lots);
         }
-        settlement.incoming().changeByCore(terms, lots, joined.options.isOco() ? joined.options.ocoStopPrice() : terms.stopPrice);
+        settlement
+                .incoming()
+                .changeByCore(terms, lots, joined.options.isOco() ? joined.options.ocoStopPrice() : terms.stopPrice);
         instrument.book.automatic().increase(exitId, lots);
     }
 
@@ -134,8 +136,7 @@ public final class Brackets {
         request.group = exit.options.spansFirm() ? accounts.firmIdOf(exit.accountId) : 0;
         request.suspended = exit.suspended;
         long held = exit.buy
-                ? fees.cost(
-                        account, instrument, instrument.value(exit.highestPrice(), lots), /* hasLimit= */ true)
+                ? fees.cost(account, instrument, instrument.value(exit.highestPrice(), lots), /* hasLimit= */ true)
                 : instrument.baseUnits(lots);
         settlement
                 .incoming()

@@ -146,8 +146,7 @@ public final class CancelTimers {
             return RejectReason.MAX_CANCEL_TIMERS;
         }
         int account = accounts.find(accountId);
-        RejectReason reason =
-                accounts.isFirm(account) ? RejectReason.NULL_VAL : accounts.checkVerified(account);
+        RejectReason reason = accounts.isFirm(account) ? RejectReason.NULL_VAL : accounts.checkVerified(account);
         return reason == RejectReason.NULL_VAL
                 ? Shares.check(accounts, account, Ledger.TIMERS, connections, capacities.accounts())
                 : reason;

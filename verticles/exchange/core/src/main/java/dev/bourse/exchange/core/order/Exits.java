@@ -206,7 +206,9 @@ public final class Exits {
 
     /** Returns whether exits have to give way to this many further lots. */
     public boolean areInTheWay(int account, CoreInstrument instrument, boolean buy, long lots) {
-        return positions.exist() && positions.find(account, instrument, buy) != null && room(account, instrument, buy) < lots;
+        return positions.exist()
+                && positions.find(account, instrument, buy) != null
+                && room(account, instrument, buy) < lots;
     }
 
     /**
@@ -629,7 +631,7 @@ public final class Exits {
         settlement.incoming().changeByCore(terms, -fewerLots, stopPrice(exit));
     }
 
-    /** Saves or loads which exits are deferred.  */
+    /** Saves or loads which exits are deferred. */
     public void transfer(Snapshot snapshot) {
         Map<Long, Long> turns = new TreeMap<>();
         positions.forEach(exits -> {

@@ -48,7 +48,7 @@ public final class Listings {
         return instrument;
     }
 
-    /** Saves or loads each instrument with its book.  */
+    /** Saves or loads each instrument with its book. */
     public void transfer(Snapshot snapshot) {
         if (snapshot.isLoading()) {
             phaseTimers.clear();

@@ -42,7 +42,6 @@ public final class Margins {
     private final BalanceAdjustments balanceAdjustments;
     private final Settlement settlement;
 
-    
     private final ShortOutputs outputs;
 
     public Margins(
@@ -67,7 +66,7 @@ public final class Margins {
         this.positions = positions;
         this.balanceAdjustments = balanceAdjustments;
         this.settlement = settlement;
-        
+
         outputs = new ShortOutputs(numbering);
     }
 
@@ -172,9 +171,7 @@ public final class Margins {
     private void cancelUntilCovered(ShortAccount owner) {
         for (int order = accounts.newestOrder(owner.account); order >= 0 && isUncovered(owner); ) {
             int older = orders.older(order);
-            if (orders.isBuy(order)
-                    ? !onlyCovers(order) && !contingent.isOfBracket(order)
-                    : isShortSale(order)) {
+            if (orders.isBuy(order) ? !onlyCovers(order) && !contingent.isOfBracket(order) : isShortSale(order)) {
                 cancel(order, CancelReason.REDUCE_ONLY);
             }
             order = older;

@@ -211,8 +211,7 @@ public final class MassCancels {
         if (instrumentId == ANY_INSTRUMENT) {
             return accounts.openOrders(account) > 0;
         }
-        int exposure =
-                exposures.find(accounts.accountId(account), instruments.get(instrumentId).holding);
+        int exposure = exposures.find(accounts.accountId(account), instruments.get(instrumentId).holding);
         return (sides != Sides.SELL && exposures.openBuy(exposure) != 0)
                 || (sides != Sides.BUY && exposures.openSell(exposure) != 0);
     }

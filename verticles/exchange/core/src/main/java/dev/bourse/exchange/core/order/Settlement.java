@@ -176,7 +176,8 @@ public final class Settlement implements MatchListener {
     public void accepted(OrderView order) {
         OrderIntent intent = incoming.intent();
         int number = record(instrument(), intent);
-        assert number == order.user() && orders.orderId(number) == order.orderId() : "book and core know an order by the same number";
+        assert number == order.user() && orders.orderId(number) == order.orderId()
+                : "book and core know an order by the same number";
         money.open(number, incoming.held(), intent.quantity);
         keyRisk.accepted(number);
         if (isWatched(number) || intent.sellsShort()) {
@@ -262,8 +263,7 @@ public final class Settlement implements MatchListener {
         if (isWatched(number)) {
             shortPositions.replaced(instrument(), number, remaining, incoming);
         }
-        outputs.replaced(
-                number, order.price(), remaining, keptPriority, contingent.isSuspended(number), incoming);
+        outputs.replaced(number, order.price(), remaining, keptPriority, contingent.isSuspended(number), incoming);
     }
 
     @Override
@@ -275,8 +275,7 @@ public final class Settlement implements MatchListener {
     @Override
     public void changedAutomatically(OrderView order) {
         boolean phaseRequested = incoming.takePhaseRequest();
-        incoming.replace(
-                order.remaining(), store.filled(order.user()) + order.remaining(), 0, /* byCore= */ true);
+        incoming.replace(order.remaining(), store.filled(order.user()) + order.remaining(), 0, /* byCore= */ true);
         replaced(order, false);
         if (phaseRequested) {
             incoming.changePhase();
@@ -350,8 +349,8 @@ public final class Settlement implements MatchListener {
         if (order.timeInForce == TimeInForce.GTD) {
             expiries.add(order.expireTime, orders.nextOrderId());
         }
-        int number =
-                orders.add(order.accountId, account, instrument.id, incoming.clientOrderId(), known, order.price, flags);
+        int number = orders.add(
+                order.accountId, account, instrument.id, incoming.clientOrderId(), known, order.price, flags);
         fees.accepted(number, account, instrument);
         return number;
     }

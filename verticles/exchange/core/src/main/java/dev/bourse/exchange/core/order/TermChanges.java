@@ -44,7 +44,12 @@ public final class TermChanges {
 
     private boolean restartsTrail;
 
-    public TermChanges(OutputNumbering numbering, OrderRecords orders, Expiries expiries, ContingentOrders contingent, Violation violation) {
+    public TermChanges(
+            OutputNumbering numbering,
+            OrderRecords orders,
+            Expiries expiries,
+            ContingentOrders contingent,
+            Violation violation) {
         this.violation = violation;
         this.numbering = numbering;
         this.orders = orders;
@@ -52,7 +57,7 @@ public final class TermChanges {
         this.contingent = contingent;
     }
 
-    /** Reads a command. Returns false if its flag has an unknown code.  */
+    /** Reads a command. Returns false if its flag has an unknown code. */
     public boolean read(ReplaceOrderWithKeyDecoder command) {
         peak = command.displayQuantity();
         expireTime = command.expireTime();

@@ -53,11 +53,7 @@ public final class AccountOutputs {
     }
 
     public void killSwitchSet(int accountId, boolean engaged) {
-        numbering.send(numbering
-                .begin()
-                .killSwitchSet()
-                .accountId(accountId)
-                .engaged(engaged ? Flag.YES : Flag.NO));
+        numbering.send(numbering.begin().killSwitchSet().accountId(accountId).engaged(engaged ? Flag.YES : Flag.NO));
     }
 
     public void allCancelled(int accountId, int instrumentId, long orders, CancelReason reason) {

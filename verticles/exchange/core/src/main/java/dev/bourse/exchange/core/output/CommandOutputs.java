@@ -16,7 +16,7 @@ public final class CommandOutputs {
         this.numbering = numbering;
     }
 
-    public void rejected( RejectReason reason, CommandSubject subject) {
+    public void rejected(RejectReason reason, CommandSubject subject) {
         RejectedEncoder rejected = numbering
                 .begin()
                 .rejected()
@@ -32,11 +32,7 @@ public final class CommandOutputs {
 
     /** Writes the hash of the state, which already includes the number of this output. */
     public void snapshotMarked(long snapshotId, StateHashing hashing) {
-        numbering.send(numbering
-                .begin()
-                .snapshotMarked()
-                .snapshotId(snapshotId)
-                .stateHash(hashing.stateHash()));
+        numbering.send(numbering.begin().snapshotMarked().snapshotId(snapshotId).stateHash(hashing.stateHash()));
     }
 
     /** Calculates the hash of the complete state. */

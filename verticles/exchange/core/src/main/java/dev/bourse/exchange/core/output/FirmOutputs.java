@@ -25,7 +25,8 @@ public final class FirmOutputs {
     }
 
     public void joined(ClientId nameAndFirm, int accountId, Flag block) {
-        FirmJoinedEncoder joined = numbering.begin().firmJoined().accountId(accountId).block(block);
+        FirmJoinedEncoder joined =
+                numbering.begin().firmJoined().accountId(accountId).block(block);
         nameAndFirm.write(numbering.buffer, joined.offset() + FirmJoinedEncoder.nameEncodingOffset());
         numbering.send(joined);
     }

@@ -31,7 +31,8 @@ public final class MarketOutputs {
     }
 
     public void assetAdded(int assetId, int decimals, long symbolFirst, long symbolLast) {
-        AssetAddedEncoder assetAdded = numbering.begin().assetAdded().assetId(assetId).decimals(decimals);
+        AssetAddedEncoder assetAdded =
+                numbering.begin().assetAdded().assetId(assetId).decimals(decimals);
         putSymbol(assetAdded.offset() + AssetAddedEncoder.symbolEncodingOffset(), symbolFirst, symbolLast);
         numbering.send(assetAdded);
     }
@@ -175,7 +176,11 @@ public final class MarketOutputs {
     }
 
     public void delisted(int instrumentId, long orders) {
-        numbering.send(numbering.begin().instrumentDelisted().instrumentId(instrumentId).orders(orders));
+        numbering.send(numbering
+                .begin()
+                .instrumentDelisted()
+                .instrumentId(instrumentId)
+                .orders(orders));
     }
 
     public void bookHashed(CoreInstrument instrument) {
@@ -260,12 +265,8 @@ public final class MarketOutputs {
     }
 
     public void dayEnded(Market market, long orders) {
-        numbering.send(numbering
-                .begin()
-                .dayEnded()
-                .orders(orders)
-                .marketId(market.id)
-                .date(market.date));
+        numbering.send(
+                numbering.begin().dayEnded().orders(orders).marketId(market.id).date(market.date));
     }
 
     private static Phase phase(Schedule schedule, int index) {

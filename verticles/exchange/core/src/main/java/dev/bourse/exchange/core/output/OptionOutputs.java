@@ -15,11 +15,8 @@ public final class OptionOutputs {
     }
 
     public void optionsSet(long orderId, MutableOptions options, boolean suspended) {
-        OrderOptionsSetEncoder orderOptionsSet = numbering
-                .begin()
-                .orderOptionsSet()
-                .orderId(orderId)
-                .suspended(suspended ? Flag.YES : Flag.NO);
+        OrderOptionsSetEncoder orderOptionsSet =
+                numbering.begin().orderOptionsSet().orderId(orderId).suspended(suspended ? Flag.YES : Flag.NO);
         options.write(orderOptionsSet);
         numbering.send(orderOptionsSet);
     }

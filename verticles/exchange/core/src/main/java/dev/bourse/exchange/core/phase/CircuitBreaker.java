@@ -43,11 +43,7 @@ public final class CircuitBreaker {
     private long resumeTime;
 
     public CircuitBreaker(
-            OutputNumbering numbering,
-            Instruments instruments,
-            MarketIndex index,
-            Markets markets,
-            Phases phases) {
+            OutputNumbering numbering, Instruments instruments, MarketIndex index, Markets markets, Phases phases) {
         this.numbering = numbering;
         this.instruments = instruments;
         this.index = index;

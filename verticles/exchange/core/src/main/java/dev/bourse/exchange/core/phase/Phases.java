@@ -202,7 +202,10 @@ public final class Phases {
         boolean closes = instrument.closesAfterAuction;
         moveOrExtend(instrument, !immediately && reopens(instrument, due) ? Phase.REOPENING_AUCTION : due);
         if (closes && due != Phase.VOLATILITY_AUCTION) {
-            awaitEnd(instrument, Phase.CLOSED, phaseTimers.endAfter(instrument, instrument.durations.reopeningSeconds()));
+            awaitEnd(
+                    instrument,
+                    Phase.CLOSED,
+                    phaseTimers.endAfter(instrument, instrument.durations.reopeningSeconds()));
         }
     }
 
@@ -267,9 +270,7 @@ public final class Phases {
 
     private void follow(CoreInstrument instrument) {
         OrderBook book = instrument.book;
-        if (version.since(3)
-                && book.phase() == Phase.CONTINUOUS
-                && book.guard().isBlocked()) {
+        if (version.since(3) && book.phase() == Phase.CONTINUOUS && book.guard().isBlocked()) {
             book.guard().allowInterruption();
         }
         matching.afterMatching(instrument);

@@ -87,7 +87,6 @@ public final class Timers {
 
     private long firstOfMarkets() {
         return Math.min(
-                Math.min(markets.first(), breaker.first()),
-                Math.min(phaseTimers.first(), cancelTimers.first()));
+                Math.min(markets.first(), breaker.first()), Math.min(phaseTimers.first(), cancelTimers.first()));
     }
 }

@@ -123,7 +123,8 @@ public final class ContingentOrders {
      *
      * @param prices converts the best price that a trailing stop has seen
      */
-    public void adjusted(CoreInstrument instrument, int number, MutableOptions options, long lots, LongUnaryOperator prices) {
+    public void adjusted(
+            CoreInstrument instrument, int number, MutableOptions options, long lots, LongUnaryOperator prices) {
         ContingentOrder order = get(number);
         order.options.set(options);
         setLots(order, lots);
@@ -202,7 +203,6 @@ public final class ContingentOrders {
                     .sorted(Comparator.comparingLong(order -> order.id))
                     .forEach(order -> index(instruments.get(records.instrumentId(records.find(order.id))), order));
         }
-        
     }
 
     /** Counts the newest order by its kind, and adds it to its position and its connection. */

@@ -229,7 +229,7 @@ public final class CoreInstrument {
         return triggers;
     }
 
-    /** Saves or loads what can change, and the book with its orders by priority.  */
+    /** Saves or loads what can change, and the book with its orders by priority. */
     public void transfer(Snapshot snapshot, OrderRecords orders) {
         fees = fees.transfer(snapshot);
         delisted = snapshot.flag("delisted", delisted);

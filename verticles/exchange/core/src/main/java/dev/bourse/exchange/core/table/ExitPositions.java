@@ -117,7 +117,8 @@ public final class ExitPositions {
 
     /** Removes a position whose last exit has ended. */
     public void delete(PositionExits exits) {
-        assert exits.count == 0 && (exits.activeLots | exits.suspendedLots | exits.bracketLots) == 0 : "a position without exits has no lots";
+        assert exits.count == 0 && (exits.activeLots | exits.suspendedLots | exits.bracketLots) == 0
+                : "a position without exits has no lots";
         PositionExits before = before(exits);
         long key = key(exits.account, exits.instrument.baseAssetId);
         if (before != null) {

@@ -21,11 +21,7 @@ public final class Holdings {
     private final BlockTrades blockTrades;
 
     public Holdings(
-            Accounts accounts,
-            Balances balances,
-            Exposures exposures,
-            Capacities capacities,
-            BlockTrades blockTrades) {
+            Accounts accounts, Balances balances, Exposures exposures, Capacities capacities, BlockTrades blockTrades) {
         this.accounts = accounts;
         this.balances = balances;
         this.exposures = exposures;

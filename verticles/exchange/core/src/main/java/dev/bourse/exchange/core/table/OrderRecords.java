@@ -139,7 +139,8 @@ public final class OrderRecords {
      *
      * @param account the address of the account
      */
-    public int add(int accountId, int account, int instrumentId, ClientId clientOrderId, int exposure, long price, int flags) {
+    public int add(
+            int accountId, int account, int instrumentId, ClientId clientOrderId, int exposure, long price, int flags) {
 
         long orderId = nextOrderId();
         accepted++;

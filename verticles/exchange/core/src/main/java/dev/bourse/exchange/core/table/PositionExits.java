@@ -100,7 +100,8 @@ public final class PositionExits {
         suspendedLots += order.suspended ? sign * order.lots : 0;
         activeLots += order.suspended ? 0 : sign * order.lots;
         bracketLots += order.options.parentId() == 0 ? 0 : sign * order.lots;
-        assert suspended >= 0 && suspended <= count && (suspendedLots | activeLots) >= 0 : "the sums are those of the orders";
+        assert suspended >= 0 && suspended <= count && (suspendedLots | activeLots) >= 0
+                : "the sums are those of the orders";
     }
 
     /** The index of the side in the queues of {@link PriceTriggers}. */
