@@ -188,15 +188,7 @@ public final class Application {
             return 1;
         }
         Logger log = LoggerFactory.getLogger(Application.class);
-        log.info(
-                "settings:{}",
-                settings.effective().stream().map(line -> "\n  " + line).collect(Collectors.joining()));
-        for (String warning : settings.warnings()) {
-            log.warn("{}", warning);
-            if (!options.logging().console()) {
-                err.println("bourse: warning: " + warning);
-            }
-        }
+        logSettings(options, settings, log);
         configuration.ifPresent(shared -> log.info("configuration: {}", shared.source()));
         RunningProcess process = new RunningProcess(options, settings, groups);
         Watchdog.watchThreads(process.health());
@@ -234,6 +226,18 @@ public final class Application {
                     .ifPresent(file -> out.println("Settings, ports and logs are in " + file.toAbsolutePath()));
         }
         return RUNNING;
+    }
+
+    private void logSettings(ProcessOptions options, Settings settings, Logger log) {
+        log.info(
+                "settings:{}",
+                settings.effective().stream().map(line -> "\n  " + line).collect(Collectors.joining()));
+        for (String warning : settings.warnings()) {
+            log.warn("{}", warning);
+            if (!options.logging().console()) {
+                err.println("bourse: warning: " + warning);
+            }
+        }
     }
 
     /** Starts the process. Another thread reports the progress, because a group may block this one. */

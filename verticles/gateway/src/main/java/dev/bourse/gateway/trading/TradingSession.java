@@ -43,6 +43,7 @@ public final class TradingSession {
         return principal.role() != Role.PUBLIC;
     }
 
+    /** Makes an authenticated user the caller of all later requests. */
     public void logIn(Principal authenticated) {
         principal = authenticated;
     }
@@ -60,6 +61,7 @@ public final class TradingSession {
         });
     }
 
+    /** Ends the subscription, if there is one. */
     public void unsubscribe() {
         if (stream != null) {
             stream.close();

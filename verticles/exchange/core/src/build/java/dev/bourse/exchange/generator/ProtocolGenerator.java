@@ -64,6 +64,7 @@ public final class ProtocolGenerator {
     }
 
     private String commandEncoders() {
+        List<Message> commands = schema.commands();
         return """
                 import org.agrona.MutableDirectBuffer;
                 import org.agrona.sbe.MessageEncoderFlyweight;
@@ -85,7 +86,7 @@ public final class ProtocolGenerator {
                         return MessageHeaderEncoder.ENCODED_LENGTH + command.sbeBlockLength();
                     }
                 %s}
-                """.formatted(codecs(schema.commands(), "Encoder"), each(schema.commands(), ProtocolGenerator::writers));
+                """.formatted(codecs(commands, "Encoder"), each(commands, ProtocolGenerator::writers));
     }
 
     private static String writers(Message command) {

@@ -70,19 +70,7 @@ final class CoreExchangeState implements ExchangeState {
         visitInstruments(visitor);
         state.actions.all().forEach(visitor::action);
         state.fees.visit(visitor);
-        for (int id = 0; id < state.accounts.ledger().accountEnd(); id++) {
-            int account = state.accounts.find(id);
-            if (account != Ledger.NONE) {
-                visitor.account(account(id, account));
-                visitor.limits(limits(id, account, /* ofFirm= */ false));
-                if (state.accounts.firm(account) != Ledger.NONE) {
-                    visitor.limits(limits(id, account, /* ofFirm= */ true));
-                }
-                if (state.accounts.isFrozen(account)) {
-                    visitor.frozen(id);
-                }
-            }
-        }
+        visitAccounts(visitor);
         state.firms.visit(visitor);
         visitor.unallocated(state.blockTrades);
         state.allocations.list().forEach(visitor::allocation);
@@ -99,6 +87,22 @@ final class CoreExchangeState implements ExchangeState {
             for (int code = 0; code < 2; code++) {
                 book.visitOrders(Side.of(code), order -> visitor.order(order(order)));
                 book.visitWaiting(Side.of(code), order -> visitor.order(order(order)));
+            }
+        }
+    }
+
+    private void visitAccounts(ExchangeStateVisitor visitor) {
+        for (int id = 0; id < state.accounts.ledger().accountEnd(); id++) {
+            int account = state.accounts.find(id);
+            if (account != Ledger.NONE) {
+                visitor.account(account(id, account));
+                visitor.limits(limits(id, account, /* ofFirm= */ false));
+                if (state.accounts.firm(account) != Ledger.NONE) {
+                    visitor.limits(limits(id, account, /* ofFirm= */ true));
+                }
+                if (state.accounts.isFrozen(account)) {
+                    visitor.frozen(id);
+                }
             }
         }
     }

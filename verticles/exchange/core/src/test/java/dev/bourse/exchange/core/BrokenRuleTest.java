@@ -122,7 +122,8 @@ class BrokenRuleTest {
             stopLossPrice: The stop loss 98.00 must be above the limit, 99.00
         new: ORDER_TYPE=MARKET TIME_IN_FORCE=IOC STOP_LOSS_PRICE=9900 TAKE_PROFIT_PRICE=9800 | \
             stopLossPrice: The stop loss 99.00 must be below the take profit, 98.00
-        new: SIDE=SELL SELL_SHORT=1 ORDER_TYPE=MARKET TIME_IN_FORCE=IOC STOP_LOSS_PRICE=1 STOP_LOSS_LIMIT_PRICE=1 TAKE_PROFIT_PRICE=2 | \
+        new: SIDE=SELL SELL_SHORT=1 ORDER_TYPE=MARKET TIME_IN_FORCE=IOC STOP_LOSS_PRICE=1 \
+        STOP_LOSS_LIMIT_PRICE=1 TAKE_PROFIT_PRICE=2 | \
             stopLossPrice: The stop loss 0.01 must be above the take profit, 0.02
         PRICE=9900 STOP_LOSS_PRICE=9000 STOP_LOSS_LIMIT_PRICE=100 | \
             stopLossLimitPrice: The limit 1.00 is too far below the stop loss, 90.00

@@ -188,22 +188,8 @@ final class RandomCommands {
                         random.nextInt(2) * 700,
                         random.nextInt(2) * 800,
                         95 + random.nextInt(10));
-            case 9 ->
-                writer.lengthOf(writer.setAccountLimits(correlationId)
-                        .accountId(account())
-                        .maxOpenOrders(some(20))
-                        .maxOrdersPerSecond(some(50))
-                        .maxOrderQuantity(some(60))
-                        .maxOrderValue(some(20_000))
-                        .maxPosition(some(50_000))
-                        .maxDayVolume(some(900)));
-            case 10 ->
-                writer.lengthOf(writer.setInstrumentLimits(correlationId)
-                        .instrumentId(instrument())
-                        .maxOrderQuantity(some(70))
-                        .maxOrderValue(some(20_000))
-                        .maxPosition(some(50_000))
-                        .maxDayVolume(some(900)));
+            case 9 -> accountLimits();
+            case 10 -> instrumentLimits();
             case 11 ->
                 random.nextBoolean()
                         ? writer.setMatchingPolicy(
@@ -229,6 +215,26 @@ final class RandomCommands {
             default ->
                 writer.changeKyc(correlationId, account(), random.nextInt(9) == 0 ? Kyc.SUSPENDED : Kyc.VERIFIED);
         };
+    }
+
+    private int accountLimits() {
+        return writer.lengthOf(writer.setAccountLimits(correlationId)
+                .accountId(account())
+                .maxOpenOrders(some(20))
+                .maxOrdersPerSecond(some(50))
+                .maxOrderQuantity(some(60))
+                .maxOrderValue(some(20_000))
+                .maxPosition(some(50_000))
+                .maxDayVolume(some(900)));
+    }
+
+    private int instrumentLimits() {
+        return writer.lengthOf(writer.setInstrumentLimits(correlationId)
+                .instrumentId(instrument())
+                .maxOrderQuantity(some(70))
+                .maxOrderValue(some(20_000))
+                .maxPosition(some(50_000))
+                .maxDayVolume(some(900)));
     }
 
     /** The ratios and dividends are small, so that the random prices stay near the market. */

@@ -165,20 +165,7 @@ public final class ReplaceAdmission {
         }
         parked = terms.parked;
         if (orders.hasOptions(order) && exceedsAmount(instrument, order, terms)) {
-            long amount = contingent.get(order).options.amount();
-            return lots > terms.remaining
-                    ? violation.of(
-                            RejectReason.EXCEEDS_ORDER_AMOUNT,
-                            OrderRule.QUANTITY_ABOVE_AMOUNT,
-                            OrderField.QUANTITY,
-                            quantity,
-                            amount)
-                    : violation.of(
-                            RejectReason.EXCEEDS_ORDER_AMOUNT,
-                            OrderRule.PRICE_ABOVE_AMOUNT,
-                            OrderField.PRICE,
-                            price,
-                            amount);
+            return aboveAmount(contingent.get(order).options.amount(), /* grows= */ lots > terms.remaining);
         }
         if (changes.peak() > quantity) {
             return violation.of(
@@ -199,6 +186,13 @@ public final class ReplaceAdmission {
         return reason == RejectReason.NULL_VAL
                 ? bounds.checkChange(order, terms, instrument, valuedAt(instrument), lots)
                 : reason;
+    }
+
+    private RejectReason aboveAmount(long amount, boolean grows) {
+        RejectReason reason = RejectReason.EXCEEDS_ORDER_AMOUNT;
+        return grows
+                ? violation.of(reason, OrderRule.QUANTITY_ABOVE_AMOUNT, OrderField.QUANTITY, quantity, amount)
+                : violation.of(reason, OrderRule.PRICE_ABOVE_AMOUNT, OrderField.PRICE, price, amount);
     }
 
     /** The limit of a stop leg moves with its stop price, and so can leave the grid. */
