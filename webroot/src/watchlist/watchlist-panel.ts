@@ -59,7 +59,7 @@ class Watchlist implements RowContext {
   private settleTimer: ReturnType<typeof setTimeout> | undefined;
   /** The user pressed Enter in the search, and the answer has not arrived. */
   private isMatchWanted = false;
-  /** The user pressed Enter on a row that has not arrived. */
+  /** The user pressed Enter on a row that has not arrived, and has not left the grid since. */
   private isCursorWanted = false;
 
   constructor(private readonly panel: Panel) {
@@ -93,6 +93,9 @@ class Watchlist implements RowContext {
   start(): void {
     this.panel.status('loading');
     this.grid.addEventListener('keydown', (event) => this.pressed(event));
+    this.grid.addEventListener('blur', () => {
+      this.isCursorWanted = false;
+    });
     this.body.addEventListener('click', ({ target }) => this.chooseAt(this.list.indexOf(target)));
     this.search.watch(() => this.rewind());
     this.order.watch(() => this.rewind());

@@ -36,7 +36,7 @@ import picocli.CommandLine.Parameters;
                 + " that they need.")
 final class TestCommand implements Callable<Integer> {
     private static final String SEED = "bourse.seed";
-    /** The slowest job takes about a quarter of an hour on two cores. */
+    /** The slowest job takes up to twenty minutes on two cores. */
     private static final Duration DEADLINE = Duration.ofHours(1);
 
     private static final int PROCESSORS = Math.min(Runtime.getRuntime().availableProcessors(), 4);
