@@ -20,10 +20,12 @@ import dev.bourse.platform.cluster.TestNode.TestCluster;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.state.StateGroup;
+import dev.bourse.state.StateOptions;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -46,6 +48,7 @@ class AnalysisFailoverIT {
     private static final int PARTITIONS = 4;
     private static final int INSTRUMENTS = 24;
     private static final List<String> ENGINES = List.of("range", "crossover", "reversion", ModelEngine.ID);
+    private static final StateOptions.Pacing PACING = new StateOptions.Pacing(8, Duration.ofMillis(20));
 
     @TempDir
     private static Path folder;
@@ -86,25 +89,25 @@ class AnalysisFailoverIT {
     @Test
     void resultsAreCompleteAfterStateOwnersWereKilled() {
         started(new ClassificationGroup());
-        killOwnersInTurn(StateGroup::new);
+        killOwnersInTurn(() -> new StateGroup(PACING));
         assertResultsAreComplete();
     }
 
     @Test
     void resultsAreCompleteAfterClassificationOwnersWereKilled() {
-        started(new StateGroup());
+        started(new StateGroup(PACING));
         killOwnersInTurn(ClassificationGroup::new);
         assertResultsAreComplete();
     }
 
     @Test
     void resultsAreCompleteAfterProcessesWithBothGroupsWereKilled() {
-        TestNode first = started(new StateGroup(), new ClassificationGroup());
-        TestNode second = started(new StateGroup(), new ClassificationGroup());
+        TestNode first = started(new StateGroup(PACING), new ClassificationGroup());
+        TestNode second = started(new StateGroup(PACING), new ClassificationGroup());
         data.send(40);
         kill(first);
         data.send(40);
-        TestNode third = started(new StateGroup(), new ClassificationGroup());
+        TestNode third = started(new StateGroup(PACING), new ClassificationGroup());
         data.send(40);
         kill(second);
         data.send(40);
@@ -131,10 +134,6 @@ class AnalysisFailoverIT {
             group.deploy(
                             started.node(),
                             Settings.of(Map.of(
-                                    "state.checkpoint",
-                                    "20ms",
-                                    "state.window",
-                                    "8",
                                     "classification.engines",
                                     String.join(",", ENGINES),
                                     "classification.model-payload",

@@ -19,6 +19,7 @@ import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.servers.EmbeddedRedis;
 import dev.bourse.servers.EmbeddedSentinels;
 import dev.bourse.state.StateGroup;
+import dev.bourse.state.StateOptions.Pacing;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -175,11 +176,9 @@ class CacheIT {
     private TestNode analyse(String url) {
         TestNode started = cluster.start("test");
         running.add(started);
-        for (Group group : List.of(new StateGroup(), new ClassificationGroup())) {
-            group.deploy(
-                            started.node(),
-                            Settings.of(Map.of(
-                                    "redis.url", url, "cache.flush-interval", "50ms", "state.checkpoint", "20ms")))
+        Pacing pacing = new Pacing(Pacing.DEFAULT.windowBatches(), Duration.ofMillis(20));
+        for (Group group : List.of(new StateGroup(pacing), new ClassificationGroup())) {
+            group.deploy(started.node(), Settings.of(Map.of("redis.url", url, "cache.flush-interval", "50ms")))
                     .await();
         }
         return started;

@@ -35,9 +35,8 @@ public record ClassificationOptions(
      *
      * @param results the results that are logged
      * @param file the file of the log
-     * @param kept number of full files that are kept
      */
-    public record ResultLogOptions(Logged results, Path file, int kept) {}
+    public record ResultLogOptions(Logged results, Path file) {}
 
     /** The results that are logged. */
     public enum Logged {
@@ -70,8 +69,7 @@ public record ClassificationOptions(
                 settings.integer("classification.recent", 1_000, 1, 1_000_000),
                 new ResultLogOptions(
                         settings.choice("classification.log", Logged.OFF),
-                        settings.path("classification.log-file", Path.of("logs", "classification.log")),
-                        settings.integer("classification.log-kept", 5, 0, 1_000)));
+                        settings.path("classification.log-file", Path.of("logs", "classification.log"))));
     }
 
     private static Optional<String> checksum(Settings settings, String key) {

@@ -54,6 +54,9 @@ final class Engines implements AutoCloseable {
     /** Size at which a new file of results begins. */
     private static final long LOG_FILE_BYTES = 64L << 20;
 
+    /** Full files of results that are kept. */
+    private static final int LOG_FILES_KEPT = 5;
+
     /** Results that may wait for the log. Further ones are dropped and counted. */
     private static final int LOG_QUEUE = 65_536;
 
@@ -86,7 +89,7 @@ final class Engines implements AutoCloseable {
             return null;
         }
         try {
-            return new RotatingLog("classification-log", log.file(), LOG_FILE_BYTES, log.kept(), LOG_QUEUE);
+            return new RotatingLog("classification-log", log.file(), LOG_FILE_BYTES, LOG_FILES_KEPT, LOG_QUEUE);
         } catch (IOException unwritable) {
             throw new StartFailure(
                     log.file() + " cannot be written, name another file with --classification.log-file", unwritable);

@@ -1,5 +1,6 @@
 package dev.bourse.data;
 
+import dev.bourse.data.DataOptions.BatchOptions;
 import dev.bourse.data.feed.ConfiguredFeeds;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.platform.cluster.Node;
@@ -16,6 +17,7 @@ public final class DataGroup implements Group {
 
     private final Function<Settings, Optional<Feed>> own;
     private final Future<?> recording;
+    private final BatchOptions batches;
     private volatile @Nullable DataVerticle running;
 
     /** Uses the feeds that {@link java.util.ServiceLoader} finds. */
@@ -39,8 +41,14 @@ public final class DataGroup implements Group {
      * @param recording completes when ticks are recorded. Without a replay log, the feeds start only then
      */
     public DataGroup(Function<Settings, Optional<Feed>> own, Future<?> recording) {
+        this(own, recording, BatchOptions.DEFAULT);
+    }
+
+    /** As {@link #DataGroup(Function, Future)}, for tests that must reach the limits of the batches. */
+    public DataGroup(Function<Settings, Optional<Feed>> own, Future<?> recording, BatchOptions batches) {
         this.own = own;
         this.recording = recording;
+        this.batches = batches;
     }
 
     @Override
@@ -55,7 +63,8 @@ public final class DataGroup implements Group {
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        DataVerticle verticle = new DataVerticle(node, DataOptions.from(settings, own.apply(settings)));
+        DataOptions options = DataOptions.from(settings, own.apply(settings)).with(batches);
+        DataVerticle verticle = new DataVerticle(node, options);
         Future<?> ready = node.logs().ticks().keeps() || recording.succeeded()
                 ? Future.succeededFuture()
                 : Future.fromCompletionStage(

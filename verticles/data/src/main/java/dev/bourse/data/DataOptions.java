@@ -27,7 +27,6 @@ public record DataOptions(
         OverflowPolicy whenFull,
         Duration lateness,
         RejectionOptions rejects) {
-    private static final int BATCH_TICKS = 1_024;
 
     /**
      * The instruments to add.
@@ -47,7 +46,10 @@ public record DataOptions(
      *     append
      * @param window maximum number of unacknowledged batches of a partition
      */
-    record BatchOptions(int ticks, int loggedTicks, int window) {}
+    public record BatchOptions(int ticks, int loggedTicks, int window) {
+        /** The limits outside of tests. */
+        public static final BatchOptions DEFAULT = new BatchOptions(1_024, 2_048, 64);
+    }
 
     /** Reads {@code data.*}. Faults are reported to the settings. */
     public static DataOptions from(Settings settings) {
@@ -59,10 +61,7 @@ public record DataOptions(
         return new DataOptions(
                 ConfiguredFeeds.from(settings, own),
                 instruments(settings),
-                new BatchOptions(
-                        BATCH_TICKS,
-                        settings.integer("data.logged-batch", 2_048, 1, 65_536),
-                        settings.integer("data.window", 64, 1, 4_096)),
+                BatchOptions.DEFAULT,
                 settings.choice("data.when-full", OverflowPolicy.BLOCK),
                 LatenessOptions.from(settings).lateness(),
                 RejectionOptions.from(settings));
@@ -86,6 +85,11 @@ public record DataOptions(
     /** The same options with other instruments. */
     DataOptions with(InstrumentOptions others) {
         return new DataOptions(configured, others, batches, whenFull, lateness, rejects);
+    }
+
+    /** The same options with other limits of the batches. */
+    DataOptions with(BatchOptions others) {
+        return new DataOptions(configured, instruments, others, whenFull, lateness, rejects);
     }
 
     /** Reads the options of the instruments. */

@@ -29,6 +29,18 @@ public final class StateGroup implements Group {
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(1);
     private static final Duration LONGEST_PAUSE = Duration.ofSeconds(5);
 
+    private final StateOptions.Pacing pacing;
+
+    /** A group with the default pacing. */
+    public StateGroup() {
+        this(StateOptions.Pacing.DEFAULT);
+    }
+
+    /** A group for tests that must fill the window or see many checkpoints. */
+    public StateGroup(StateOptions.Pacing pacing) {
+        this.pacing = pacing;
+    }
+
     @Override
     public String name() {
         return "state";
@@ -43,7 +55,8 @@ public final class StateGroup implements Group {
     @Override
     public Future<?> deploy(Node node, Settings settings) {
         RedisCache.open(node, CacheOptions.from(settings));
-        Partitions owned = new Partitions(node, StateOptions.from(settings), new StateMetrics(node.telemetry()));
+        StateOptions options = StateOptions.from(settings).with(pacing);
+        Partitions owned = new Partitions(node, options, new StateMetrics(node.telemetry()));
         node.instruments().onChange((change, universe) -> owned.changed(change));
         node.telemetry().gauge("state.partitions", "Partitions that this process owns", owned.verticles::size);
         node.telemetry().gauge("state.caught.up", "Partitions whose states are up to date", owned::upToDate);

@@ -16,22 +16,29 @@ import java.util.List;
  * The options of the state group.
  *
  * @param rules how states are computed
- * @param windowBatches most batches of states in flight to classification, for each partition. If the window is full,
- *     ticks wait.
  * @param topics the derived topics at the start
- * @param checkpointInterval time between two checkpoints of a partition, if there is a cluster that stores them
+ * @param pacing the window and the interval of checkpoints
  */
-public record StateOptions(StateRules rules, int windowBatches, DerivedTopics topics, Duration checkpointInterval) {
-    private static final int DEFAULT_WINDOW = 32;
+public record StateOptions(StateRules rules, DerivedTopics topics, Pacing pacing) {
+    /**
+     * How far a partition may run ahead of classification and of its last checkpoint.
+     *
+     * @param windowBatches most batches of states in flight to classification. If the window is full, ticks wait
+     * @param checkpointInterval time between two checkpoints, if there is a cluster that stores them
+     */
+    public record Pacing(int windowBatches, Duration checkpointInterval) {
+        /** The pacing outside of tests. */
+        public static final Pacing DEFAULT = new Pacing(32, Duration.ofSeconds(5));
+    }
 
     /** Reads the options. Reports invalid values as faults of the settings. */
     public static StateOptions from(Settings settings) {
-        return new StateOptions(
-                rules(settings),
-                settings.integer("state.window", DEFAULT_WINDOW, 1, 65_536),
-                topics(settings),
-                settings.duration(
-                        "state.checkpoint", Duration.ofSeconds(5), Duration.ofMillis(10), Duration.ofMinutes(10)));
+        return new StateOptions(rules(settings), topics(settings), Pacing.DEFAULT);
+    }
+
+    /** The same options with another pacing. */
+    StateOptions with(Pacing other) {
+        return new StateOptions(rules, topics, other);
     }
 
     /** Reads the settings that can change while the group runs. */

@@ -105,7 +105,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
                 number,
                 term.epoch(),
                 restored.sequence(),
-                options.windowBatches(),
+                options.pacing().windowBatches(),
                 node.clock()::nanos);
         sender.drainHandler(this::drain);
         if (history.isEnabled()) {
@@ -118,7 +118,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
                     node,
                     number,
                     term.epoch(),
-                    options.checkpointInterval().toMillis(),
+                    options.pacing().checkpointInterval().toMillis(),
                     metrics,
                     this);
             restored.checkpoint().ifPresent(checkpointer::restored);

@@ -1,6 +1,9 @@
 package dev.bourse.chaos.analysis;
 
 import dev.bourse.chaos.seed.World;
+import dev.bourse.data.DataOptions.BatchOptions;
+import dev.bourse.state.StateOptions.Pacing;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -17,6 +20,8 @@ record Deployment(
         Folders folders,
         long ticksBytes,
         long signalsBytes,
+        BatchOptions batches,
+        Pacing pacing,
         Map<String, String> settings) {
     private static final List<String> STAGES = List.of("data", "state", "classification");
 
@@ -29,7 +34,8 @@ record Deployment(
 
     /** One process with all groups, and room for everything. */
     static Deployment singleProcess() {
-        return new Deployment(Map.of("all", STAGES), Folders.NONE, 1 << 22, 1 << 22, Map.of());
+        return new Deployment(
+                Map.of("all", STAGES), Folders.NONE, 1 << 22, 1 << 22, BatchOptions.DEFAULT, Pacing.DEFAULT, Map.of());
     }
 
     static Deployment of(World world) {
@@ -42,16 +48,18 @@ record Deployment(
         Map<String, String> settings = new TreeMap<>();
         settings.put("cluster.minimum", String.valueOf(processes.size() / 2 + 1));
         settings.put("cluster.size", String.valueOf(world.chance(0.5) ? processes.size() : 0));
-        settings.put("data.logged-batch", world.oneOf(List.of("8", "64", "2048")));
-        settings.put("data.window", world.oneOf(List.of("1", "4", "64")));
-        settings.put("state.window", world.oneOf(List.of("1", "4", "32")));
-        settings.put("state.checkpoint", world.oneOf(List.of("100ms", "1s", "5s")));
+        BatchOptions batches = new BatchOptions(
+                BatchOptions.DEFAULT.ticks(), world.oneOf(List.of(8, 64, 2_048)), world.oneOf(List.of(1, 4, 64)));
+        Pacing pacing = new Pacing(
+                world.oneOf(List.of(1, 4, 32)), Duration.ofMillis(world.oneOf(List.of(100L, 1_000L, 5_000L))));
         processes.put("web", List.of("web"));
         return new Deployment(
                 processes,
                 world.oneOf(List.of(Folders.values())),
                 world.oneOf(List.of(4_096L, 16_384L, 1L << 22)),
                 world.oneOf(List.of(4_096L, 16_384L, 1L << 20)),
+                batches,
+                pacing,
                 settings);
     }
 

@@ -197,8 +197,12 @@ final class SimulatedCluster {
 
     private Group group(String name) {
         return switch (name) {
-            case "data" -> new DataGroup(own -> Optional.of(new TapeFeed(world, tape, oracle)));
-            case "state" -> new StateGroup();
+            case "data" ->
+                new DataGroup(
+                        own -> Optional.of(new TapeFeed(world, tape, oracle)),
+                        Future.succeededFuture(),
+                        layout.batches());
+            case "state" -> new StateGroup(layout.pacing());
             case "classification" ->
                 new ClassificationGroup(() -> EngineLoader.of(
                         List.of(new RangeEngine.Factory(), new CrossoverEngine.Factory(), reversion())));

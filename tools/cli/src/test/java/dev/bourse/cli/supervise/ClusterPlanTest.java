@@ -37,7 +37,7 @@ class ClusterPlanTest {
     void settingsOfAGroupArePassedToItsProcessesOnly() {
         Map<String, String> settings = new LinkedHashMap<>();
         settings.put("cluster.name", "x");
-        settings.put("data.window", "7");
+        settings.put("data.feed", "tcp");
         settings.put("state.size", "9");
 
         ClusterPlan plan = ClusterPlan.of(counts(1, 1, 0, 0), settings, 0, 0, 1);
@@ -45,7 +45,7 @@ class ClusterPlanTest {
         assertThat(plan.members())
                 .extracting(ClusterPlan.Member::arguments)
                 .containsExactly(
-                        List.of("--cluster.name=x", "--data.window=7", "--cluster.minimum=1", "--management.port=0"),
+                        List.of("--cluster.name=x", "--data.feed=tcp", "--cluster.minimum=1", "--management.port=0"),
                         List.of("--cluster.name=x", "--state.size=9", "--cluster.minimum=1", "--management.port=0"));
     }
 
