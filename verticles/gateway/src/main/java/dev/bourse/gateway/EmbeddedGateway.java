@@ -34,7 +34,6 @@ import java.util.function.Supplier;
 public final class EmbeddedGateway {
     private static final Map<String, String> SETTINGS = Map.of(
             "market.simulated", "true",
-            "gateway.exchange", "in-process",
             "gateway.port", "0",
             "gateway.binary", "true",
             "gateway.binary-port", "0");
@@ -92,7 +91,7 @@ public final class EmbeddedGateway {
     public static GatewayOptions options(Map<String, String> further) {
         Map<String, String> all = new HashMap<>(SETTINGS);
         all.putAll(further);
-        return GatewayOptions.from(Settings.of(all));
+        return GatewayOptions.from(Settings.of(all), GatewayOptions.ExchangeKind.IN_PROCESS);
     }
 
     /**

@@ -8,6 +8,7 @@ import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.gateway.GatewayOptions.ExchangeKind;
 import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.backoffice.market.MarketUpdate;
 import dev.bourse.gateway.backoffice.users.FirstPassword;
@@ -55,6 +56,7 @@ public final class GatewayGroup implements Group {
     private static final int WORKERS = 4;
     private static final int STORED_OUTPUTS = 1_000_000;
 
+    private final ExchangeKind exchangeKind;
     private final Optional<Function<Duration, ExchangeConnection>> ownNode;
     private final Consumer<Throwable> onOtherKind;
     private final AtomicBoolean stopping = new AtomicBoolean();
@@ -71,10 +73,14 @@ public final class GatewayGroup implements Group {
 
     /** Connects to the exchange nodes in the settings. */
     public GatewayGroup() {
-        this(Optional.empty(), refused -> {});
+        this(ExchangeKind.SEQUENCER, Optional.empty(), refused -> {});
     }
 
-    private GatewayGroup(Optional<Function<Duration, ExchangeConnection>> ownNode, Consumer<Throwable> onOtherKind) {
+    private GatewayGroup(
+            ExchangeKind exchangeKind,
+            Optional<Function<Duration, ExchangeConnection>> ownNode,
+            Consumer<Throwable> onOtherKind) {
+        this.exchangeKind = exchangeKind;
         this.ownNode = ownNode;
         this.onOtherKind = onOtherKind;
     }
@@ -83,12 +89,17 @@ public final class GatewayGroup implements Group {
      * @param node connects to the only exchange node, which runs in this process, with the given timeout for commands
      */
     public GatewayGroup(Function<Duration, ExchangeConnection> node) {
-        this(Optional.of(node), refused -> {});
+        this(ExchangeKind.SEQUENCER, Optional.of(node), refused -> {});
     }
 
     /** @param onOtherKind receives the failure of {@link #declared}, which can come long after the start */
     static GatewayGroup alone(Consumer<Throwable> onOtherKind) {
-        return new GatewayGroup(Optional.empty(), onOtherKind);
+        return new GatewayGroup(ExchangeKind.SEQUENCER, Optional.empty(), onOtherKind);
+    }
+
+    /** For tests: a gateway with an exchange core of its own, which has no journal. */
+    static GatewayGroup withOwnCore() {
+        return new GatewayGroup(ExchangeKind.IN_PROCESS, Optional.empty(), refused -> {});
     }
 
     @Override
@@ -142,8 +153,8 @@ public final class GatewayGroup implements Group {
                         started.api().ifPresent(api -> announce(gateway().options(), api.updated())));
     }
 
-    private static Future<GatewayOptions> options(Settings settings) {
-        GatewayOptions options = GatewayOptions.from(settings);
+    private Future<GatewayOptions> options(Settings settings) {
+        GatewayOptions options = GatewayOptions.from(settings, exchangeKind);
         if (options.market().file().isPresent() && options.definition().isEmpty()) {
             // The file was changed after it had been checked.
             return Future.failedFuture(new StartFailure(String.join("\nbourse: ", settings.faults())));

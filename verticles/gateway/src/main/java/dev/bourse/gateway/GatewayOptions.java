@@ -28,7 +28,7 @@ import java.util.Optional;
  * @param identity options of users, sessions and keys
  * @param network limits of connections and requests
  * @param sockets {@code gateway.max-sockets}, {@code gateway.max-connections-of-address}
- * @param exchange {@code gateway.exchange}: the kind of exchange
+ * @param exchange the kind of exchange
  * @param model options of the commands and the model
  * @param routing options of other venues and of parent orders
  * @param services the bank and the identity service
@@ -74,6 +74,11 @@ public record GatewayOptions(
 
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
     public static GatewayOptions from(Settings settings) {
+        return from(settings, ExchangeKind.SEQUENCER);
+    }
+
+    /** As {@link #from(Settings)}, for the given kind of exchange. */
+    static GatewayOptions from(Settings settings, ExchangeKind exchange) {
         HostPort address = settings.listener("gateway.host", "gateway.port", 8090);
         StorageOptions storage = StorageOptions.from(settings);
         return new GatewayOptions(
@@ -85,7 +90,7 @@ public record GatewayOptions(
                 IdentityOptions.from(settings),
                 NetworkOptions.from(settings),
                 SocketServer.Limits.from(settings, "gateway"),
-                settings.choice("gateway.exchange", ExchangeKind.SEQUENCER),
+                exchange,
                 model(settings, storage.folder()),
                 RoutingOptions.from(settings),
                 ServiceOptions.Both.from(settings),

@@ -50,8 +50,7 @@ class AttackIT {
     static void start() throws Exception {
         assumeTrue(System.getProperty("os.name").equals("Linux"), "only Linux has further loopback addresses");
         // The limits are so low that a flood reaches them on a busy machine, too.
-        process = GatewayProcess.start(
-                folder, "--gateway.exchange=in-process", "--gateway.caller-rate=60", "--gateway.address-rate=60");
+        process = GatewayProcess.startWithOwnCore(folder, "--gateway.caller-rate=60", "--gateway.address-rate=60");
         client = TestGateway.clientOf(folder, process.port());
         operator = client.operator();
         client.openMarket(operator);

@@ -1,5 +1,6 @@
 package dev.bourse.gateway;
 
+import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.platform.process.Processes;
@@ -39,7 +40,21 @@ final class GatewayProcess implements AutoCloseable {
     }
 
     static GatewayProcess start(Path folder, String... settings) throws IOException {
-        List<String> command = JavaCommand.of(GatewayApplication.class, JavaCommand.quick("-Xmx512m"));
+        return launch(GatewayApplication.class, folder, settings);
+    }
+
+    /** Starts a gateway that needs no nodes. */
+    static GatewayProcess startWithOwnCore(Path folder, String... settings) throws IOException {
+        return launch(GatewayProcess.class, folder, settings);
+    }
+
+    /** The process of {@link #startWithOwnCore}. */
+    public static void main(String[] arguments) {
+        Application.main(arguments, GatewayGroup.withOwnCore());
+    }
+
+    private static GatewayProcess launch(Class<?> main, Path folder, String... settings) throws IOException {
+        List<String> command = JavaCommand.of(main, JavaCommand.quick("-Xmx512m"));
         command.addAll(List.of(
                 "--cluster.join=false",
                 "--market.simulated=true",

@@ -154,7 +154,6 @@ class ListingsIT {
 
     private static Map<String, String> settings(Map<String, String> more) {
         Map<String, String> settings = new HashMap<>(more);
-        settings.put("gateway.exchange", "sequencer");
         settings.put("gateway.command-timeout", "1m");
         settings.put("exchange.port", String.valueOf(nodes.port));
         settings.put("exchange.secrets", folder.resolve("secrets").toString());

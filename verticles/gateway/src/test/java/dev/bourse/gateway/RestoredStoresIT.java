@@ -259,7 +259,6 @@ class RestoredStoresIT {
     private static TestGateway start(
             Path site, String journal, TestNodes nodes, String database, Map<String, String> more) throws Exception {
         Map<String, String> settings = new HashMap<>(TestGateway.UNLIMITED);
-        settings.put("gateway.exchange", "sequencer");
         settings.put("exchange.port", String.valueOf(nodes.port));
         settings.put("exchange.secrets", site.resolve(journal + "/secrets").toString());
         settings.put("gateway.secret-file", original.resolve("secret").toString());

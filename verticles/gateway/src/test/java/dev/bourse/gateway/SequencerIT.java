@@ -43,8 +43,6 @@ class SequencerIT {
     void aRestartedGatewayRestoresItsModelAndRepeatedOrdersAreExecutedOnce() throws Exception {
         try (TestNodes nodes = TestNodes.start(folder, 1)) {
             Map<String, String> settings = Map.of(
-                    "gateway.exchange",
-                    "sequencer",
                     "gateway.snapshot-interval",
                     "50ms",
                     "exchange.port",
@@ -120,8 +118,6 @@ class SequencerIT {
                 TestGateway gateway = TestGateway.start(
                         folder.resolve("gateway"),
                         Map.of(
-                                "gateway.exchange",
-                                "sequencer",
                                 "gateway.command-timeout",
                                 "5s",
                                 "exchange.members",
@@ -157,8 +153,6 @@ class SequencerIT {
         try (TestGateway gateway = TestGateway.start(
                 folder.resolve("gateway"),
                 Map.of(
-                        "gateway.exchange",
-                        "sequencer",
                         "gateway.command-timeout",
                         "5s",
                         "exchange.port",

@@ -134,7 +134,6 @@ class ServicesIT {
         try (TestNodes nodes = TestNodes.start(folder, 1)) {
             Map<String, String> settings = new HashMap<>(Map.of(
                     "payments.url", listen(),
-                    "gateway.exchange", "sequencer",
                     "exchange.port", String.valueOf(nodes.port),
                     "exchange.secrets", folder.resolve("secrets").toString()));
             status = 500;

@@ -54,7 +54,6 @@ final class TestGateway implements AutoCloseable {
     private static final ContractAnswers ANSWERS = new ContractAnswers(CONTRACT);
     private static final Map<String, String> CHEAP = Map.of(
             "market.simulated", "true",
-            "gateway.exchange", "in-process",
             "gateway.port", "0",
             "gateway.command-timeout", "1m",
             "gateway.password-memory", "64",
@@ -80,7 +79,7 @@ final class TestGateway implements AutoCloseable {
     final WebSocketClient sockets = caller.createWebSocketClient(
             new WebSocketClientOptions().setMaxMessageSize(1 << 20).setMaxFrameSize(1 << 20));
 
-    private final GatewayGroup group = new GatewayGroup();
+    private final GatewayGroup group;
     private final Map<Long, HttpClientAgent> clients = new ConcurrentHashMap<>();
     private final int processPort;
     private final AtomicLong nonces = new AtomicLong(10_000_000);
@@ -104,19 +103,20 @@ final class TestGateway implements AutoCloseable {
     /** A key with its secret. */
     record ApiKey(String id, Secret secret) {}
 
-    private TestGateway(Path folder, int processPort) {
+    private TestGateway(Path folder, int processPort, GatewayGroup group) {
         this.folder = folder;
         this.processPort = processPort;
+        this.group = group;
     }
 
     /** A client of a gateway in a process of its own. */
     static TestGateway clientOf(Path folder, int port) {
-        return new TestGateway(folder, port);
+        return new TestGateway(folder, port, new GatewayGroup());
     }
 
     /** A gateway with stores in memory, for tests that neither restart it nor depend on how it stores things. */
     static TestGateway inMemory(Map<String, String> settings) throws TimeoutException {
-        TestGateway gateway = new TestGateway(Path.of(""), 0);
+        TestGateway gateway = new TestGateway(Path.of(""), 0, new GatewayGroup());
         Map<String, String> all = new HashMap<>(CHEAP);
         all.putAll(settings);
         InProcessExchange exchange = new InProcessExchange(gateway.clock, 100_000);
@@ -137,9 +137,13 @@ final class TestGateway implements AutoCloseable {
         return gateway;
     }
 
-    /** A gateway with a folder, and with the database in PostgreSQL that belongs to it. */
+    /**
+     * A gateway with a folder, and with the database in PostgreSQL that belongs to it. It connects to the nodes at
+     * {@code exchange.port}, and has a core of its own if the settings name none.
+     */
     static TestGateway start(Path folder, Map<String, String> settings) throws TimeoutException {
-        TestGateway gateway = new TestGateway(folder, 0);
+        GatewayGroup group = settings.containsKey("exchange.port") ? new GatewayGroup() : GatewayGroup.withOwnCore();
+        TestGateway gateway = new TestGateway(folder, 0, group);
         Map<String, String> all = new HashMap<>(CHEAP);
         all.put("gateway.folder", folder.toString());
         all.put("database.url", TestDatabase.of(folder));

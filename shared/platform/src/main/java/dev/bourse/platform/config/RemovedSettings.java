@@ -39,6 +39,7 @@ public final class RemovedSettings {
             "exchange.startup-timeout",
             "fix.max-sessions-of-user",
             "fix.max-unread",
+            "gateway.exchange",
             "gateway.login-timeout",
             "gateway.max-body",
             "gateway.max-commands",
