@@ -10,6 +10,7 @@ import dev.bourse.platform.http.Networks;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.TrustedProxies;
 import dev.bourse.platform.http.limit.AddressRules;
+import java.time.Duration;
 import java.util.List;
 import java.util.OptionalInt;
 
@@ -17,8 +18,7 @@ import java.util.OptionalInt;
  * The limits of connections and requests.
  *
  * @param connections {@code gateway.allow}, {@code gateway.block}, {@code http.trusted-proxies},
- *     {@code gateway.max-connections}, {@code gateway.max-connections-of-address}, {@code gateway.head-timeout},
- *     {@code gateway.request-timeout}
+ *     {@code gateway.max-connections}, {@code gateway.max-connections-of-address}, {@code gateway.request-timeout}
  * @param hosts {@code http.allowed-hosts}
  * @param rates {@code gateway.address-rate}, {@code gateway.caller-rate}
  * @param origins {@code gateway.allowed-origins}: origins whose pages may use the gateway
@@ -33,6 +33,9 @@ public record NetworkOptions(
         GatewayApi.Sizes sizes,
         OptionalInt binaryPort) {
     private static final int MAX_BODY_BYTES = 16_384;
+
+    /** Time for the headers of the next request to arrive. */
+    private static final Duration HEAD_TIMEOUT = Duration.ofSeconds(30);
 
     public NetworkOptions {
         origins = List.copyOf(origins);
@@ -49,7 +52,7 @@ public record NetworkOptions(
                         settings.integer("gateway.max-connections", ConnectionGuard.Limits.CONNECTIONS, 1, 1_000_000),
                         settings.integer(
                                 "gateway.max-connections-of-address", ConnectionGuard.Limits.SHARE, 1, 1_000_000),
-                        settings.duration("gateway.head-timeout", "30s", "100ms", "10m"),
+                        HEAD_TIMEOUT,
                         settings.duration("gateway.request-timeout", "15s", "100ms", "10m")),
                 AllowedHosts.from(settings),
                 rates(settings),

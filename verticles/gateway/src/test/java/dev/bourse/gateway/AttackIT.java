@@ -84,14 +84,14 @@ class AttackIT {
     @Test
     void clientsThatSendHeadersTooSlowlyAreDisconnectedAndOthersAreServed() throws Exception {
         List<RawClient> slow = new ArrayList<>();
-        try (TestGateway gateway = TestGateway.inMemory(Map.of("gateway.head-timeout", "10s"))) {
+        try (TestGateway gateway = TestGateway.inMemory(Map.of())) {
             for (int i = 0; i < SLOW; i++) {
                 RawClient connection = new RawClient("127.0.2.1", gateway.port());
                 connection.send("GET /v1/instruments HTTP/1.1\r\nHost: localhost\r\n");
                 slow.add(connection);
             }
             expect(200, gateway.call("GET", "/v1/instruments", Map.of(), ""));
-            gateway.nowNanos.addAndGet(9_000_000_000L);
+            gateway.nowNanos.addAndGet(29_000_000_000L);
             for (RawClient connection : slow) {
                 connection.send("X: y\r\n");
             }

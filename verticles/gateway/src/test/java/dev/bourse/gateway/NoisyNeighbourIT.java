@@ -73,9 +73,7 @@ class NoisyNeighbourIT {
                         "gateway.max-unverified-files",
                         "1",
                         "gateway.access-lifetime",
-                        "1h",
-                        "gateway.head-timeout",
-                        "10m"));
+                        "1h"));
         operator = gateway.operator();
         gateway.openMarket(operator);
         ann = gateway.user(operator, "ann", "trader");

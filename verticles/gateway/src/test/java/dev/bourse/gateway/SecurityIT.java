@@ -83,11 +83,11 @@ class SecurityIT {
 
     @Test
     void aConnectionThatSendsItsHeadersTooSlowlyIsClosed() throws Exception {
-        try (TestGateway gateway = TestGateway.inMemory(Map.of("gateway.head-timeout", "10s"))) {
+        try (TestGateway gateway = TestGateway.inMemory(Map.of())) {
             try (Socket slow = connect(gateway)) {
                 slow.getOutputStream().write("GET / HTTP/1.1\r\n".getBytes(StandardCharsets.US_ASCII));
                 expect(200, gateway.call("GET", "/v1/instruments", Map.of(), ""));
-                gateway.nowNanos.addAndGet(9_000_000_000L);
+                gateway.nowNanos.addAndGet(29_000_000_000L);
                 slow.getOutputStream().write("X: y\r\n".getBytes(StandardCharsets.US_ASCII));
                 gateway.nowNanos.addAndGet(2_000_000_000L);
                 assertThat(slow.getInputStream().read())

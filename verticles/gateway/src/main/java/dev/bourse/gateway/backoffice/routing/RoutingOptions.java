@@ -18,12 +18,9 @@ import java.util.regex.Pattern;
  * @param markets {@code routing.markets}, {@code routing.fees}: the markets of other venues
  * @param web {@code routing.web}: the source of their books, empty for the cluster
  * @param timeout {@code routing.book-timeout}: of a request for a book
- * @param maxAge {@code routing.max-age}: older books get no orders
- * @param latencyBps {@code routing.latency-bps}: the cost of a second of latency
  * @param maxOpen {@code routing.max-orders}: open parent orders of an account
  */
-public record RoutingOptions(
-        List<Market> markets, Optional<Origin> web, Duration timeout, Duration maxAge, int latencyBps, int maxOpen) {
+public record RoutingOptions(List<Market> markets, Optional<Origin> web, Duration timeout, int maxOpen) {
     private static final Pattern MARKET = Pattern.compile("([^=]{1,16})=(?!bourse:)([a-z0-9-]+):(\\S{1,32})");
     private static final Pattern FEE = Pattern.compile("([a-z0-9-]+)=(\\d{1,3})");
 
@@ -41,8 +38,6 @@ public record RoutingOptions(
                 markets(settings),
                 web,
                 settings.duration("routing.book-timeout", "500ms", "10ms", "1m"),
-                settings.duration("routing.max-age", "5s", "100ms", "1m"),
-                settings.integer("routing.latency-bps", 10, 0, 100),
                 settings.integer("routing.max-orders", 20, 1, 1_000));
     }
 

@@ -27,6 +27,12 @@ import org.slf4j.LoggerFactory;
 final class Venues {
     private static final Logger LOG = LoggerFactory.getLogger(Venues.class);
 
+    /** A venue gets no orders if its book has not changed for this time. */
+    private static final long MAX_AGE_MICROS = 5_000_000;
+
+    /** The cost of a second of latency, in basis points of the price. */
+    private static final int LATENCY_BPS = 10;
+
     private final Map<RoutingOptions.Market, RecentFetch<VenueQuotes>> fetched = new HashMap<>();
     private final Set<RoutingOptions.Market> failing = new HashSet<>();
     private final VenueConnector paper = new PaperVenue(this::book);
@@ -69,7 +75,7 @@ final class Venues {
     Future<RoutingDecision> decide(ParentOrder order, BigDecimal quantity) {
         ParentInstruction parent = order.instruction();
         RouteRequest request = new RouteRequest(
-                parent.buy(), quantity, parent.lot(), order.terms().limit(), parent.mode(), options.latencyBps());
+                parent.buy(), quantity, parent.lot(), order.terms().limit(), parent.mode(), LATENCY_BPS);
         return book(parent.symbol()).map(book -> RoutingDecision.of(request, book));
     }
 
@@ -108,14 +114,13 @@ final class Venues {
                 .findFirst()
                 .orElseThrow(() -> new IllegalStateException("the feed has no book"));
         long time = book.time().orElseThrow();
-        long maxAge = options.maxAge().toNanos() / 1_000;
         VenueQuotes.Access access =
                 connectors.containsKey(market.venue()) ? VenueQuotes.Access.LIVE : VenueQuotes.Access.PAPER_ONLY;
         // A venue that has answered no ping yet must not look fast.
-        long latency = Math.min(maxAge, book.latencyMicros().orElse(maxAge));
+        long latency = Math.min(MAX_AGE_MICROS, book.latencyMicros().orElse(MAX_AGE_MICROS));
         return new VenueQuotes(
                 market.venue(),
-                clock.micros() - time > maxAge ? VenueQuotes.Access.STALE : access,
+                clock.micros() - time > MAX_AGE_MICROS ? VenueQuotes.Access.STALE : access,
                 time,
                 latency,
                 market.feeBps(),
