@@ -24,6 +24,7 @@ public final class WebGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(WebGroup.class);
 
     private final Upstreams localUpstreams;
+    private final WebOptions.Timeouts timeouts;
     private volatile @Nullable Vertx local;
     private volatile Supplier<Future<?>> stopStorage = Future::succeededFuture;
     private volatile int port;
@@ -36,7 +37,13 @@ public final class WebGroup implements Group {
 
     /** @param localUpstreams groups of this process, used if the settings name no others */
     public WebGroup(Upstreams localUpstreams) {
+        this(localUpstreams, WebOptions.Timeouts.DEFAULT);
+    }
+
+    /** For tests that need other timeouts. */
+    WebGroup(Upstreams localUpstreams, WebOptions.Timeouts timeouts) {
         this.localUpstreams = localUpstreams;
+        this.timeouts = timeouts;
     }
 
     @Override
@@ -46,7 +53,7 @@ public final class WebGroup implements Group {
 
     @Override
     public void check(Settings settings) {
-        WebOptions.from(settings);
+        WebOptions.from(settings, timeouts);
         NewsService.Options.from(settings);
         ChatService.Options.from(settings);
         DatabaseOptions.ifSet(settings, name());
@@ -54,7 +61,7 @@ public final class WebGroup implements Group {
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        WebOptions options = WebOptions.from(settings);
+        WebOptions options = WebOptions.from(settings, timeouts);
         Vertx vertx = DedicatedVertx.startWithoutFiles("web", 4);
         local = vertx;
         ConflatingBuffer updates = new ConflatingBuffer();

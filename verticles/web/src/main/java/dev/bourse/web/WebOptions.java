@@ -7,7 +7,6 @@ import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.web.bridge.Bridge;
-import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.proxy.Upstream;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -23,12 +22,9 @@ import java.util.Optional;
  *     of the groups to which API calls are forwarded, such as {@code http://127.0.0.1:8090}
  * @param maxConnections {@code web.max-connections}: HTTP connections of all clients
  * @param sockets {@code web.max-sockets}, {@code web.max-connections-of-address}: limits for browsers
- * @param frameInterval {@code web.frame-interval}: shortest time between two frames
  * @param sortInterval {@code web.order-interval}: shortest time between two sorts of rows by a changing value
  * @param chartInterval {@code web.chart-interval}: shortest time between two queries for one chart
- * @param clientTimeout {@code web.silence}: time after which a browser that does not acknowledge a frame is
- *     disconnected
- * @param queries {@code web.query-timeout}: limits of queries to owners of states and signals
+ * @param timeouts how long the server waits for browsers and for other groups
  * @param simulated {@code market.simulated}: whether the page offers what only a simulated market has
  */
 public record WebOptions(
@@ -37,17 +33,30 @@ public record WebOptions(
         Map<Upstream, Origin> upstreams,
         int maxConnections,
         Bridge.Limits sockets,
-        Duration frameInterval,
         Duration sortInterval,
         Duration chartInterval,
-        Duration clientTimeout,
-        OwnerQueries.Limits queries,
+        Timeouts timeouts,
         boolean simulated) {
     /** Messages a second of one browser. */
     private static final int MAX_MESSAGES = 50;
 
-    /** Queries to other groups at a time for calls, and as many for charts. */
-    private static final int MAX_QUERIES = 256;
+    /**
+     * How long the server waits.
+     *
+     * @param client time after which a browser that does not acknowledge a frame is disconnected
+     * @param query time that the owners of states and signals have for a query
+     */
+    public record Timeouts(Duration client, Duration query) {
+        static final Timeouts DEFAULT = new Timeouts(Duration.ofSeconds(30), Duration.ofSeconds(2));
+
+        Timeouts withClient(Duration other) {
+            return new Timeouts(other, query);
+        }
+
+        Timeouts withQuery(Duration other) {
+            return new Timeouts(client, other);
+        }
+    }
 
     public WebOptions {
 
@@ -55,7 +64,7 @@ public record WebOptions(
     }
 
     /** Reads the options. Invalid values are reported as faults of the settings. */
-    public static WebOptions from(Settings settings) {
+    static WebOptions from(Settings settings, Timeouts timeouts) {
         return new WebOptions(
                 settings.listener("web.host", "web.port", 8080),
                 HttpOptions.from(settings),
@@ -65,11 +74,9 @@ public record WebOptions(
                         settings.integer("web.max-sockets", 5_000, 1, 100_000),
                         settings.integer("web.max-connections-of-address", ConnectionGuard.Limits.SHARE, 1, 1_000_000),
                         MAX_MESSAGES),
-                millis(settings, "web.frame-interval", 100, 20, 5_000),
-                millis(settings, "web.order-interval", 1_000, 100, 60_000),
-                millis(settings, "web.chart-interval", 1_000, 100, 60_000),
-                millis(settings, "web.silence", 30_000, 1_000, 600_000),
-                new OwnerQueries.Limits(millis(settings, "web.query-timeout", 2_000, 100, 60_000), MAX_QUERIES),
+                settings.duration("web.order-interval", "1s", "100ms", "1m"),
+                settings.duration("web.chart-interval", "1s", "100ms", "1m"),
+                timeouts,
                 MarketOptions.from(settings).simulated());
     }
 
@@ -86,9 +93,5 @@ public record WebOptions(
                                             + "'")));
         }
         return upstreams;
-    }
-
-    private static Duration millis(Settings settings, String key, long fallback, long min, long max) {
-        return settings.duration(key, Duration.ofMillis(fallback), Duration.ofMillis(min), Duration.ofMillis(max));
     }
 }

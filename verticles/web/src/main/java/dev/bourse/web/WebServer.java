@@ -48,6 +48,7 @@ import io.vertx.ext.web.handler.BodyHandler;
 import io.vertx.ext.web.handler.sockjs.SockJSHandler;
 import io.vertx.ext.web.handler.sockjs.SockJSHandlerOptions;
 import io.vertx.ext.web.handler.sockjs.Transport;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
@@ -68,6 +69,12 @@ public final class WebServer extends VerticleBase {
 
     /** Charts of all browsers that differ in instrument, period or indicators. */
     private static final int MAX_CHARTS = 1_000;
+
+    /** Queries to other groups at a time for calls, and as many for charts. */
+    private static final int MAX_QUERIES = 256;
+
+    /** Shortest time between two frames to a client. */
+    private static final Duration FRAME_INTERVAL = Duration.ofMillis(100);
 
     private final Node node;
     private final WebOptions options;
@@ -114,9 +121,9 @@ public final class WebServer extends VerticleBase {
         this.warmUps = new FairPool(
                 "charts", FairPool.Shares.inParts(MAX_WARM_UPS, 1), FairPool.Shares.inParts(MAX_CHARTS, 1));
         BrowserClients.Timing timing = new BrowserClients.Timing(
-                options.frameInterval().toMillis(),
+                FRAME_INTERVAL.toMillis(),
                 HEARTBEAT_MILLIS,
-                options.clientTimeout().toMillis(),
+                options.timeouts().client().toMillis(),
                 upstreams.sandbox().isPresent() ? Long.MAX_VALUE : STALE_MILLIS);
         this.clients = new BrowserClients(market, signals, sortedRowsCache, charts, MAX_CHARTS, timing);
         Counter cut = node.telemetry().counter("web.cut", "sockets closed by the server", "reason", "evicted");
@@ -134,8 +141,8 @@ public final class WebServer extends VerticleBase {
                         options.sockets().sockets(),
                         options.sockets().connectionsOfAddress(),
                         options.sockets().messages(),
-                        options.clientTimeout(),
-                        options.frameInterval()),
+                        options.timeouts().client(),
+                        FRAME_INTERVAL),
                 node.clock(),
                 node.telemetry());
     }
@@ -158,7 +165,7 @@ public final class WebServer extends VerticleBase {
         AnalysisApi rest =
                 new AnalysisApi(market, signals, sortedRowsCache, owners, history, news, upstreams::simulation);
         Bridge bridge = new Bridge(clients, options.sockets(), node.clock(), node.telemetry());
-        vertx.setPeriodic(Math.max(1, options.frameInterval().toMillis() / BrowserClients.TURNS), timer -> update());
+        vertx.setPeriodic(Math.max(1, FRAME_INTERVAL.toMillis() / BrowserClients.TURNS), timer -> update());
         vertx.setPeriodic(
                 CHART_CHECK_MILLIS,
                 timer -> charts.due(node.clock().monotonicMillis())
@@ -169,17 +176,13 @@ public final class WebServer extends VerticleBase {
                 .compose(
                         loaded -> vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader())))
                 .compose(files -> rest.router(
-                                vertx,
-                                stream,
-                                chat,
-                                new ConditionChecks(node, context),
-                                options.queries().maxInFlight(),
-                                node.clock())
+                                vertx, stream, chat, new ConditionChecks(node, context), MAX_QUERIES, node.clock())
                         .compose(api -> listen(router(files, api, bridge))));
     }
 
     private OwnerQueries ownerQueries() {
-        return new OwnerQueries(node.vertx(), context, node.partitions(), options.queries(), node.telemetry());
+        OwnerQueries.Limits limits = new OwnerQueries.Limits(options.timeouts().query(), MAX_QUERIES);
+        return new OwnerQueries(node.vertx(), context, node.partitions(), limits, node.telemetry());
     }
 
     private SessionSource sessions() {

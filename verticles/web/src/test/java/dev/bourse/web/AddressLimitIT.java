@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Strangers;
+import dev.bourse.web.WebOptions.Timeouts;
+import dev.bourse.web.proxy.Upstreams;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.io.IOException;
 import java.net.Socket;
+import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -25,7 +28,7 @@ class AddressLimitIT {
     private static final String BRIDGE = "GET /eventbus/websocket";
 
     private FakeCluster cluster;
-    private final WebGroup web = new WebGroup();
+    private final WebGroup web = new WebGroup(Upstreams.NONE, Timeouts.DEFAULT.withClient(Duration.ofMinutes(10)));
 
     @BeforeEach
     void start(Vertx vertx) {
@@ -84,15 +87,8 @@ class AddressLimitIT {
     }
 
     private Strangers startBehind(String proxy) {
-        Map<String, String> settings = Map.of(
-                "web.port",
-                "0",
-                "web.max-connections-of-address",
-                "1",
-                "http.trusted-proxies",
-                proxy,
-                "web.silence",
-                "10m");
+        Map<String, String> settings =
+                Map.of("web.port", "0", "web.max-connections-of-address", "1", "http.trusted-proxies", proxy);
         web.deploy(cluster.node(), Settings.of(settings)).await();
         return new Strangers(web.port());
     }

@@ -5,10 +5,13 @@ import static org.awaitility.Awaitility.await;
 
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.telemetry.Health;
+import dev.bourse.web.WebOptions.Timeouts;
+import dev.bourse.web.proxy.Upstreams;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -25,15 +28,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @ExtendWith(VertxExtension.class)
 class BridgeIT {
     private FakeCluster cluster;
-    private final WebGroup web = new WebGroup();
+    private final WebGroup web = new WebGroup(Upstreams.NONE, Timeouts.DEFAULT.withQuery(Duration.ofSeconds(20)));
     private Vertx vertx;
 
     @BeforeEach
     void start(Vertx vertx) throws Exception {
         this.vertx = vertx;
         cluster = new FakeCluster(vertx, 5_000);
-        web.deploy(cluster.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "20s")))
-                .await(20, TimeUnit.SECONDS);
+        web.deploy(cluster.node(), Settings.of(Map.of("web.port", "0"))).await(20, TimeUnit.SECONDS);
         // Otherwise states that the owners send at the start could arrive between those of a test.
         await().until(() -> cluster.health().readiness().values().stream().allMatch(Health.Status::up));
     }

@@ -10,6 +10,8 @@ import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.ContractCalls;
 import dev.bourse.platform.http.OpenApiLibrary;
 import dev.bourse.platform.http.SmuggledRequests;
+import dev.bourse.web.WebOptions.Timeouts;
+import dev.bourse.web.proxy.Upstreams;
 import dev.bourse.web.rest.AnalysisApi;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
@@ -26,6 +28,7 @@ import io.vertx.junit5.VertxExtension;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;
@@ -45,7 +48,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 @ExtendWith(VertxExtension.class)
 class RestIT {
     private static FakeCluster cluster;
-    private static final WebGroup WEB = new WebGroup();
+    private static final WebGroup WEB =
+            new WebGroup(Upstreams.NONE, Timeouts.DEFAULT.withQuery(Duration.ofSeconds(20)));
     private static Vertx vertx;
     private static HttpClientAgent http;
 
@@ -65,8 +69,7 @@ class RestIT {
         vertx = started;
         cluster = new FakeCluster(vertx, 5_000);
         http = vertx.createHttpClient();
-        WEB.deploy(cluster.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "20s")))
-                .await(20, TimeUnit.SECONDS);
+        WEB.deploy(cluster.node(), Settings.of(Map.of("web.port", "0"))).await(20, TimeUnit.SECONDS);
     }
 
     @AfterAll
@@ -254,9 +257,8 @@ class RestIT {
     @Test
     void aCallWithoutAnAnswerOfTheOwnerFailsAfterTheTimeout() throws Exception {
         FakeCluster silent = new FakeCluster(Vertx.vertx(), 10);
-        WebGroup web = new WebGroup();
-        web.deploy(silent.node(), Settings.of(Map.of("web.port", "0", "web.query-timeout", "100ms")))
-                .await(20, TimeUnit.SECONDS);
+        WebGroup web = new WebGroup(Upstreams.NONE, Timeouts.DEFAULT.withQuery(Duration.ofMillis(100)));
+        web.deploy(silent.node(), Settings.of(Map.of("web.port", "0"))).await(20, TimeUnit.SECONDS);
         silent.stopAnswering();
         Answer answer = call(HttpMethod.GET, web.port(), "/v1/analysis/candles?symbol=S00001&resolution=60", Map.of());
         assertThat(answer.status()).isEqualTo(503);

@@ -72,9 +72,12 @@ public final class RemovedSettings {
             "state.instrument-grace",
             "state.window",
             "state.window-buckets",
+            "web.frame-interval",
             "web.max-charts",
             "web.max-messages",
-            "web.max-queries");
+            "web.max-queries",
+            "web.query-timeout",
+            "web.silence");
 
     private RemovedSettings() {}
 }
