@@ -122,7 +122,7 @@ class SettingsTest {
 
         Settings settings = Settings.of(SettingSources.read(
                 List.of("--config=" + file, "--state.x=1"),
-                Map.of("BOURSE_STATE_WINDOW", "3", "BOURSE_WEB_SERVICE_HOST", "10.0.0.1", "BOURSE_DATA", "/data")));
+                Map.of("BOURSE_STATE_TICKS", "3", "BOURSE_WEB_SERVICE_HOST", "10.0.0.1", "BOURSE_DATA", "/data")));
         settings.integer("data.rate", 1, 1, 9);
 
         assertThat(settings.faults()).containsExactly("--state.x is not known; --help lists the settings");
