@@ -6,7 +6,7 @@ import { errors, exchange, SYMBOL } from './venue.js';
 export const pause = () => sleep(100);
 export const isOpen = (order) => order.status === 'open';
 
-/** Timeouts, rate limits, maintenance, a wrong clock and halts pass. Any other error is the bot's own. */
+/** Timeouts, rate limits, maintenance, a wrong clock and halts are temporary. Any other error is the bot's fault. */
 const passes = (error) => error instanceof errors.OperationFailed || /Market is closed/.test(error.message);
 
 /** Repeats a call until it works. This is safe only if it does no harm when it is executed twice. */
@@ -41,7 +41,7 @@ export function place(side, amount, price, clientOrderId = randomUUID()) {
     try {
       return (attempts++ > 0 && (await find())) || (await send());
     } catch (error) {
-      // Then "not found" was a stale answer, and we look again.
+      // A duplicate means that "not found" was a stale answer, so we look for the order again.
       throw /Duplicate order/.test(error.message) ? new errors.OperationFailed(error.message) : error;
     }
   });

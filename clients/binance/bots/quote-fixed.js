@@ -5,7 +5,7 @@ for (let round = 0; round < 2; round++) {
   const price = await lastPrice();
   const quotes = [await place('buy', 1, price * 0.995), await place('sell', 1, price * 1.005)];
   await pause();
-  // An order is ours until the venue says that it has ended.
+  // Keep tracking an order until the venue says that it has ended.
   for (const quote of quotes) await cancel(quote);
 }
 console.log('BELIEF open-orders 0');

@@ -21,7 +21,7 @@ export function bookHash(sides: readonly (readonly LevelText[])[], tickSize: str
   return (hash >>> 0).toString(16).padStart(8, '0');
 }
 
-/** A value has as many decimals as its step. One between two steps is in no book, and counts as -1. */
+/** Converts a value to a number of steps, or to -1 if it is not a multiple. Both must have the same decimals. */
 function steps(value: string, step: string): bigint {
   const [units, unit] = [BigInt(value.replace('.', '')), BigInt(step.replace('.', ''))];
   return units % unit === 0n ? units / unit : -1n;

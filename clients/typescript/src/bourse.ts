@@ -274,7 +274,10 @@ export class Bourse {
     return (await withCode(this.options.askCode, options.code, send)) as Answer<M, Path>;
   }
 
-  /** Sends a request until its outcome is known. All attempts have the same code, so a withdrawal can be repeated. */
+  /**
+   * Sends a request until its outcome is known. All attempts use the same second-factor code, so that a withdrawal can
+   * be retried.
+   */
   private async repeat(
     method: string,
     url: URL,
@@ -311,7 +314,7 @@ export class Bourse {
     }
   }
 
-  /** A call belongs to the user who was signed in when it began. */
+  /** Throws if a user has signed in or out since the call began. */
   private checkUser(epoch: number): void {
     if (epoch !== this.session.epoch) {
       throw new Problem(0, 'signed-out', 'Signed out.');

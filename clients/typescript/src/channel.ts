@@ -28,7 +28,7 @@ export const runtime = { WebSocket: globalThis.WebSocket };
 export function channelAt(url: URL): OpenChannel {
   return (events) => {
     const socket = new runtime.WebSocket(url.href.replace(/^http/, 'ws'));
-    socket.onerror = () => undefined; // The event close follows. Without a listener, Node.js would throw.
+    socket.onerror = () => undefined; // A close event follows. Node.js would throw without a listener.
     socket.onopen = () => events.opened();
     socket.onmessage = ({ data }) => events.message(JSON.parse(data as string) as Message);
     socket.onclose = ({ code }) => events.closed(code);

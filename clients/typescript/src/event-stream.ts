@@ -13,15 +13,15 @@ export type LoginFields = Readonly<Partial<Record<'token' | keyof Signature, str
 /** Signs in on a WebSocket. */
 export interface Access {
   login(): Promise<LoginFields>;
-  /** The one account of a firm that a new stream follows. */
+  /** The account that a new stream follows, if the user is a member of a firm. */
   account?(): number | undefined;
-  /** The server rejected a token. Returns false if there can be no other one. */
+  /** The server rejected a token. Returns false if no new token can be obtained. */
   rejected(token: string | undefined): boolean;
 }
 
 export interface EventStreamListener {
   event(event: AccountEvent): void;
-  /** With this method, the stream also has each change of a balance. It is called before `event`. */
+  /** If this method is defined, the stream also reports each change of a balance. It is called before `event`. */
   balances?(event: BalanceEvent): void;
   /**
    * Returns the sequence after which events are needed, or undefined for events from now on. It can first load the

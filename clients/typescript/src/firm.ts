@@ -8,7 +8,7 @@ const OF_AN_ACCOUNT =
 
 /** The accounts of the user's firm. */
 export class Firm {
-  /** The account of all further calls and event streams that name none. */
+  /** The default account for all further calls and event streams. */
   account: number | undefined;
 
   private readonly caller: Caller;

@@ -28,7 +28,7 @@ export class LiveBook {
     return true;
   }
 
-  /** Returns false if the message that was applied last has a hash of the core, and this book has another one. */
+  /** Returns false if the last applied message carries a hash from the core that differs from this book's hash. */
   matches({ hash }: BookMessage): boolean {
     if (hash === undefined) {
       return true;

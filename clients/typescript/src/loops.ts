@@ -7,7 +7,7 @@ import type { MarketStream, MarketStreamListener } from './market-stream.ts';
 import { pathOf, Problem, problemOf, type Caller, type Query } from './request.ts';
 import type { AccountEvent, Level, LevelText, OrderBook, Trade } from './types.ts';
 
-/** With more waiting items, a slow loop reads the rest from the server later, or misses it. */
+/** Maximum number of buffered items. Beyond it, a slow loop fetches the rest from the server later, or misses it. */
 const MAX_WAITING = 10_000;
 const PAGE = 1_000;
 
@@ -107,7 +107,7 @@ export async function* followEvents(bourse: Source, after: number | undefined): 
     event: (event) => {
       inbox.add(event);
       if (inbox.size >= MAX_WAITING) {
-        stream.stop(); // It resumes when the loop has read these events.
+        stream.stop(); // The stream resumes once the loop has read the buffered events.
       }
     },
     failed: (error) => {

@@ -186,7 +186,7 @@ export class MarketStream {
     } else if (type === 'symbol-changed') {
       this.former.set(symbol, message['formerSymbols'] as readonly string[]);
     } else {
-      // An instrument keeps the symbol by which it is followed.
+      // After a rename, also deliver under the former symbols, which the listener may have subscribed to.
       new Set([symbol, ...(this.former.get(symbol) ?? [])]).forEach((name) =>
         this.deliver({ ...message, symbol: name }),
       );

@@ -5,7 +5,7 @@ const PAUSES = { minimum: 100, maximum: 5_000 };
 /** Statuses that say whether a command was executed, even after an attempt without an answer. */
 const DECISIVE = [400, 404, 409, 422];
 
-/** The exchange recognises a repeated order for 15 s. The rest of that time is for the way of the last attempt. */
+/** The exchange recognises a repeated order for 15 s. Retries stop earlier, so that the last one arrives in time. */
 const REPEAT_MILLIS = 12_000;
 
 /** Decides whether a call is sent again after an error. */

@@ -98,7 +98,7 @@ export class Session {
   async nameDemo(user: string, password: string): Promise<void> {
     const { epoch } = this;
     await this.send('PUT', '/v1/demo', { user, password }, await this.token());
-    // Tokens that are being renewed must be taken first, since their predecessor is used up.
+    // Wait for a renewal in progress, whose new tokens must be stored first because the old ones are spent.
     await this.renewing?.catch(() => undefined);
     if (epoch === this.epoch && this.tokens !== undefined) {
       this.tokens = { ...this.tokens, signInName: user };
@@ -142,7 +142,7 @@ export class Session {
     return this.tokens?.accessToken;
   }
 
-  /** The server rejected a token, so the next call renews it. Returns false if there can be no other token. */
+  /** The server rejected a token, so the next call renews it. Returns false if no new token can be obtained. */
   rejected(token: string | undefined): boolean {
     if (token === undefined || this.tokens === undefined) {
       return false;

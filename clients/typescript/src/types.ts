@@ -62,7 +62,7 @@ export type FirmAccount = Schema<'FirmAccount'>;
 export type FirmAccounts = Schema<'FirmAccounts'>;
 export type HopBursts = Schema<'HopBursts'>;
 export type HopLatency = Schema<'HopLatency'>;
-/** An instrument of the exchange. Those of the analysis have no assets. */
+/** An instrument of the exchange. Unlike instruments of the analysis, it has a base and a quote asset. */
 export type Instrument = With<Schema<'Instrument'>, 'base' | 'quote'>;
 export type Kill = Schema<'Kill'>;
 export type KillOutcome = Schema<'KillOutcome'>;

@@ -22,7 +22,7 @@ export function showAccount(panel: Panel, view: AccountView): () => void {
     const status = statusOf(view);
     if (status !== shown) {
       panel.status(wasLost && status === 'ready' && account.state === 'live' ? 'reconnected' : status);
-      // A panel can be stale or loading until its own data has arrived, too.
+      // After a reconnection, the panel can still be stale or loading until its own data has arrived.
       wasLost = status === 'disconnected' || (wasLost && (status === 'stale' || status === 'loading'));
       shown = status;
     }

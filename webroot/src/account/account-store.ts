@@ -65,7 +65,7 @@ export class AccountStore extends Store {
   ) {
     super();
     this.algorithms = new Algorithms(bourse, () => this.changed());
-    // Other roles have no events, but their connection shows at once that a session has ended.
+    // Only traders have events. Other roles connect too, to notice at once when their session ends.
     this.stream = bourse.eventStream({
       entered: (role) => role === 'trader',
       load: () => this.load(),
@@ -268,7 +268,7 @@ export class AccountStore extends Store {
     }
   }
 
-  /** Positions and their profit need the gateway. */
+  /** Schedules a refresh, because only the gateway computes positions and their profit. */
   private planRefresh(): void {
     if (!this.isRefreshPlanned) {
       this.isRefreshPlanned = true;

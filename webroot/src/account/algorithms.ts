@@ -22,7 +22,7 @@ export class Algorithms {
   readonly stopped = new Emitter<ParentOrder>();
 
   private orders = new Map<string, ParentOrder>();
-  /** Counts commands and users, so that a list from before them is dropped. */
+  /** Incremented by each command and change of user, so that a list requested earlier is discarded. */
   private version = 0;
   private isWanted = false;
   private isLoading = false;
@@ -41,7 +41,7 @@ export class Algorithms {
     return this.orders.get(id ?? '');
   }
 
-  /** Those of one instrument or of all, on one side or both. */
+  /** The open parent orders of one instrument or of all, on one side or both. */
   of(symbol: string | undefined, side?: Side): readonly ParentOrder[] {
     return this.open.filter(
       (order) => order.symbol === (symbol ?? order.symbol) && order.side === (side ?? order.side),
@@ -64,12 +64,12 @@ export class Algorithms {
     this.changed();
   }
 
-  /** There may be orders that are not known yet. The next refresh looks for them. */
+  /** Makes the next refresh look for parent orders that are not known yet. */
   expect(): void {
     this.isWanted = true;
   }
 
-  /** Never fails, because the account is of use without its algorithms. */
+  /** Never fails, because the account is still usable without its algorithms. */
   async refresh(): Promise<void> {
     if (!this.isLoading && (this.isWanted || this.orders.size > 0)) {
       [this.isLoading, this.isWanted] = [true, false];

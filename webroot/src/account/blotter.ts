@@ -40,7 +40,7 @@ export class Blotter {
         if (order !== undefined) {
           const { event: _, sequence, time, orderId, automatic, corporateAction, reason, ...changed } = event;
           const { price, trailingDistance, trailingBps, suspended, ...unchanged } = order;
-          // A new trail ends the old one, which may be of the other kind.
+          // A new trailing distance replaces the old one, whether that was a price or basis points.
           const keepsTrail = changed.trailingDistance === undefined && changed.trailingBps === undefined;
           const trail = keepsTrail && {
             ...(trailingDistance && { trailingDistance }),

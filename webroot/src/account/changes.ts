@@ -14,7 +14,7 @@ export function isSame(one: unknown, other: unknown): boolean {
   return one === other || JSON.stringify(one) === JSON.stringify(other);
 }
 
-/** The changes that make `after` of `before`, and touch no other item. */
+/** The changes that turn `before` into `after`, and touch no other item. */
 export function changesBetween(before: unknown, after: unknown, path: readonly string[] = []): PreferenceChange[] {
   const [old, now] = itemsOfBoth(before, after) ?? [];
   if (isSame(before, after)) {

@@ -11,7 +11,7 @@ export function askCode(refusal: Problem): Promise<string | undefined> {
       event.preventDefault();
       close((event.target as HTMLFormElement)['code'].value.trim());
     };
-    // A header cannot have other characters.
+    // The code is sent in an HTTP header, so the pattern restricts its characters.
     const input = html`<input
       name="code"
       pattern="[A-Za-z0-9 \\-]+"

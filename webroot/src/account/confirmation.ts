@@ -46,7 +46,9 @@ export async function askTrader({
   return answer === true;
 }
 
-/** A key that is held down must not answer. Nor must a symbol and `Enter`, whose first letter was a hotkey. */
+/**
+ * Prevents an accidental answer by a held key, or by typing a symbol and `Enter` when its first letter was a hotkey.
+ */
 function guardKeys(event: KeyboardEvent): void {
   if (event.repeat && event.key !== 'Tab') {
     event.preventDefault();

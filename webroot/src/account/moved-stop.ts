@@ -1,7 +1,9 @@
 import type { OpenOrder, OrderChange } from '../../../clients/typescript/src/bourse.ts';
 import { decimal, minus, plus, text } from '../format/decimal.ts';
 
-/** Returns the change that moves the stop of an order. A limit that the stop releases keeps its distance. */
+/**
+ * Returns the change that moves the stop of an order. The limit of a stop order moves with it, at the same distance.
+ */
 export function movedStop({ orderType, price, stopPrice }: OpenOrder, target: string): OrderChange {
   return price === undefined || stopPrice === undefined || orderType === 'oco'
     ? { stopPrice: target }

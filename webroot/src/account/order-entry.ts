@@ -47,7 +47,7 @@ export interface EntryOptions {
   failed?(message: string, field: string | undefined): void;
 }
 
-/** The options for an order by a key. */
+/** The options for an order sent by a hotkey. It needs a confirmation if the user may have meant to type text. */
 export function byKey(mayBeText = false): EntryOptions {
   return mayBeText ? { confirm: true } : {};
 }
@@ -74,7 +74,7 @@ export class OrderEntry {
     return this.attempt(options, () => this.enter(order, options));
   }
 
-  /** The new price of a slice goes to its algorithm, since the next slice would return to the old one. */
+  /** Changes an order. A slice's new price is sent to its algorithm, or the next slice would use the old price. */
   replace({ id, ...seen }: OpenOrder, change: OrderChange, options: EntryOptions = {}): Promise<boolean> {
     const parent = this.account.algorithms.get(parentOf(seen));
     if (parent !== undefined && change.price !== undefined && Object.keys(change).length === 1) {
@@ -169,7 +169,8 @@ export class OrderEntry {
       if (!(await this.askToChange(order, warnings, options))) {
         return false;
       }
-      // A halt lets the batch cancel, and refuses both orders. Money that is missing now may be held by the old one.
+      // Dry run first: during a halt, the batch would cancel the old order and place neither. Ignore insufficient
+      // funds, which the old order may be holding.
       await this.dryRun(order).catch(
         (error: Problem) => error.code.startsWith('insufficient-') || Promise.reject(error),
       );
@@ -198,7 +199,7 @@ export class OrderEntry {
     for (const { id } of running) {
       this.bourse.call('DELETE', `/v1/routing/orders/${id}`).then((order) => algorithms.take(order), console.warn);
     }
-    // The exchange has counted the resting slice of an iceberg.
+    // The exchange's count already includes the resting slice of an iceberg, so do not count it twice.
     return count + running.filter(({ algorithm, working }) => algorithm !== 'iceberg' || !working).length;
   }
 

@@ -21,7 +21,7 @@ import { formatAverage, type EnteredOrder } from './order-text.ts';
 
 /** A price that is worse than the market by this percentage gets a warning. */
 const WORSE = decimal('3');
-/** A price on the other side of the market does no harm at once, but from here on it is probably mistyped. */
+/** A price that is better than the market by this percentage does no immediate harm, but is probably mistyped. */
 const BETTER = decimal('25');
 
 export type Fact = readonly [label: string, value: string];
@@ -54,7 +54,7 @@ export function warningsOf(order: NewOrder, market: string | undefined, run?: Dr
       : '',
     isReached ? `The market price of ${shown(last)} has already reached the stop price.` : '',
     exitWarning(order, run),
-    // A distance that is entered as a price would leave the position without protection.
+    // Catches a distance typed as the stop loss price, which would leave the position unprotected.
     loss && entry && compare(entry, loss) === worse ? far('The stop loss', loss, 'entry price', entry) : '',
     run === undefined || isZero(run.cancelledQuantity)
       ? ''

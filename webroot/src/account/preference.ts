@@ -12,7 +12,7 @@ export interface Saved<T> {
 export interface UserCopy<T> {
   readonly user: string;
   readonly value: T;
-  /** What the value was changed from. The difference waits to be sent, for as long as the browser is offline. */
+  /** The value before the local changes. Those changes wait to be sent while the browser is offline. */
   readonly base?: Saved<T>;
   /** The version of the base. It is empty if the server has no value, and undefined until it has answered. */
   readonly version?: string;
@@ -144,7 +144,7 @@ export class Preference<T> extends Value<T> {
     const { user, value, sent } = copy;
     const saved = document?.value;
     if (saved === undefined) {
-      // A value that the server once had was deleted there.
+      // If the server had a value before and has none now, the value was deleted there.
       const isDeleted = Boolean(copy.version) && copy.base?.value !== undefined;
       this.copy.set({ user, value: isDeleted ? this.initial : value, base: {}, version });
     } else {

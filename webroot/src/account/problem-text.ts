@@ -1,6 +1,6 @@
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
 
-/** Errors whose messages speak of the API, in the words of the page. */
+/** Replacement texts for errors whose original messages refer to the API. */
 const OWN_WORDS: Readonly<Record<string, string | undefined>> = {
   'code-required': 'This needs a code of your second factor.',
   'second-factor-required': 'Set up a second factor first. You find it in the menu under your name.',

@@ -29,7 +29,7 @@ export function averageText({ averagePrice }: Pick<Position, 'averagePrice'>, de
   return averagePrice && formatDecimal(text(trimmed(decimal(roundDecimal(averagePrice, decimals + 2)), decimals)));
 }
 
-/** The part of {@link openProfit} that falls to a quantity. It includes the fees that were paid, and none for closing. */
+/** The share of {@link openProfit} for a part of the position. It includes the fees paid so far, but no closing fee. */
 export function profitAt(position: Position, price: string, quantity: string): string {
   const whole = decimal(openProfit(position, price));
   const part = average(times(abs(whole), decimal(quantity)), abs(decimal(position.quantity)), whole.decimals) ?? ZERO;

@@ -12,8 +12,8 @@ export function maySellShort(account: Account | undefined, currency: string): bo
 
 /**
  * The shares that an account can sell beyond its own ones. Their value must fit into the limit, and half of it must be
- * available as collateral. The exchange values them at the highest of the prices of `orders` and of the `market`. The
- * latter count with 1 % more, since they move until the order is sent.
+ * available as collateral. The exchange values them at the highest of the prices of `orders` and of the `market`.
+ * Market prices are raised by 1 %, since they can move until the order is sent.
  */
 export function borrowable(
   account: Account | undefined,

@@ -52,7 +52,7 @@ export function instrumentOf(symbol: string): Instrument | undefined {
 }
 
 session.watch(() => markets.setUser(session.state === 'in' ? () => bourse.session.token() : undefined));
-// The requests of an operator would fill the audit log.
+// Only traders request hashes while signed in, because an operator's requests would fill the audit log.
 session.watch(() => hashClient.set(session.role === 'trader' ? bourse : server));
 poll(REFRESH_EVERY, () => (document.hidden ? undefined : account.refresh()), new AbortController().signal);
 // Orders, fills and instruments have the old symbol, and no event changes it.
@@ -71,7 +71,7 @@ const fills = new FillMessages(
 );
 account.watch(() => fills.see(account.portfolio));
 account.events.on(({ event, order }) => {
-  // The slices of an algorithm end all the time.
+  // Do not announce the end of an algorithm's slice, because slices end all the time.
   const waited = order && parentOf(order) === undefined ? order : undefined;
   const message = describeAmendment(event) ?? describeAdjustment(event, order) ?? describeEnd(event, waited);
   if (!fills.take(event, order) && message !== undefined) {

@@ -35,7 +35,7 @@ const SEARCHED_SIGNALS = 200;
 
 const { session } = trading;
 
-/** Only the alerts of a user wait on the server. */
+/** Says when an alert can fire. Only the alerts of a signed-in user are kept on the server. */
 function whileWhat(): string {
   return session.state === 'in' ? 'even if this page is closed' : 'as long as this page is open';
 }

@@ -5,7 +5,7 @@ export type AnyAlert = Schema<'Alert'>;
 export type Firing = Schema<'Firing'>;
 export type AlertList = Schema<'AlertList'>;
 
-/** The calls of the client, which the browser answers for a visitor. */
+/** The client's alert calls. For a visitor, the browser implements them instead of the server. */
 export interface AlertCalls {
   list(version?: string): Promise<AlertList>;
   set(id: string, alert: Schema<'NewAlert'>): Promise<AnyAlert>;
@@ -21,7 +21,7 @@ export interface Alert {
   readonly direction: 'rises' | 'falls';
 }
 
-/** The way from the last price to that of an alert. */
+/** Whether the last price must rise or fall to reach an alert's price. */
 export function directionTo(price: string, last: string): Alert['direction'] {
   return compare(decimal(price), decimal(last)) >= 0 ? 'rises' : 'falls';
 }

@@ -12,10 +12,10 @@ const NAME = 'alerts';
 const REFUSALS = [400, 404, 422];
 
 const { bourse, session } = trading;
-/** It has the changes that release 0.2.0 could no longer send. */
+/** The browser's copy of the old preference, with any changes that release 0.2.0 did not get to send. */
 const copy = stored<UserCopy<readonly KeptAlert[]> | null>(`user.${NAME}`, null);
 
-/** Moves those that still wait to the server. What cannot move yet stays where it is, for the next visit. */
+/** Moves the alerts that have not fired to the server. Any that cannot be moved yet are kept for the next visit. */
 export async function importEarlierAlerts(until: AbortSignal): Promise<void> {
   try {
     const saved = await bourse.preferences.get<{ value?: readonly KeptAlert[] }>(NAME);
@@ -39,7 +39,7 @@ export async function importEarlierAlerts(until: AbortSignal): Promise<void> {
   }
 }
 
-/** Returns the ids of those that are left. They keep their ids, so a second attempt adds none twice. */
+/** Returns the ids of the alerts that were not moved. Alerts keep their ids, so a second attempt adds no duplicates. */
 async function moveAll(all: readonly KeptAlert[], until: AbortSignal): Promise<ReadonlySet<string>> {
   const waiting = all.filter(({ firedAt }) => firedAt === undefined);
   const left = new Set(waiting.map(({ id }) => id));

@@ -14,7 +14,7 @@ type Progress = Pick<Schema<'MarketCondition'>, 'startTime' | 'searchTime' | 'sp
 /** One call checks this many. */
 const MAX_ALERTS = 100;
 const MAX_FIRINGS = 100;
-/** An alert that repeats ignores the signals of these microseconds after each firing. */
+/** Microseconds after each firing during which a repeating alert ignores signals. */
 const QUIET = 60_000_000;
 const TIMEOUT = 4_000;
 
@@ -25,7 +25,8 @@ const progress = new Map<string, Progress>();
 
 export const inBrowser: AlertCalls = {
   async list(known) {
-    // The status line tells if the server is away, and the next check goes on where the last one has ended.
+    // Ignore failures: the status line shows that the server is down, and the next check resumes where this one
+    // stopped.
     await (known === undefined ? undefined : checkAll().catch(() => {}));
     keptAlerts.read().forEach((alert) => alert.firedAt !== undefined && fire(alert, alert.firedAt * 1_000, {}, true));
     const list = { alerts: keptAlerts.value.map(documentOf), firings: [...firings.read()] };

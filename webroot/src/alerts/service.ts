@@ -21,7 +21,7 @@ export const alertList: Readable<AlertList | undefined> = list;
 /** The alerts that wait for a price, newest first. */
 export const alerts: Readable<readonly Alert[]> = waiting;
 
-/** The server or the browser. */
+/** Returns where the alerts are kept: on the server for a signed-in user, and in the browser for a visitor. */
 export async function keeper(): Promise<{ readonly alerts: AlertCalls }> {
   return session.state === 'in' ? bourse : { alerts: (await import('./in-browser.ts')).inBrowser };
 }
@@ -63,7 +63,7 @@ export function watchAlerts(): void {
       let turn = 0;
       const isDue = (): boolean =>
         (list.value?.alerts?.length ?? 1) > 0 || (!document.hidden && ++turn % IDLE_TURNS === 0);
-      // The status line tells if the server is away.
+      // Failures are not reported here, because the status line shows that the server is down.
       poll(
         PAUSE,
         () => (isDue() ? load(list.value?.version) : undefined),

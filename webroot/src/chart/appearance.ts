@@ -26,7 +26,10 @@ export function chartOptions(colours: Palette): DeepPartial<ChartOptions> {
   };
 }
 
-/** Rising candles are hollow and falling ones filled, so that colour is not needed. Under a line, they only hold the scale. */
+/**
+ * Rising candles are hollow and falling ones filled, so that colour is not needed. In a line chart they are invisible,
+ * and only determine the scale.
+ */
 export function candleOptions(colours: Palette, isLine: boolean): CandlestickSeriesPartialOptions {
   return {
     borderVisible: !isLine,

@@ -6,7 +6,7 @@ import { decimalText, unitsOf } from '../market/scaled.ts';
 
 /* The time axis counts bars, and leaves out times without trades. A place is the index of a bar, with a fraction. */
 
-/** A logarithmic axis that is zoomed out reaches any number. */
+/** Upper bound for prices, because a logarithmic axis that is zoomed out can reach any number. */
 const HIGHEST = 1e9;
 
 /** The index of the last bar that starts at or before a time, or -1. */

@@ -34,11 +34,11 @@ import { isIntraday } from '../frame/period.ts';
 
 /** With more changed bars, it is faster to draw all of them again. */
 const MAX_UPDATES = 20;
-/** Older bars are loaded when fewer than these are left of the screen. */
+/** Older bars are loaded when fewer than this many remain to the left of the visible range. */
 const RESERVE = 100;
 const FREE_BARS = 8;
 const USUAL_WIDTH = 8;
-/** Shares of the height that stay free above the candles: for marks, and at most for the legend too. */
+/** Bounds of the free space above the candles, as fractions of the height. It holds the marks and the legend. */
 const [MIN_MARGIN, MAX_MARGIN] = [0.08, 0.45];
 
 export interface Point {

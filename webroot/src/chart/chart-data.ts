@@ -126,7 +126,7 @@ export class ChartData {
     const price = (text = '0'): number => unitsOf(text, this.scale.price);
     const size = (text = '0'): number => unitsOf(text, this.scale.size);
     const plain = (text: string | undefined): number | null => (text === undefined ? null : Number(text));
-    // A running total of volume starts at another bar than in the frames, so it would not meet their line.
+    // Leave out running totals of volume: REST and frames start them at different bars, so the lines would not join.
     const values = this.indicators.flatMap(({ unit, columns }) =>
       columns.map((column) => (unit === 'volume' ? null : plain(candle.indicators?.[column]))),
     );

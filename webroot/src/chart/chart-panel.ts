@@ -62,7 +62,7 @@ class ChartPanel {
   private showing = AbortSignal.abort();
 
   private content: Content | undefined;
-  /** Instrument and period on the canvas. Others start at their newest bars. */
+  /** The instrument and period on the canvas. When either changes, the chart scrolls to the newest bars. */
   private drawn = '';
   private markedBars = 0;
   private signals: readonly SignalPart[] = [];
@@ -173,7 +173,7 @@ class ChartPanel {
     const measure = onNextFrame(() => {
       if (panel.visible.value && panel.root.clientWidth > 0) {
         this.periods.set(periodsFor(panel.root.clientWidth));
-        // The values of another bar can take another line. That must not move the candles under the pointer.
+        // The legend can wrap to another line for the bar under the pointer. That must not move the candles.
         if (chart.pointed.value === undefined) {
           marks.top = legend.offsetTop + legend.offsetHeight;
           chart.keepBelow(marks.top);
@@ -277,7 +277,7 @@ class ChartPanel {
       ...mark,
       price: mark.price && presentPrice(applied.value, this.symbol, mark.time, mark.price),
     });
-    // A span has its own fills, and others would be taken for a part of it.
+    // While a span is shown, mark only its fills, because other fills would be mistaken for a part of it.
     const trades =
       this.visit?.span.marks ??
       trading.account

@@ -55,7 +55,8 @@ export function watchContent(
     symbol: other,
     data: watch(other, '', (change) => report(change.kind === 'all' ? change : newest())),
   }));
-  // A bar of a week has several sessions. On an axis in percent, the line would have another base than its candles.
+  // No VWAP for weekly and longer bars, which span several sessions. None on a percent axis either, where the line and
+  // the candles would have different bases.
   const vwap =
     hasVwap && compared.length === 0 && (isIntraday(period) || period === '1d')
       ? new SessionVwap(

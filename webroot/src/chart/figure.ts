@@ -47,7 +47,7 @@ export function figuresOfOrder(order: OpenOrder, commands: OrderCommands): Figur
     removal: { verb: 'Cancel', run: () => commands.cancel(order) },
   });
   const stop = order.triggered ? undefined : order.stopPrice;
-  // The price of a stop buy only bounds its cost.
+  // The price of a stop buy only caps its cost, so it gets no line.
   const limit = stop !== undefined && order.orderType === 'stop' ? undefined : order.price;
   return [
     ...(limit === undefined ? [] : [line('price', limit)]),

@@ -72,7 +72,7 @@ export class Handles {
       this.isPointedAt = false;
       this.redraw();
     });
-    // The lane shrinks only with its last tag, or the candles would move with each digit of a profit.
+    // The lane does not shrink until it is empty, or the candles would shift whenever a profit gains or loses a digit.
     const observer = new ResizeObserver(([entry]) => {
       const width = entry?.contentRect.width ?? 0;
       this.laneWidth = width === 0 ? 0 : Math.max(this.laneWidth, Math.ceil(width / 2) * 2 + 4);
@@ -237,7 +237,7 @@ export class Handles {
       const { y } = this.chart.pointOf(anchor);
       const kind = KINDS.indexOf(figure.kind);
       const isFar = kind >= KINDS.indexOf('order') && !this.isOnScreen(y);
-      // The position comes first in any case, because it has the grip that may be in use.
+      // The position always ranks first, because the user may be dragging one of its grips.
       const rank = key === this.chosen || this.moved.has(key) ? Math.min(kind, 0.5) : kind + (isFar ? KINDS.length : 0);
       return { handle, rank, distance: Math.abs(y - this.lastY) };
     });
@@ -359,7 +359,7 @@ export class Handles {
   private pressed(handle: Handle, event: KeyboardEvent): void {
     const arrow = event.altKey ? undefined : ARROWS[event.key];
     const steps = event.shiftKey ? 10 : 1;
-    // The anchor of the handle is that of the last frame, which can be from before an `Escape`.
+    // Do not use the handle's own anchor: it is from the last frame, so it may not reflect an `Escape` yet.
     const from = this.moved.get(handle.key) ?? (handle.figure.anchors[handle.index] as Anchor);
     const action = arrow
       ? () => this.preview(handle, this.chart.shift(from, arrow[0] * steps, arrow[1] * steps))

@@ -10,7 +10,7 @@ export interface Mark {
   readonly start: number;
   readonly direction: Direction;
   readonly text: string;
-  /** A signal has no kind. */
+  /** Absent for the mark of a signal. */
   readonly kind?: 'fill' | 'span';
   readonly prices?: readonly string[];
 }

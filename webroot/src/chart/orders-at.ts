@@ -21,7 +21,7 @@ export interface Wanted {
 
 type Terms = Omit<NewOrder, 'symbol'>;
 
-/** A stop within the position is an exit, which follows it. `held` is negative for a short position. */
+/** A stop order that would only reduce the position is sent as an exit. `held` is negative for a short position. */
 export function stopAt({ side, price, quantity }: Wanted, held: string, ticks: TickSizes): Terms {
   const isExit =
     side === (held.startsWith('-') ? 'buy' : 'sell') && compare(decimal(quantity), abs(decimal(held))) <= 0;

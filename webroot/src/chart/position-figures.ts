@@ -69,8 +69,8 @@ function figuresOfExit(exit: OpenOrder, holding: Holding, commands: ExitCommands
 }
 
 /**
- * A new leg is added to an exit that lacks it, so that one cancels the other. Otherwise it covers the shares without an
- * exit.
+ * Offers a take profit or stop loss to drag out. The new leg joins an exit that lacks it, so that one cancels the
+ * other. Without such an exit, it covers the shares that have no such leg yet.
  */
 function offerOf(leg: Leg, holding: Holding, commands: ExitCommands): NonNullable<Figure['offers']> {
   const { position, exits, last } = holding;
@@ -102,7 +102,7 @@ function offerOf(leg: Leg, holding: Holding, commands: ExitCommands): NonNullabl
       ...looksOf(leg, quantity, holding),
       key: `${position.symbol}/${leg}`,
       letters,
-      // The keys start at the last price, from where one step leads to a valid one.
+      // Keyboard moves start at the last price, which is one step away from a valid price.
       get anchors() {
         return [{ price: last() }];
       },
@@ -149,7 +149,7 @@ function exitOrder(
       ...(limit && { stopLimitPrice: limit }),
     };
   }
-  // With a limit, what cannot trade at once waits in the book, and does not leave the position without an exit.
+  // With a limit, the part that cannot trade at once rests in the book, so the position keeps an exit.
   return {
     ...order,
     stopPrice: stopLoss,

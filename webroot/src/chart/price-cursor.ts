@@ -90,7 +90,7 @@ export class PriceCursor {
     }
   }
 
-  /** A long touch belongs to the crosshair. */
+  /** Opens the menu on a right click or the menu key. A long touch is ignored, because it shows the crosshair. */
   private openByContext(event: MouseEvent): void {
     event.preventDefault();
     if ((event as PointerEvent).pointerType === 'touch') {

@@ -15,7 +15,10 @@ const PERIODS: readonly (readonly [period: Period, millis: number, reach: number
 /** Bars of a span that can still be told apart. */
 const MAX_SHOWN = 120;
 
-/** The shortest period in which a span fits on the screen, and whose bars reach back to it. A moment needs no seconds. */
+/**
+ * The shortest period in which a span fits on the screen, and whose bars reach back to it. For a single moment, bars of
+ * seconds are not used.
+ */
 export function fittingPeriod({ from, to }: Pick<Span, 'from' | 'to'>, now: number): Period {
   const fitting = PERIODS.slice(from === to ? 1 : 0).find(
     ([, millis, reach]) => to - from <= MAX_SHOWN * millis && now - from <= reach * millis,

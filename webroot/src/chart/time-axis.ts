@@ -52,7 +52,7 @@ export function axisText(time: number, weight: number, isDate: boolean): string 
   return wallClock(time, isDate).toLocaleDateString(notation.language, options);
 }
 
-/** A date whose fields in UTC are those on the user's wall. */
+/** A date whose UTC fields show the user's local time. */
 function wallClock(time: number, isDate: boolean): Date {
   return new Date(isDate ? time : time + offsetAt(time));
 }

@@ -38,7 +38,7 @@ export class SessionVwap {
     private readonly loaded: () => void,
   ) {}
 
-  /** The value at the end of a bar, as a position. It is unknown if the start of its day is. */
+  /** The VWAP at the end of a bar, as a position on the price axis. Undefined if the start of its day is unknown. */
   at(index: number): number | undefined {
     const [turnover, volume] = this.sums[index] ?? NOTHING;
     return volume === 0n ? undefined : Number((2n * turnover + volume) / (2n * volume)) / scale(this.decimals);
@@ -60,7 +60,7 @@ export class SessionVwap {
   update(from: number): void {
     const { bars } = this.data;
     if (this.scale !== this.data.scale) {
-      // After a split, the earlier turnover has other terms.
+      // After a split, the turnover that was loaded earlier no longer matches the bars.
       [this.scale, this.seed, this.asked] = [this.data.scale, undefined, { ...this.asked, key: '' }];
     }
     this.sums.length = Math.min(from, this.sums.length);

@@ -94,7 +94,7 @@ class ChatView {
   private async create(): Promise<void> {
     const room = await openNewRoom();
     if (room !== undefined) {
-      // Without waiting for the list: the next text must not go to the room before.
+      // Add the room without waiting for the server's list, or the next message would go to the previous room.
       this.list = { ...this.list, rooms: [...(this.list.rooms ?? []).filter(({ id }) => id !== room.id), room] };
       this.choose(room.id);
     }
@@ -140,7 +140,7 @@ class ChatView {
       panel.status('loading');
     }
     const log = panel.root.querySelector('.chat-log');
-    // A button must not move away under the pointer.
+    // Do not scroll while the pointer is on a button, which would move away under it.
     if (log !== null && this.follows && log.querySelector('button:hover') === null) {
       log.scrollTop = log.scrollHeight;
     }

@@ -12,7 +12,7 @@ export class SecondOperatorNeeded extends Error {
     refusal: Problem,
     readonly propose: () => Promise<unknown>,
   ) {
-    // The last sentence is for programs.
+    // Drop the last sentence of the message, which tells API clients which call to make.
     super(refusal.message.replace(/ POST .*/, ''), { cause: refusal });
   }
 }

@@ -5,7 +5,7 @@ import type { Panel } from '../workspace/panel.ts';
 import type { ConsoleView } from './access.ts';
 import type { Values } from './values.ts';
 
-/** It waits here until the code of its panel is loaded. */
+/** The filter of the last link, kept until the code of the target panel has loaded. */
 const wanted = new Value<{ readonly type: string; readonly filter: Values } | undefined>(undefined);
 
 export function goTo(from: Panel, type: string, filter?: Values): void {

@@ -61,7 +61,9 @@ export function drawQuotes({ context, colours, view, trail }: Scene): void {
   }
 }
 
-/** Rising candles are hollow and falling ones filled. They have no colour, which belongs to the bubbles. */
+/**
+ * Rising candles are hollow and falling ones filled. They are not coloured, because colour is reserved for the bubbles.
+ */
 export function drawCandles({ context, colours, view, trail }: Scene): void {
   const step = view.timeStep(CANDLE_WIDTH);
   for (const [start, { open, high, low, close }] of trail.trading(view.seconds.from, view.seconds.to, step)) {

@@ -36,7 +36,7 @@ export class Recording {
     this.depth = market.depth;
     this.splitTime = market.splitTime;
     this.amendments = market.amendments;
-    // Beside the prices before it, a split would look like a crash.
+    // Start at the last split, which would look like a crash next to the earlier prices.
     this.trail = new Trail(Math.ceil(market.splitTime / 1_000));
     this.trail.advance(secondOf(now));
     this.add(market, []);
@@ -58,7 +58,7 @@ export class Recording {
     trail.addTrades(market.isListed ? fresh.filter(({ id }) => Number(id) > newestPast) : fresh);
   }
 
-  /** Loads the past with the entitlement of this client. Books of other venues have none. */
+  /** Loads the past with the entitlement of this client. No past is available for other venues. */
   async loadPast(client: Pick<Bourse, 'call'>, signal: AbortSignal): Promise<void> {
     const { symbol, isListed } = this.market;
     const get: Get = (path, query) => client.call('GET', pathOf(path, { symbol, ...query }), undefined, { signal });

@@ -25,7 +25,10 @@ import './journal.css';
 
 const { account, bourse, session } = trading;
 
-/** Milliseconds. The report reads the whole history, so without a fill only the prices ask for a new one. */
+/**
+ * Milliseconds between checks for new fills. The report reads the whole history, so without a new fill it is reloaded
+ * only every `VALUE_EVERY`, to follow the prices.
+ */
 const CHECK_EVERY = 1_000;
 const VALUE_EVERY = 15_000;
 const MAX_ROUND_TRIPS = 1_000;

@@ -13,7 +13,7 @@ export class Turns {
     return this.deadlines.size === 0 && !this.isReserved;
   }
 
-  /** Work that waits already keeps its place. Urgent work is due in the next frame. */
+  /** Queues work. Work that is already queued keeps its place. Urgent work is due in the next frame. */
   add(work: () => void, now: number, isUrgent: boolean): void {
     this.deadlines.set(work, isUrgent ? now : (this.deadlines.get(work) ?? now + LONGEST_WAIT));
   }

@@ -25,7 +25,7 @@ import { PriceAxis } from './price-axis.ts';
 import { QueuePlaces } from './queue-places.ts';
 import './ladder.css';
 
-/** Milliseconds between two looks at the queues of the own orders. */
+/** Milliseconds between two checks of the queue positions of the user's orders. */
 const QUEUE_PAUSE = 500;
 /** A line of status takes up to this many rows, and must not move the prices. A larger change centres them again. */
 const STATUS_ROWS = 3;
@@ -272,7 +272,9 @@ class Ladder {
     return [hasStop ? `S ${size(units, 1)}` : size(units), isHollow ? `${tone} ladder-hollow` : tone];
   }
 
-  /** Of several orders in a row, it has the place of the one that trades first. */
+  /**
+   * The cell with the queue position. If a row has several of the user's orders, it shows the one that trades first.
+   */
   private queueCell(row: number, size: SizeText): Cell {
     const rank = ({ order, price }: OwnOrderMark): number => (order.side === 'buy' ? -price : price);
     const [first] = [...this.marksIn(row, 'buy'), ...this.marksIn(row, 'sell')]

@@ -34,7 +34,8 @@ export class PositionBar {
     const working = [...account.ordersOf(symbol), ...account.algorithms.of(symbol)];
     const average = held && averageText(held, scale.price);
     const open = held && openProfit(held, last === undefined ? undefined : decimalText(last, scale.price));
-    // The gateway's figures are up to two seconds old. The day follows the last price, as the open profit does.
+    // The gateway's figures are up to two seconds old, so adjust the day's profit to the last price, like the open
+    // profit.
     const day =
       held && open
         ? text(plus(decimal(held.dayProfit), minus(decimal(open), decimal(held.unrealisedProfit))))

@@ -56,7 +56,10 @@ function queued(orders: readonly Schema<'BookOrder'>[], scale: Scale): readonly 
   });
 }
 
-/** The book can be a moment behind the account, and still have an order at the place that a change has cost it. */
+/**
+ * The size ahead of each order. The book can lag behind the account, so an order is skipped if the book still shows it
+ * as it was before a change.
+ */
 function placesIn(book: readonly Queued[], marks: readonly OwnOrderMark[]): Map<string, number> {
   const byId = new Map(book.map((order) => [order.id, order]));
   return new Map(

@@ -177,7 +177,7 @@ export class MarketRecord implements InstrumentMarket {
   }
 }
 
-/** The tick size of a book is only the unit of its prices if it has a table. */
+/** With a tick table, a book's tick size is only the unit of its prices, so the table's smallest step is used. */
 function tickSizesOf(unit: string, table: TickSizes['tickTable']): TickSizes {
   const [tickSize = unit] = table?.map((row) => row.tickSize).sort((one, other) => Number(one) - Number(other)) ?? [];
   return { tickSize, tickTable: table ?? [] };

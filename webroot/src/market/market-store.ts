@@ -49,7 +49,7 @@ export class MarketStore {
       amended: (id, terms, symbol) =>
         this.update(symbol, (each) => {
           each.market.amendTrade(id, terms);
-          // An answer that is in flight can still have the old terms.
+          // A request in flight may return the trade without the amendment, so load the trades again.
           each.needsTrades ||= each.isCalling;
           notify(each, []);
         }),
@@ -242,7 +242,7 @@ export class MarketStore {
     }
   }
 
-  /** Without market data, the analysis can still have the instrument. */
+  /** Handles a lost connection. If it never opened, instruments that are still loading fall back to the analysis. */
   private lost(isAbsent: boolean): void {
     this.isAbsent = isAbsent;
     for (const each of this.watched.values()) {

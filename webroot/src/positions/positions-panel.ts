@@ -37,7 +37,7 @@ export function mount(panel: Panel): void {
     ],
   });
   const content = (): HTMLElement => {
-    // An order that has not traded is no position yet.
+    // Hide instruments that have open orders but no trades yet.
     table.setRows(
       account.positions.filter((row) => ![row.quantity, row.soldQuantity, row.realisedProfit].every(isZero)),
     );

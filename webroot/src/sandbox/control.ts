@@ -28,7 +28,7 @@ export const token = stored('sandbox-token', '');
 /** Undefined without a token that the sandbox accepts. */
 export const state = new Value<SandboxState | undefined>(undefined);
 
-/** Answers of the calls that change the sandbox. A state that was read before the last one is out of date. */
+/** Counts the answered calls that changed the sandbox, so that a state requested before the last one is discarded. */
 let changes = 0;
 
 /** Waits without a limit, because a step to the close can take minutes. */

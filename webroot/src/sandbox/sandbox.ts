@@ -20,7 +20,7 @@ let newestRun = '';
 /** Lets the page follow and drive a sandbox. Call it before anything else reads the address. */
 export async function mountSandbox({ run, time }: NonNullable<Configuration['sandbox']>): Promise<void> {
   takeMarketTimeFrom(() => Math.max(time, feed.time, Math.floor((state.value?.time ?? 0) / 1_000)));
-  // It may have asked for the fills of the browser's day already.
+  // The account may already have loaded the fills by the browser's date instead of the market's.
   trading.account.reload();
   const bar = document.createElement('aside');
   byId('workspace').before(bar);

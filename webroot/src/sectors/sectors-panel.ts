@@ -18,7 +18,7 @@ import { tileAt, type Tile } from './treemap.ts';
 import './sectors.css';
 
 const COLOUR_EVERY = 1_000;
-/** Drawing all tiles takes half of a frame, so they get their colours in parts. */
+/** Drawing all tiles takes half of a frame, so they are recoloured in this many batches. */
 const PARTS = 4;
 const ARRANGE_EVERY = 30_000;
 const AREAS = ['Turnover', 'Equal'] as const;

@@ -10,7 +10,7 @@ import { PRESETS } from '../workspace/presets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 const TEXT_FIELDS = 'input:not([type=checkbox], [type=radio], [type=range]), select, textarea';
-/** Such a key also works with Alt, and is then certainly no text. */
+/** Hotkeys that are capital letters. They also work with Alt, which rules out that the user meant to type text. */
 const CAPITAL = /^Shift\+[A-Z]$/;
 /** Milliseconds after which a letter no longer belongs to the word before it. */
 const WORD_PAUSE = 2_000;
@@ -74,7 +74,7 @@ export class Keyboard {
     ];
   }
 
-  /** The keys of a panel that is hidden, not loaded, or no part of the layout. They show it first. */
+  /** The keys of a panel that is hidden, not loaded, or not in the layout. Pressing one shows the panel first. */
   private ofHidden({ id, globalKeys = {} }: PanelType): readonly Hotkey[] {
     const run = async (key: string, mayBeText?: boolean): Promise<void> => {
       const { workspace } = this;
@@ -117,8 +117,8 @@ export class Keyboard {
 }
 
 /**
- * A word that has missed the search is no series of commands: its `o` must not open the ticket, its digits must not
- * change a size, and its `Enter` must not press a button or a price of the ladder.
+ * Keeps a word that is typed outside the search field from running as hotkeys: its `o` must not open the ticket, its
+ * digits must not change a size, and its `Enter` must not press a button or a price of the ladder.
  */
 function catchStrayText(): void {
   let word: { readonly target: EventTarget | null; readonly time: number } | undefined;

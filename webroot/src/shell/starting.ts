@@ -6,7 +6,7 @@ import { poll } from '../kit/schedule.ts';
 import { fetchConfiguration, type Configuration } from '../rest.ts';
 
 const INTERVAL = 400;
-/** The first prices are waited for so many intervals. A closed market has none. */
+/** How many intervals to wait for the first prices. A closed market sends none. */
 const PRICE_INTERVALS = 8;
 
 /** Shows the steps of the server's start in place of the panels. Returns the final configuration. */

@@ -12,7 +12,7 @@ import type { Panel } from '../workspace/panel.ts';
 import { proof } from './proof.ts';
 import { classLabel, reasonText } from './reason.ts';
 
-/** A median and a share of fewer cases would be chance. */
+/** With fewer cases, a median or a percentage would be mostly noise. */
 const MIN_CASES = 5;
 
 type Outcome = Schema<'SignalOutcomes'>['outcomes'][number];

@@ -73,7 +73,7 @@ export interface Draft {
   /** The time in force that the user has chosen for each kind. */
   readonly times: Partial<Record<Kind, TimeInForce>>;
   readonly size: 'quantity' | 'amount' | 'risk';
-  /** What the two exits of a bracket contain. All but a price are distances from the entry. */
+  /** The unit of a bracket's two exits. Except for `price`, the values are distances from the entry. */
   readonly exitUnit: 'price' | 'ticks' | 'percent' | 'money';
   readonly trail: 'trailingDistance' | 'trailingBps';
   /** Texts as typed. A time is `2026-11-22T16:00`, in the user's zone. */
@@ -198,7 +198,7 @@ export function has(field: Field | Flag, draft: Draft): boolean {
     case 'expireTime':
       return timeInForce(draft) === 'gtd';
     case 'bracket':
-      // The proceeds of a short sale pay for its exit, so it has a limit or trades at once.
+      // A short sale's proceeds pay for its exit, so a bracket needs a sale that has a limit or trades at once.
       return (
         orderType !== 'oco' &&
         (isBuy || (draft.sellShort && orderType !== 'stop' && !(orderType === 'market' && awaitsAuction)))

@@ -3,7 +3,7 @@ import type { Value } from '../kit/value.ts';
 import { EMPTY, forNewInstrument, KINDS, type Draft } from './draft.ts';
 
 const MAX_DRAFTS = 20;
-/** Prices of an older draft are those of another day, in milliseconds. */
+/** Milliseconds for which the prices of a draft are restored. Older prices are from another trading day. */
 const PRICES_LAST = 8 * 3_600_000;
 
 export interface KeptDraft {

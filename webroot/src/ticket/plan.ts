@@ -144,7 +144,7 @@ function ticksFrom(price: Decimal, count: bigint, way: 1 | -1, instrument: Trade
 /** The most lots that lose no more than the risk, if one is bought for `cost` and sold for `proceeds`. */
 function lotsAtRisk(risk: Decimal, cost: Decimal, proceeds: Decimal, instrument: TradedInstrument): bigint {
   const [loss, rate, least] = [minus(cost, proceeds), feeRate(instrument), decimal(instrument.minimumFee ?? '0')];
-  // The minimum fee applies to no trade, to the sale, or to both.
+  // Three cases: the minimum fee applies to neither trade, to the sale only, or to both.
   const cases = [
     [ZERO, plus(cost, proceeds)],
     [least, cost],

@@ -89,7 +89,8 @@ class Ticket {
     const { panel } = this;
     panel.symbol.watch(() => this.restore() || this.keep(forNewInstrument(this.typed)), panel.closed);
     session.watch(() => this.restore(), panel.closed);
-    // A price or a quantity from before a split would make another order. So would a suggested limit.
+    // After a split, the entered price and quantity would mean a different order. Clear them, and the suggested limit
+    // too.
     tookEffect.on(({ type, symbol }) => {
       if (type === 'split' && symbol === this.symbol) {
         this.keep({ ...this.typed, values: { ...EMPTY.values, price: '' } });
@@ -180,7 +181,7 @@ class Ticket {
     return true;
   }
 
-  /** What the ticket has suggested stays a suggestion, also if the change repeats it. */
+  /** Changes the draft. A suggested value remains a suggestion if the change merely repeats it. */
   private change({ reduceOnly, ...change }: Partial<Draft>): void {
     const isDecided = reduceOnly !== undefined && reduceOnly !== this.draft.reduceOnly;
     const next = { ...this.typed, ...change, ...(isDecided && { reduceOnly }) };
@@ -428,7 +429,7 @@ class Ticket {
     if (!draft.sellShort || !has('sellShort', draft)) {
       return own;
     }
-    // The exchange spreads the own shares over all open short sales, so their prices count too.
+    // The exchange spreads the account's own shares over all its open short sales, so their prices count too.
     const others = account.ordersOf(symbol).filter(({ sellShort }) => sellShort && this.mayReduce);
     const known = (...prices: (string | undefined)[]): Decimal[] => prices.flatMap((price) => parse(price ?? '') ?? []);
     const ofOrders = (['price', 'stopPrice'] as const).flatMap((field) => [

@@ -48,7 +48,7 @@ class Watchlist implements RowContext {
   private readonly order: Value<SortOrder>;
   /** Id of the user's list that the panel is set to, which may be gone. */
   private readonly listId: Value<string>;
-  /** The same if the list is on the screen, and otherwise empty. */
+  /** Equals `listId` if that list is on the screen, and is otherwise empty. */
   private readonly shownId = new Value('');
   private readonly isEditing = new Value(false);
   private own: OwnList | undefined;

@@ -9,7 +9,7 @@ const KEY = 'bourse.window';
 export const isOwnWindow = new URLSearchParams(location.search).has('window');
 
 export function openInWindow(panel: SavedPanel, symbol: string | undefined, { width, height }: DOMRect): void {
-  // A new window starts with a copy of this storage. In the address, a foreign link could choose the settings.
+  // A new window starts with a copy of this storage. Settings in the URL could be chosen by any link from outside.
   saveWindowPanel(panel);
   const address = `?panel=${panel.type}&window=${family}#${encodeURIComponent(symbol ?? '')}`;
   if (open(address, '_blank', `popup,width=${Math.max(420, width)},height=${Math.max(480, height)}`) === null) {

@@ -46,11 +46,11 @@ export interface Span {
 
 export type PanelStatus =
   | 'ready'
-  // These three are a note in the middle of the panel.
+  // These three are shown as a note in the middle of the panel.
   | 'loading'
   | 'empty'
   | 'error'
-  // These are a line below the content.
+  // These are shown as a line below the content.
   | 'stale'
   | 'disconnected'
   | 'reconnected'
@@ -102,6 +102,9 @@ export interface Panel {
   connection(status: PanelStatus): void;
   /** Adds a key. Keys are off while the user types. */
   hotkey(hotkey: Hotkey): void;
-  /** Shows and focuses a panel of a type, and opens one if there is none. With `beside`, that one does not cover this one. */
+  /**
+   * Shows and focuses a panel of a type, and opens one if there is none. With `beside`, it opens next to this panel
+   * instead of covering it.
+   */
   open(type: string, where?: 'beside'): void;
 }

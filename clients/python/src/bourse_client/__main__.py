@@ -32,8 +32,8 @@ def main() -> None:
     parser.add_argument("--symbols", help="follow these instruments, separated by commas")
     parser.add_argument("--param", action="append", default=[], metavar="NAME=VALUE", help="set a parameter")
     parser.add_argument("--child", action="store_true", help=argparse.SUPPRESS)  # The program `bourse` has started it.
-    parser.add_argument("--socket", help=argparse.SUPPRESS)  # `bourse backtest` offers its market there,
-    parser.add_argument("--seed", type=int, help=argparse.SUPPRESS)  # and seeds the strategy's own chance.
+    parser.add_argument("--socket", help=argparse.SUPPRESS)  # The socket of `bourse backtest`.
+    parser.add_argument("--seed", type=int, help=argparse.SUPPRESS)  # Seeds the strategy's random numbers.
     parser.add_argument("--quiet", action="store_true", help="do not print rejected orders")
     arguments = parser.parse_args()
     if arguments.quiet:

@@ -32,10 +32,10 @@ Side = Literal["buy", "sell"]
 
 _UNKNOWN_OUTCOME = 504
 _NOTHING_DONE = (429, 503)
-_DECISIVE = (400, 404, 409, 422)  # They say whether a command was executed, even after a lost connection.
+_DECISIVE = (400, 404, 409, 422)  # Statuses that settle an unknown outcome after a lost connection.
 _HEARTBEAT_SECONDS = 30
 _CODE = "Bourse-Code"
-# The exchange recognises a repeated order for 15 s. The rest of that time is for the way of the last attempt.
+# The exchange recognises a repeated order for 15 s. Retries stop earlier, so that the last one arrives in time.
 _REPEAT_SECONDS = 12
 _EPOCH = datetime(1970, 1, 1, tzinfo=timezone.utc)
 _TIMES = re.compile(r"time|start|.*Time")
@@ -121,7 +121,8 @@ class Bourse:
                             amended(message)
                         new = message["trades"] if kind == "trades" else []
                         if kind in ("answer", "missed"):
-                            # What happened between two connections, or while this client was too slow.
+                            # Fetch the trades that were missed between two connections, or while this client was too
+                            # slow.
                             new = self._trades_after(symbol, last)
                         for trade in new:
                             if int(trade["id"]) > last:
@@ -386,7 +387,7 @@ class Bourse:
         if signed:
             headers.update(self._authorisation(method, target, data))
         connection = getattr(self._connections, "open", None) or self._connect()
-        self._connections.open = None  # kept only if this request ends well
+        self._connections.open = None  # reused only if this request succeeds
         connection.request(method, target, data or None, headers)
         response = connection.getresponse()
         answer = response.read()
@@ -457,7 +458,7 @@ def frame(rows: Iterable[Json] | Json) -> pandas.DataFrame:
 
     if isinstance(rows, dict):
         table = pandas.DataFrame(rows["rows"], columns=rows["columns"])
-        for place, kind in enumerate(rows["types"]):  # by place, because a query can repeat a name
+        for place, kind in enumerate(rows["types"]):  # by index: a query can repeat a column name
             if kind.startswith(("TIMESTAMP", "DATE")) and not kind.endswith("]"):
                 table.isetitem(place, pandas.to_datetime(table.iloc[:, place], format="ISO8601", utc=True).array)
             elif kind.startswith("DECIMAL") and not kind.endswith("]"):
@@ -585,14 +586,14 @@ class _Stream:
 
 
 def _plain(value: object) -> str | int:
-    """What the API takes for a value that JSON does not know."""
+    """Converts a value that JSON cannot encode into the form that the API expects."""
     if isinstance(value, Decimal):
         return format(value, "f")
     if isinstance(value, datetime):
         return ((value if value.tzinfo else value.replace(tzinfo=timezone.utc)) - _EPOCH) // timedelta(microseconds=1)
     if isinstance(value, date):
         return value.isoformat()
-    if isinstance(value, numbers.Integral):  # numpy's, from a table
+    if isinstance(value, numbers.Integral):  # a numpy integer, as from a DataFrame
         return int(value)
     raise TypeError(f"a value must be a str, int, Decimal, date or datetime, but is {value!r}")
 

@@ -16,11 +16,11 @@ from .client import Bourse, Json, Problem, _Backoff, _problem, _Stream
 from .strategy import BAR_SECONDS, Desk, Event, Strategy, _decimal, _some, subscription
 
 _WAITING_EVENTS = 10_000
-# The bars of one close arrive one by one. The strategy gets them together, after so many seconds.
+# Seconds to wait for all bars that close at the same time, so that the strategy gets them together.
 _BARS_TOGETHER = 0.1
-# Cash and equity cost a call, so they are kept for so many seconds unless an order has an event.
+# Seconds for which cash and equity are cached, since they need an API call. An order event clears the cache.
 _MONEY_KEPT = 1.0
-# A change has come too late. The last event of the order says so.
+# The error for changing an order that has already ended. It is ignored, because the order's last event reports the end.
 _ENDED = "unknown-order"
 
 
@@ -69,7 +69,7 @@ class _LiveMarket:
             self._ended = True
 
     def _pump(self, stream: Iterator[Event]) -> None:
-        """A full queue holds the stream up, and the server then leaves out what it may."""
+        """Copies a stream into the queue. A full queue blocks the stream, so the server skips updates where it can."""
         try:
             for event in stream:
                 while not self._ended:
@@ -135,7 +135,7 @@ class _LiveMarket:
         try:
             self._bourse.call("POST", "/v1/order", order, repeatable=True)
         except KeyboardInterrupt:
-            # The order may be on its way, and a cancel of on_stop would overtake it. Its id makes a repetition safe.
+            # The order may be in flight, and a cancel from on_stop could overtake it. Its id makes resending it safe.
             try:
                 self._bourse.call("POST", "/v1/order", order, repeatable=True)
             except Problem as problem:
@@ -143,7 +143,7 @@ class _LiveMarket:
             raise
 
     def _short_if_needed(self, order: Json) -> Json:
-        """An account that may not sell short is refused every order with `sellShort`, even one that it can cover."""
+        """Drops `sellShort` if the position covers the sale: accounts that may not sell short cannot use the flag."""
         self._cancelled.discard(order["clientOrderId"])
         offered = sum(_decimal("quantity", each.quantity) for each in self._desk.orders.values()
                       if each.symbol == order["symbol"] and each.side == "sell" and each.id not in self._cancelled)
@@ -230,7 +230,7 @@ class _LiveMarket:
                 if start > last.get(symbol, -1):
                     last[symbol] = start
                     prices = [float(message[field]) for field in ("open", "high", "low", "close", "volume")]
-                    # A day, a week and a month end by the market's calendar, which is now.
+                    # Daily and longer bars end by the market's calendar, so the current time is used as their end.
                     end = start + seconds * 1_000_000 if seconds < BAR_SECONDS["1d"] else _now() // 10**6 * 10**6
                     yield ["bar", symbol, start, end, *prices]
 
@@ -264,7 +264,7 @@ def _terms(name: str, moment: int, event: str, order: Json) -> Event:
 
 
 def _name(order: Json, number: str) -> str:
-    """An order without a name of its own, such as the exit of a bracket, goes by its number."""
+    """Returns the client order id, or the exchange's id if there is none, as for the exit of a bracket."""
     return str(order.get("clientOrderId") or "#" + number)
 
 

@@ -29,7 +29,7 @@ from .strategy import NEVER, Desk, Strategy, subscription
 if TYPE_CHECKING:
     import pandas
 
-_ROWS_DROPPED = 3  # The table `rejects` has them.
+_ROWS_DROPPED = 3  # Exit code of a backtest that dropped input rows. The table `rejects` lists them.
 _decode = json.JSONDecoder().raw_decode
 
 
@@ -202,7 +202,7 @@ class Run:
 
     def send(self, command: list[Any]) -> None:
         """Notes a command, which goes to the market with the next step."""
-        _line(command)  # A value that JSON does not know fails here, in the line of the strategy that has it.
+        _line(command)  # Fail here if JSON cannot encode a value, so that the traceback shows the strategy's line.
         self._pending.append(command)
 
     def money(self) -> tuple[float, float]:
@@ -300,7 +300,7 @@ def backtest(strategy: Strategy | str | Path, *files: str | Path, **options: Any
 
 
 def _with_results(options: Json, folder: str) -> Json:
-    """The DataFrames come from CSV, so other formats are only worth their time in a folder that stays."""
+    """Adds the output options. The DataFrames are read from CSV, so a temporary folder gets no other format."""
     options = _given(**options)
     if "csv" not in _text(options.get("format", "csv")).lower():
         raise ValueError(f"format must be a list with csv, but is {options['format']!r}")

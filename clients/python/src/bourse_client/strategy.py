@@ -89,7 +89,7 @@ class News(NamedTuple):
 
 
 class Fill(NamedTuple):
-    """A trade of an own order, of which `remaining` is still open."""
+    """A fill of one of the strategy's orders. `remaining` is the quantity that is still open."""
 
     order: str
     symbol: str
@@ -114,7 +114,7 @@ class OrderEvent(NamedTuple):
 
 @dataclass
 class Order:
-    """An own order that is on its way or open. `quantity` is what has not traded yet."""
+    """An order of the strategy that is in flight or open. `quantity` is the unfilled part."""
 
     id: str
     symbol: str
@@ -142,10 +142,10 @@ class Strategy:
     """
 
     symbols: Sequence[str] = ()
-    """The instruments to follow. All, if there is none. From `on_start` on, it has those that are followed."""
+    """The instruments to follow, or empty for all. From `on_start` on, it lists the followed instruments."""
 
     bars: str = ""
-    """1s, 1m, 5m, 1h, 1d, 1w or 1mo. If it is empty, a file of bars gives its own, and all else gives 1m."""
+    """1s, 1m, 5m, 1h, 1d, 1w or 1mo. The default is the period of the bars in the input file, or else 1m."""
 
     depth: int = 5
     """The levels of each side for `on_book`, up to 50. A running Bourse shows more than 5 only to its users."""
@@ -174,10 +174,10 @@ class Strategy:
         """News has come."""
 
     def on_fill(self, fill: Fill) -> None:
-        """An own order has traded. `position` includes that."""
+        """One of your orders has traded. `position` already includes the fill."""
 
     def on_order(self, event: OrderEvent) -> None:
-        """Something else has happened to an own order."""
+        """One of your orders has an event other than a fill."""
 
     def on_timer(self, name: str) -> None:
         """A timer of `after` or `every` is due."""
@@ -202,7 +202,7 @@ class Strategy:
 
     @property
     def orders(self) -> Mapping[str, Order]:
-        """The own orders that are on their way or open, by id."""
+        """Your orders that are in flight or open, by id."""
         return self._desk.orders
 
     @property
@@ -244,7 +244,7 @@ class Strategy:
         self._desk.change("replace", order, _given(quantity=quantity, price=price, **fields))
 
     def cancel(self, order: str) -> None:
-        """Cancels an order. It can still trade until `on_order` says so. For one that has ended, it does nothing."""
+        """Cancels an order, which can still trade until `on_order` confirms that. Does nothing if it has ended."""
         self._desk.change("cancel", order, None)
 
     def cancel_all(self, symbol: str | None = None) -> None:
@@ -267,13 +267,13 @@ class Strategy:
 
 
 class _All(tuple[str, ...]):
-    """The symbols of a strategy that has named none, and so follows all of its next market too."""
+    """Marks symbols that were filled in because the strategy named none, so that its next run follows all again."""
 
 
 class Desk:
     """What a strategy knows of its account and its timers. A market passes its events through it."""
 
-    warnings = 10  # So many rejections are printed.
+    warnings = 10  # The number of rejections to print.
 
     def __init__(self, strategy: Strategy, market: Market, time: int, instruments: Iterable[Json],
                  prefix: str = "") -> None:
@@ -329,13 +329,13 @@ class Desk:
                 order.setdefault("sellShort", True)
         price, stop = (None if field not in order else float(order[field]) for field in ("price", "stopPrice"))
         if stop is None and order["orderType"] == "stop":
-            stop = 0.0  # The exchange sets that of a trailing stop.
+            stop = 0.0  # The exchange sets the stop price of a trailing stop.
         self.orders[name] = Order(name, symbol, side, float(quantity), price, stop)
         self.market.send(["place", order])
         return name
 
     def target(self, symbol: str, position: Amount) -> str | None:
-        """Sends the market order that is missing for a position."""
+        """Sends the market order that is needed to reach a position."""
         position = _float(position)
         wanted = _decimal("position", position)
         if isinstance(position, float):
@@ -445,7 +445,7 @@ _new: Callable[..., Any] = tuple.__new__
 
 
 def subscription(strategy: Strategy) -> Json:
-    """What a strategy wants to hear: only the events for which it has a method."""
+    """The events that a strategy subscribes to: only those for which it overrides a method."""
     if strategy.bars and strategy.bars not in BAR_SECONDS:
         raise ValueError(f"bars must be one of {', '.join(BAR_SECONDS)}, but is {strategy.bars!r}")
     if not 1 <= strategy.depth <= 50:
@@ -516,12 +516,12 @@ def _order_type(fields: Json) -> str:
 
 
 def _float(value: Any) -> Any:
-    """A short float of numpy is what it prints as."""
+    """Converts a numpy float such as float32 via its text, so that 0.1 stays 0.1."""
     return float(str(value)) if isinstance(value, numbers.Real) and not isinstance(value, (float, numbers.Rational)) else value
 
 
 def _decimal(name: str, value: Any) -> Decimal:
-    """A float has 15 digits, so that 0.1 + 0.2 is 0.3."""
+    """Converts to Decimal. A float is rounded to 15 digits, so that 0.1 + 0.2 is 0.3."""
     try:
         number = (Decimal(f"{value:.15g}") if isinstance(value, float)
                   else Decimal(int(value) if isinstance(value, numbers.Integral) else value))

@@ -68,7 +68,7 @@ export function mount(panel: Panel): void {
   });
 }
 
-/** A forgotten date must not mean now, so the operator chooses that. */
+/** The form that schedules an action. "Now" is an explicit choice, so that a forgotten date cannot mean now. */
 function scheduling(type: Action['type'], effect: string, terms: readonly Input[]): Form {
   return {
     title: `Schedule a ${wordText(type).toLowerCase()}`,

@@ -31,7 +31,7 @@ export const NEW_FIRM: Form = {
   action: 'Add firm',
   done: 'The firm is added. It needs a member with the role Admin.',
   submit: async ({ name = '', maxAccounts }) => {
-    // The call would change the firm that has this name.
+    // Check the name first, because the PUT would modify an existing firm of that name.
     if ((await firms()).some((firm) => firm.name === name)) {
       throw new Problem(409, 'conflict', `The firm ${name} exists already.`, { field: 'name' });
     }

@@ -15,7 +15,7 @@ export const MATCHING_POLICY: Input = {
   value: 'price-time',
 };
 
-/** The entries of a listing that has begun and not ended. They outlive the dialog and the browser. */
+/** The form values of an unfinished listing. They survive closing the dialog or the browser. */
 const unfinished = preference<Values>('listing', {});
 
 export function listingButtons(): unknown {
@@ -108,7 +108,7 @@ function currenciesOf({ assets, instruments }: Awaited<ReturnType<typeof read>>)
 }
 
 function inputsOf(currencies: readonly string[], isOpen: boolean): Record<'ofInstrument' | 'others', Input[]> {
-  // The first stock of a market brings its currency.
+  // If the market has no currency yet, the form for its first stock also defines one.
   const currency: Input[] =
     currencies.length > 0
       ? [{ name: 'quote', label: 'Currency', options: currencies.map((name) => [name, name] as const) }]

@@ -11,7 +11,7 @@ export const LIMIT_LABELS = {
   maxDayVolume: 'Volume per day',
 };
 
-/** What the exchange has of a listing. */
+/** The parts of a listing that already exist at the exchange. */
 export interface Listed {
   readonly assets: readonly string[];
   readonly instrument?: Pick<Instrument, 'phase'> | undefined;

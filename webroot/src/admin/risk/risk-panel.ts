@@ -12,7 +12,7 @@ import { configuration } from '../../shell/services.ts';
 import type { Panel } from '../../workspace/panel.ts';
 import { accountDetails } from '../users/account-details.ts';
 
-/** The details of an account open without its row, so a row has only its number for sure. */
+/** An account's details can be opened without its table row, so only the account number is always present. */
 type Row<Full> = Partial<Omit<Full, 'account'>> & { readonly account: string | number };
 
 interface Choice {

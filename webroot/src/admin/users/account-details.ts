@@ -105,7 +105,7 @@ export async function accountDetails(account: number): Promise<unknown> {
 async function holdingsOf(account: number): Promise<unknown> {
   const [{ positions, totals }, destinations] = await Promise.all([
     get('/v1/positions', { account }),
-    // They are in the database, and the kill switch must be at hand without it.
+    // Tolerate a failure: destinations are in the database, and the kill switch must stay usable without it.
     get('/v1/destinations', { account }).then(
       ({ destinations }) => destinations,
       () => undefined,

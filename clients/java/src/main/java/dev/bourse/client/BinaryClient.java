@@ -72,7 +72,7 @@ public final class BinaryClient implements AutoCloseable {
         input = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
     }
 
-    /** Logs on, see {@link ApiCredentials#sign}. Other requests can follow at once. */
+    /** Logs on, see {@link ApiCredentials#sign}. Other requests can be sent without waiting for the answer. */
     public synchronized long logOn(Consumer<LogonEncoder> fields) throws IOException {
         fields.accept(new LogonEncoder()
                 .wrapAndApplyHeader(cleared(), 0, sentHeader)

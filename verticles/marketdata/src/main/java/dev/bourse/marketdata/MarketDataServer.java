@@ -49,7 +49,7 @@ final class MarketDataServer {
 
     /** New access tokens that one address may present per second. Checking a signature costs more than most answers. */
     private static final int TOKEN_CHECKS = 100;
-    /** One party may fill one of this many parts of the queue of the market's thread. */
+    /** One party may fill at most 1/PARTS of the query queue of the market's thread. */
     private static final int PARTS = 16;
 
     /** The history answers eight requests for candles at a time. */
@@ -152,7 +152,7 @@ final class MarketDataServer {
         return Contract.read(vertx, MarketDataApi.GROUP).map(this::router);
     }
 
-    /** The same with a contract that has been read. */
+    /** Builds the routes from a contract that has already been read. */
     Router router(Contract contract) {
 
         SocketServer<StreamEndpoint.Client> sockets = new SocketServer<>(
@@ -215,7 +215,7 @@ final class MarketDataServer {
         return Objects.requireNonNull(context.<Party>get(PARTY));
     }
 
-    /** Charges before the answer is built, so that parallel requests cannot all pass. */
+    /** Charges the rate limit before the answer is built, so that parallel requests cannot all slip through. */
     private void chargeForSize(RoutingContext context) {
         Party client = party(context);
         rateLimits.charge(client, MarketDataApi.extraRequests(context), clock.monotonicNanos());

@@ -60,7 +60,7 @@ public final class Candles {
         nextEnd = rings[0].end();
     }
 
-    /** Counts the prices in ticks that are finer by a factor. */
+    /** Converts the prices to ticks that are finer by a factor. */
     public void refine(long factor) {
         for (CandleRing ring : rings) {
             ring.refine(factor);
@@ -150,7 +150,10 @@ public final class Candles {
                 .or(() -> ofCandles(ring.period().ordinal(), candle.start(), end, candle.trades()));
     }
 
-    /** The volume differs if a split has converted the candles, but not the trades. */
+    /**
+     * The prices of these trades, if their count and volume match. The volume differs if a split has converted the
+     * candles, but not the trades.
+     */
     private static Optional<Prices> ofTrades(List<Trade> trades, long count, long volume) {
         return trades.size() == count
                         && trades.stream().mapToLong(Trade::quantity).sum() == volume

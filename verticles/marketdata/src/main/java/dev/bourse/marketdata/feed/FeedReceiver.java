@@ -194,7 +194,10 @@ public final class FeedReceiver {
         listener.lost();
     }
 
-    /** A sender that has just started counts from an output that may not be an event, which only looks like a gap. */
+    /**
+     * Skips a range without events. A sender that has just started counts from an output that may not be an event,
+     * which looks like a gap to the receiver.
+     */
     private void onNothingMissed(NothingMissedDecoder message) {
         if (started && message.after() <= last && last < message.until()) {
             last = message.until();

@@ -280,7 +280,7 @@ public final class InstrumentMarket {
     }
 
     void hashed(int topHash, int deepHash) {
-        // Without this, each copy would refer to the one before it.
+        // Clear it first, or each copy would keep a reference to the previous one.
         hashed = Optional.empty();
         hashed = Optional.of(new Hashed(copy(LevelHash.DEEP), topHash, deepHash));
     }

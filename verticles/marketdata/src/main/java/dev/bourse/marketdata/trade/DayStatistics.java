@@ -46,7 +46,7 @@ public final class DayStatistics {
         last = price;
     }
 
-    /** Counts the prices in ticks that are finer by a factor. */
+    /** Converts the prices to ticks that are finer by a factor. */
     public void refine(long factor) {
         today.set(today.build().refined(factor));
         last *= factor;

@@ -17,7 +17,7 @@ public final class TradeRing {
     private final long[] fields;
     private final int capacity;
     private long count;
-    /** For subscribers only, so no snapshot has them. */
+    /** Recent amendments. Only subscribers need them, so they are not saved in snapshots. */
     private final List<AmendedTrade> amendments = new ArrayList<>(0);
 
     private long amended;
@@ -39,7 +39,7 @@ public final class TradeRing {
         fields[at + 5] = aggressor.ordinal();
     }
 
-    /** Counts the prices in ticks that are finer by a factor. */
+    /** Converts the prices to ticks that are finer by a factor. */
     public void refine(long factor) {
         amendments.replaceAll(amendment -> amendment.refined(factor));
         for (int at = 0; at < fields.length; at += FIELDS) {

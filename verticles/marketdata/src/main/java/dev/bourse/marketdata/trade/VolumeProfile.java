@@ -61,7 +61,7 @@ public final class VolumeProfile {
         }
     }
 
-    /** Counts the prices in ticks that are finer by a factor. */
+    /** Converts the prices to ticks that are finer by a factor. */
     public void refine(long factor) {
         for (int at = 0; at < size; at++) {
             prices[at] *= factor;

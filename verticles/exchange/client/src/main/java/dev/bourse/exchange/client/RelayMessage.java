@@ -19,7 +19,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * </ul>
  */
 final class RelayMessage {
-    /** The stream in both directions. Another format gets another stream. */
+    /** The stream id in both directions. A change of the format needs a new id. */
     static final int STREAM = 2_020;
 
     static final int HEADER = Long.BYTES + Integer.BYTES;

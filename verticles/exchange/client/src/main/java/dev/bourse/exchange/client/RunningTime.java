@@ -40,7 +40,7 @@ public final class RunningTime implements NanoClock, EpochClock {
 
     @Override
     public long nanoTime() {
-        // Read in the opposite order of the writes, so that a new seenNanos never meets an old pausedNanos.
+        // Read in the opposite order of the writes, so that a new seenNanos is never paired with an old pausedNanos.
         long seen = seenNanos;
         long paused = pausedNanos;
         long now = clock.monotonicNanos();

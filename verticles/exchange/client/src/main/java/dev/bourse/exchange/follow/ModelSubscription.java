@@ -37,7 +37,7 @@ public final class ModelSubscription implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ModelSubscription.class);
     /** If a snapshot is ahead of all outputs for longer than this, it belongs to another exchange. */
     private static final long AHEAD_NANOS = TimeUnit.SECONDS.toNanos(15);
-    /** Factor of the same time for a model that has already received outputs. */
+    /** Multiplies that time limit for a model that has already received outputs. */
     private static final int AHEAD_TIMES = 4;
 
     private static final long LONGEST_GAP_NANOS = TimeUnit.SECONDS.toNanos(10);

@@ -232,7 +232,7 @@ public final class ArchivedOutputs implements FollowedOutputs {
 
     /** Ends an answer. If the reader has made no progress with it, the next node is asked. */
     private void refuse(String why) {
-        // The first output may only have been read again, for a comparison.
+        // The first output may only have been read again for a comparison, so it does not count as progress.
         ended = sequence.next() > wanted + 2;
         refusals.add(node + ": " + why);
         if (started) {

@@ -70,7 +70,7 @@ public final class Wakeups implements AutoCloseable {
         return false;
     }
 
-    /** Promises the clients of the driver in a directory that they will be woken. */
+    /** Registers these wake-ups for the driver in a directory, so that its clients can sleep until they are woken. */
     public void open(String directory) {
         open = true;
         BY_DIRECTORY.put(directory, this);

@@ -90,7 +90,7 @@ final class ArchiveSubscription implements FollowedOutputs {
             }
             lookForFiles();
         } catch (IOException | DivergenceException | VersionException failed) {
-            // Anything after the last output does not concern the reader.
+            // A failure after the last wanted output does not affect the reader.
             if (replayed < last) {
                 throw new IllegalStateException(
                         "cannot replay " + archive + ": " + FileFailures.message(failed), failed);

@@ -145,7 +145,9 @@ public final class JournalArchive {
             this.linked = linked;
         }
 
-        /** Returns the one file of the archive that has these parts of a recording. */
+        /**
+         * Stores parts of a recording as one file of the archive, unless it is there already, and returns that file.
+         */
         Segment of(List<Segment> parts, String name, Optional<StreamLayout> layout) throws IOException {
             Segment first = parts.getFirst();
             if (stored.contains(first.file())) {

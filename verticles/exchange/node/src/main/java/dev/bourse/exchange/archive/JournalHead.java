@@ -25,8 +25,8 @@ public record JournalHead(Timelines timelines, List<Fork> forks, long end, long 
 
     private static final String FILE = "head";
     /**
-     * The file with the head that a restore or a copy has written. It keeps the forks if a power failure tears the
-     * other.
+     * The file with the head that a restore or a copy has written. It preserves the forks if a power failure corrupts
+     * the file {@code head}.
      */
     private static final String RESTORED = "head-restored";
 
@@ -69,7 +69,9 @@ public record JournalHead(Timelines timelines, List<Fork> forks, long end, long 
         AtomicFiles.rename(part, directory.resolve(FILE));
     }
 
-    /** Gives a directory the forks of this journal, with which it is being filled. Waits for the disk. */
+    /**
+     * Stores this head in a directory that is being filled with its journal, to record the forks. Waits for the disk.
+     */
     public void storeOrigin(Path directory) throws IOException {
         new Destination.Folder(directory).store(RESTORED, content());
     }

@@ -142,7 +142,8 @@ final class RecordedMessages implements AutoCloseable {
                     + segment.file());
         }
         if (segment.layout().isEmpty()) {
-            // Its checksum is enough, because the headers were compared with a catalog before it was computed.
+            // The file's checksum is enough, because the frame headers were checked against a catalog before it was
+            // computed.
             segment.check();
         }
         try (FileChannel channel = FileChannel.open(segment.file(), StandardOpenOption.READ)) {

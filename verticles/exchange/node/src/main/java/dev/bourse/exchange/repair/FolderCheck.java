@@ -166,7 +166,8 @@ final class FolderCheck {
         long journal = terms.getLast().recording();
         Damage damage;
         try {
-            // Without a copy, the node has never run, and files that the catalog lacks were put there by hand.
+            // If the catalog has no copy, the node has never run, so files that the catalog does not list were added by
+            // hand.
             Set<Long> expected = Files.exists(folder.catalogCopy()) ? files.keySet() : Set.of();
             return Catalog.read(folder.catalog())
                     .requireAll(folder.catalog(), RecordingLogEntry.journals(terms), expected);

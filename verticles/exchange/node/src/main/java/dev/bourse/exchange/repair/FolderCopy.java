@@ -51,7 +51,7 @@ final class FolderCopy {
         NodeFolder.delete(node.path().resolve(FETCHING));
         NodeFolder copy = new NodeFolder(node.path().resolve(FETCHED));
         SetAside aside = new SetAside(node);
-        // A node that had no files must not evict what an earlier repair has set aside.
+        // If the node had no files, set nothing aside: that could evict the files kept by an earlier repair.
         boolean hadNothing = !Files.exists(node.archive()) && !Files.exists(node.recordingLog());
         for (Path part : List.of(copy.archive(), copy.cluster())) {
             if (Files.exists(part)) {

@@ -45,7 +45,7 @@ record NodeReport(
         LEADER
     }
 
-    /** Returns whether the node has nothing that a new exchange would replace. */
+    /** Returns whether the node has no commands, so that starting a new exchange would lose nothing. */
     boolean hasNothing() {
         return inventory == null
                 ? condition == Condition.EMPTY

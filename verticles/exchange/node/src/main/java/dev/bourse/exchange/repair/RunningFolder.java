@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * Thread-safe. Methods block.
  */
 final class RunningFolder {
-    /** Aeron may be in the middle of a change. */
+    /** Attempts to read the lists, because Aeron may be in the middle of changing them. */
     private static final int TRIES = 5;
 
     private final NodeFolder folder;
@@ -68,7 +68,7 @@ final class RunningFolder {
             seal.protectVote(lastTerm(), false);
         }
         seal.commit(progress.committed());
-        // The recording of outputs has begun by the time of the election.
+        // Copy the catalog after each election, because by then it lists the new recording of outputs.
         copyIsOld |= !progress.isElected();
         if (copyIsOld && progress.isElected()) {
             catalog().write(folder.catalogCopy());

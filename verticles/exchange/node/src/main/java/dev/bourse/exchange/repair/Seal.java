@@ -115,7 +115,7 @@ final class Seal {
             } else if (entry == null) {
                 throw new Damage(folder.recordingLog(), "entry " + i + " is missing");
             } else if (stopped && i >= sealed && Frames.isZero(entry.bytes(), 0, BLOCK)) {
-                // A loss of power came between the growth of the file and its content.
+                // The power failed after the file had grown, but before the new entry was written.
                 NodeFolder.replace(folder.recordingLog(), RecordingLogEntry.bytes(result));
                 break;
             } else {

@@ -23,7 +23,7 @@ public record ClockOptions(Duration maxDowntime, int slewPercent, Optional<Insta
 
     private static final String ALWAYS = "always";
 
-    /** A confirmation expires, so that one which stays in a file does not confirm the next wrong clock. */
+    /** A confirmation expires, so that one left in a settings file cannot confirm a wrong clock later. */
     private static final long VALID_SECONDS = 3_600;
 
     /** Reads the options. Invalid values are reported as faults of the settings. */
@@ -43,7 +43,10 @@ public record ClockOptions(Duration maxDowntime, int slewPercent, Optional<Insta
         return always || (confirmed.isPresent() && Math.abs(secondsSince(wallNanos)) <= VALID_SECONDS);
     }
 
-    /** Returns whether the exchange's time may wait for the clock. That can take weeks, so it does not expire. */
+    /**
+     * Returns whether the exchange's time may slow down until a clock that is far behind catches up. That can take
+     * weeks, so this confirmation does not expire.
+     */
     boolean confirmsWaiting(long wallNanos) {
         return always || (confirmed.isPresent() && secondsSince(wallNanos) >= -VALID_SECONDS);
     }

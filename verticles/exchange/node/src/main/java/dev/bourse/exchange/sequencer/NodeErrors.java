@@ -125,7 +125,7 @@ final class NodeErrors implements ErrorHandler {
     }
 
     private @Nullable String describe(Throwable error) {
-        // These come first, because their texts could pass for damage.
+        // Check for these exceptions first, because their messages could be mistaken for those of a damaged file.
         for (Throwable each = error; each != null; each = each.getCause()) {
             if (each instanceof DivergenceException || each instanceof VersionException) {
                 return "cannot apply the journal in " + options.directory() + ": " + each.getMessage();

@@ -186,7 +186,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         }
         session = null;
         if (!hadBacklog && exchange.view().hasBacklog()) {
-            // The slices must go on even if no further command comes.
+            // Set the timer, so that the backlog is worked off even if no further command arrives.
             schedule(timestamp + MIN_WAIT_MICROS);
         }
         if (latency != null) {
@@ -264,7 +264,8 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         }
         updateCounts();
         term = leadershipTermId;
-        // Aeron takes this timestamp from the clock of its timeouts, so only a new timeline uses it.
+        // Use the log's last time: Aeron takes this event's timestamp from its timeout clock, so only a new timeline
+        // uses that.
         logTime.onLogged(lastTime(), -1);
         schedule(lastTime());
     }
