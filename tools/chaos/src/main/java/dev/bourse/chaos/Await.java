@@ -27,7 +27,7 @@ final class Await {
     }
 
     /**
-     * Waits until a position reaches a target, for as long as it grows.
+     * Waits until a position reaches a target. It keeps waiting as long as the position grows.
      *
      * @return false if it did not grow for some time
      */

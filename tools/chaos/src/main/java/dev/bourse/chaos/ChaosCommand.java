@@ -229,7 +229,7 @@ public final class ChaosCommand implements Callable<Integer> {
         return new ClassArchives(Optional.of(logs.resolveSibling(CLASSES)));
     }
 
-    /** A scenario of the analysis loads other classes than the rest, because its process is a member of the cluster. */
+    /** Names the class archive. An analysis scenario loads different classes, because its process joins the cluster. */
     private static String kindOfSuite(Path logs) {
         return Scenario.all().stream().map(Scenario::name).anyMatch(logs::endsWith) ? "observer" : "client";
     }

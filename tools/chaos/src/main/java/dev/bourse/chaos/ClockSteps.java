@@ -10,8 +10,8 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * The scenario {@code clock-steps}: the clocks of three nodes jump while orders flow. No node may end, and the
- * exchange's time must go on, and must jump only when an operator has confirmed it. One thread.
+ * The scenario {@code clock-steps}: the clocks of three nodes jump while orders flow. No node may exit. The exchange's
+ * time must keep advancing, and may jump only after an operator has confirmed it. One thread.
  */
 final class ClockSteps {
     private static final List<Integer> ALL =
@@ -34,7 +34,7 @@ final class ClockSteps {
     private final ExchangeRun run;
     private final FakeClocks clocks;
 
-    /** By how much the exchange's time should be ahead of the true one. */
+    /** How far the exchange's time is expected to be ahead of the real time. */
     private Duration expected = Duration.ZERO;
 
     private ClockSteps(ExchangeRun run) {

@@ -73,7 +73,9 @@ final class ClusterUnderTest implements AutoCloseable {
         cluster.start(name, command);
     }
 
-    /** Lets the processes of later scenarios start faster. Call it when these have done their work. */
+    /**
+     * Saves the loaded classes, so that later scenarios start faster. Call it after the processes have done their work.
+     */
     void archiveClasses() {
         cluster.processes().stream()
                 .filter(process -> environment.classPathOf(process.name()).equals(CoreBuild.THIS.classPath()))
@@ -123,7 +125,7 @@ final class ClusterUnderTest implements AutoCloseable {
         return news;
     }
 
-    /** How the news of the web processes differ from those that were accepted. */
+    /** The differences between the news that the web processes list and the news that they accepted. */
     List<String> newsFaults() {
         return news.faults(cluster.pages());
     }

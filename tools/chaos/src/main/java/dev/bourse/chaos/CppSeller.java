@@ -70,7 +70,7 @@ final class CppSeller implements FixTrader {
         return program;
     }
 
-    /** No request waits for the report of the one before. */
+    /** Sends each request without waiting for the report of the previous one. */
     @Override
     public void trade() {
         String matching = "|40=2|59=1|44=" + FixMarket.PRICE;

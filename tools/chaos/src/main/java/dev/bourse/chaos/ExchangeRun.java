@@ -58,7 +58,7 @@ final class ExchangeRun implements AutoCloseable {
     private final List<String> faults = Collections.synchronizedList(new ArrayList<>());
     private final ScheduledExecutorService watchdog = Executors.newSingleThreadScheduledExecutor();
 
-    /** Since when the exchange has had a majority, by the monotonic clock. Empty while it is not meant to answer. */
+    /** Since when the exchange has had a majority, by the monotonic clock. Empty during an intended outage. */
     private volatile OptionalLong availableSince = OptionalLong.empty();
 
     /**

@@ -3,8 +3,8 @@ package dev.bourse.chaos;
 import java.util.stream.IntStream;
 
 /**
- * The scenario {@code lost-answers}: all that the leader sends to the clients is lost, and nothing else. A fault ends
- * only when its orders are answered, so they are answered while the loss lasts. One thread.
+ * The scenario {@code lost-answers}: all messages from the leader to the clients are dropped, while other traffic
+ * passes. A fault ends only when its orders are answered, so they are answered while the loss lasts. One thread.
  */
 final class LostAnswers {
     /** Longer than any timeout of a connection. */

@@ -105,7 +105,7 @@ final class MarketSite implements AutoCloseable {
         });
     }
 
-    /** Lets later markets start faster. Call it when this one has done its work. */
+    /** Saves the loaded classes, so that later markets start faster. Call it after this market has done its work. */
     void archiveClasses() {
         context.archives().save(KIND, Objects.requireNonNull(market).toHandle());
     }

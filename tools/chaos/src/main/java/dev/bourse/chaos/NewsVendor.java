@@ -26,7 +26,7 @@ final class NewsVendor implements AutoCloseable {
     private final AtomicInteger acceptances = new AtomicInteger();
     private int attempts;
 
-    /** The argument with which a web process knows this vendor. */
+    /** The command-line argument that makes a web process accept this vendor's token. */
     String setting() {
         return "--news.tokens=chaos=" + token;
     }

@@ -26,7 +26,7 @@ final class PythonEngine {
         return Files.writeString(folder.resolve(StoredEngine.ID + ".py"), SOURCE);
     }
 
-    /** The classification process that runs the engine. A former one may still have an idle Python process. */
+    /** The classification process that runs the engine. The previous host may still have an idle Python process. */
     static String host(ScenarioRun run) {
         return Stream.of("classification-1", "classification-2")
                 .max(Comparator.comparing(name -> run.processes()

@@ -49,7 +49,7 @@ final class ReceivedReports {
         return count;
     }
 
-    /** Whether further waiting cannot improve the result. */
+    /** Whether waiting can stop, because all reports have arrived or a fault was found. */
     synchronized boolean isSettled() {
         return count >= expectedCount || !faults.isEmpty();
     }

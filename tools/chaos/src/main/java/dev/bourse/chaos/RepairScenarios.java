@@ -20,7 +20,8 @@ import org.agrona.IoUtil;
 
 /**
  * Scenarios in which nodes lose their files or fall behind, and must heal by themselves while orders flow. Files are
- * small and only two snapshots are kept, so that seconds do what takes an hour in production. One thread.
+ * small and only two snapshots are kept, so that purges that take an hour in production happen within seconds. One
+ * thread.
  */
 final class RepairScenarios {
     private static final Map<String, String> SETTINGS = Map.of(
@@ -33,7 +34,7 @@ final class RepairScenarios {
             "exchange.heartbeat-timeout", "2s",
             "exchange.election-timeout", "500ms");
     private static final Duration PROBE = Duration.ofSeconds(5);
-    /** Several times as long as an election, to see that none succeeds. */
+    /** Long enough for several elections, to verify that none succeeds. */
     private static final long ELECTIONS_MILLIS = 6_000;
 
     private static final int MAX_ERRORS = 30;
@@ -75,7 +76,7 @@ final class RepairScenarios {
         twoEmptyBesideOne();
     }
 
-    /** Orders are on two nodes only. One loses its disk while the other is down, and must not elect the third. */
+    /** Only two nodes have the orders. One loses its disk while the other is down, and must not vote for the third. */
     private void withTheOnlyOtherCopyDown() {
         int leader = run.leader();
         int stale = run.followers().getFirst();

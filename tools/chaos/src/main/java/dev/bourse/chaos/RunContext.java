@@ -10,7 +10,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
-/** What a scenario of any kind is given, and where it reports its steps and its stalls. Safe for all threads. */
+/** The inputs of a scenario of any kind. It also records the scenario's steps and stalls. Safe for all threads. */
 final class RunContext {
     /** The heap of each process under test. */
     static final int HEAP_MEGABYTES = 512;

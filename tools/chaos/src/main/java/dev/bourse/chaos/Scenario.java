@@ -184,7 +184,7 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
         freeze(run, group + "-1", FROZEN_MILLIS);
     }
 
-    /** The other processes continue without a process that just joined, while further ones join. */
+    /** Freezes a process that has just joined. The others must continue without it while more processes join. */
     private static void freezeAtStart(ScenarioRun run) {
         String name = "state-1";
         run.awaitJoined(name);

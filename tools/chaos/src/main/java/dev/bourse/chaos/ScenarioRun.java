@@ -158,8 +158,8 @@ final class ScenarioRun implements AutoCloseable {
     }
 
     /**
-     * If the start was slow, the restarts will be slow too, and the ticks must last through them. They take about half
-     * of a scenario's time.
+     * Lengthens the feed after a slow start, because restarts will be slow too and the ticks must outlast them.
+     * Restarts take about half of a scenario's time.
      */
     private int stretched(int idleSeconds) {
         double slowness = Math.max(1, (System.nanoTime() - began) / 1e9 / IDLE_START_SECONDS);

@@ -219,7 +219,7 @@ final class SiteLoss {
         return said;
     }
 
-    /** Starts a restored site, compares it with the lost one, and trades on. Returns the trades that it has kept. */
+    /** Starts a restored site, compares it with the lost one, and trades again. Returns how many trades survived. */
     private int proceed(MarketSite site, int timeline, int saved, List<Object> reported, List<String> outputs)
             throws IOException {
         List<String> restored = outputs(site);
@@ -325,7 +325,7 @@ final class SiteLoss {
                 .orElseThrow(() -> new IllegalStateException(path + " has failed for " + user + ": " + body));
     }
 
-    /** Returns both sides of all trades, oldest first, once the reports have as many as there are. */
+    /** Returns both sides of all trades, oldest first, once the reports have caught up. */
     private List<Object> report(MarketSite site) {
         List<Object> rows = new ArrayList<>();
         site.await("the report has all " + trades + " trades", () -> {
@@ -349,7 +349,7 @@ final class SiteLoss {
         return outputs(site);
     }
 
-    /** Returns the outputs of the node with the most. */
+    /** Returns the outputs of the node that has the most outputs. */
     private List<String> outputs(MarketSite site) throws IOException {
         List<String> most = List.of();
         MessageText text = new MessageText();

@@ -65,7 +65,7 @@ final class UpgradeScenario implements TestEnvironment {
         run.terminate(node);
         refused(run, node, always, "differs from the recorded one: it was 'Executed");
 
-        // This build agrees with all that the node has recorded, and disagrees with the leader afterwards.
+        // This build reproduces the node's recorded history, but differs from the leader on all later commands.
         long applied = metric(run, run.leader(), COMMANDS);
         CoreBuild.Change change = CoreBuild.halfFees("numbering.commandNumber > " + applied);
         refused(run, node, CoreBuild.changed(folder.resolve("changed-future"), change), "has another checksum");

@@ -85,7 +85,7 @@ public final class Bourse implements Runnable {
             new Section("Develop Bourse, in its source tree", Develop.COMMANDS),
             new Section("Get help", List.of(HelpCommand.class, CompletionCommand.class)));
 
-    /** The commands of release 0.2.0 that are gone, with what takes their place. */
+    /** The removed commands of release 0.2.0, with their replacements. */
     private static final Map<String, String> REMOVED = Map.of(
             "export", "'./bourse replay' reads the directory of a node, or its archive",
             "journal", "'./bourse run' trades a simulated market, whose directory './bourse replay' reads");

@@ -116,7 +116,7 @@ final class TestedProcess implements AutoCloseable {
         }
     }
 
-    /** Remembers the children, of which some may have left the group, while they can still be found. */
+    /** Records the program's descendants while they can still be found, since some may leave the process group. */
     void noteChildren() {
         guard.children()
                 .flatMap(ProcessHandle::children)

@@ -102,7 +102,7 @@ final class TrialRun {
                 Map.entry("BOURSE_KEY", trader.key()),
                 Map.entry(SECRET, trader.secret()),
                 Map.entry("BOURSE_SEED", Long.toString(trial.seed())),
-                // Python would keep its beliefs in a buffer, and lose them at SIGTERM.
+                // Otherwise Python would buffer the BELIEF lines, and lose them at SIGTERM.
                 Map.entry("PYTHONUNBUFFERED", "1"));
     }
 }

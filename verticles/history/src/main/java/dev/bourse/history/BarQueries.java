@@ -75,7 +75,7 @@ final class BarQueries {
         if (!request.period().isMultipleOf(BarSize.MINUTE)) {
             return new JsonObject().put("bars", new JsonArray());
         }
-        // One bar more is read, to see that the oldest one is complete.
+        // One extra bar is read, to make sure that the oldest requested bar is complete.
         long asked =
                 Math.min(MAX_MINUTES, (request.limit() + 1L) * request.period().nominalMillis() / MINUTE_MILLIS);
         List<Bar> minutes = newestMinutes(HistorySql.BARS, request, asked);

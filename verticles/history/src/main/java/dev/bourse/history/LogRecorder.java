@@ -102,7 +102,7 @@ final class LogRecorder {
     /** Starts to read. */
     void start() {
         if (Arrays.stream(positions).anyMatch(LogPosition::repeats)) {
-            // Most ticks are of the current day. Its query takes time.
+            // Loads the current day in advance, because most ticks belong to it and the query is slow.
             context.runOnContext(now -> recorded.has(node.clock().millis()));
         }
         context.runOnContext(now -> {

@@ -187,8 +187,8 @@ public final class MarketRecorder extends ModelHost<RecordedMarket> {
     }
 
     private void store(RecordedMarket market, boolean withoutRows) {
-        // Amendments are stored first, so that a table of amendments without a position has missed nothing. They are
-        // rare, so their position advances with the trades, and does not hold back the purge.
+        // Amendments are stored first, so that none can be missing if their table has no position yet. They are rare,
+        // so their position advances with the trades, and does not hold back the purge.
         store(
                 market.amendments(),
                 amendments,

@@ -107,7 +107,7 @@ public final class ReportingReader extends ModelHost<ReportingModel> {
         return stored.output();
     }
 
-    /** A model that has run has changed the database, so the next one must read its state again. */
+    /** Whether the stored state is still current. If the previous model has written since, the state is reloaded. */
     private boolean isCurrent(StoredState stored) {
         if (!writer.isIdle()) {
             return false;

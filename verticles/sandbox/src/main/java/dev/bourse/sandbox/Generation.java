@@ -82,7 +82,7 @@ final class Generation implements Backends {
         }
     }
 
-    /** What a generation starts from. */
+    /** The saved state from which a generation starts. */
     record Saved(MarketCourse course, MarketPace pace, MemoryStores stores) {}
 
     private Generation(Shared shared, SandboxMarket market) {
@@ -183,7 +183,7 @@ final class Generation implements Backends {
         return new HouseFaults(market);
     }
 
-    /** Starts an API when its first client arrives, so that other users pay for it with neither time nor memory. */
+    /** Starts an API when its first client arrives, so that an unused API costs neither time nor memory. */
     private synchronized Future<Integer> onDemand(Backend backend, Supplier<Future<Integer>> start) {
         return stopping
                 ? Future.failedFuture(Problem.of(ErrorCode.UNAVAILABLE, "The sandbox was reset, restored or stopped"))

@@ -68,7 +68,7 @@ public final class Sandbox implements SandboxControl {
     private final AtomicBoolean stopping = new AtomicBoolean();
     private final Promise<Void> stopped = Promise.promise();
     private volatile @Nullable Generation generation;
-    /** The last of the saves, restores and resets, which take turns. Used on the context. */
+    /** The latest save, restore or reset. They run one after another. Used on the context. */
     private Future<?> lastTurn = Future.succeededFuture();
 
     private Sandbox(SandboxOptions options, Context context) {
@@ -262,7 +262,7 @@ public final class Sandbox implements SandboxControl {
         });
     }
 
-    /** What follows this future runs on the sandbox's context, so that no group becomes the child of another. */
+    /** Callbacks of this future run on the sandbox's context, so that no group is deployed as the child of another. */
     private Future<Void> onContext() {
         return Future.fromCompletionStage(CompletableFuture.<Void>completedFuture(null), context);
     }

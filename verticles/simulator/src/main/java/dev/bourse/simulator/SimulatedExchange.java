@@ -37,7 +37,7 @@ public final class SimulatedExchange implements FlowCommands {
     private static final int MONEY = 1;
     private static final int EXPECTED_ORDERS = 1 << 12;
     private static final int MAX_ORDERS = 4_000_000;
-    /** The accounts together get the most that the core can count divided by this, which leaves room for a split. */
+    /** All accounts together get the core's maximum amount divided by this, which leaves room for a split. */
     private static final int ROOM = 4;
 
     private static final long PLAN_EVERY = TimeUnit.DAYS.toMicros(7);

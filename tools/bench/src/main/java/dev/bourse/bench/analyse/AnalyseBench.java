@@ -26,7 +26,7 @@ import picocli.CommandLine.Parameters;
 
 /**
  * Writes one day of trades in 50 symbols as each kind of file, and analyses it in a new process with a small heap. Then
- * it makes bars of a minute alone, in turns with DuckDB, and checks that both have the same bars.
+ * it computes only the one-minute bars, alternating with DuckDB, and checks that both have the same bars.
  */
 @Command(name = "analyse", description = "Speed and memory of analyse for each kind of file.")
 public final class AnalyseBench implements Callable<Integer> {
@@ -196,7 +196,7 @@ public final class AnalyseBench implements Callable<Integer> {
         return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
     }
 
-    /** The process of DuckDB. */
+    /** The child process that runs the DuckDB query. */
     public static final class Query {
         private Query() {}
 
@@ -212,7 +212,7 @@ public final class AnalyseBench implements Callable<Integer> {
         }
     }
 
-    /** The process that analyses. */
+    /** The child process that runs the analysis. */
     public static final class Measured {
         private Measured() {}
 

@@ -78,7 +78,7 @@ final class AnalysisProcesses implements AutoCloseable {
         }
     }
 
-    /** The groups before web in one process. */
+    /** Runs all groups except web in one process. */
     static final class BeforeWeb {
         private BeforeWeb() {}
 

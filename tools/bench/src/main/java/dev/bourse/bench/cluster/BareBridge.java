@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Vert.x's own event bus bridge on one event loop, without Bourse. It publishes the same 310 bytes to all browsers ten
- * times a second. Their one row has the time of publication.
+ * times a second. The message has a single row, which carries the time of publication.
  */
 public final class BareBridge {
     static final String ADDRESS = "prices";

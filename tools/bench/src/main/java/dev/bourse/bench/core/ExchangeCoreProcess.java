@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /**
  * The pipeline of exchange-core with its risk engine, in a process with JDK 17. One of its libraries does not start on
- * newer versions. It gets the same commands in the same turns, and is idle between them.
+ * newer versions. It gets the same commands as the other contenders, and is idle while they run.
  */
 final class ExchangeCoreProcess implements CoreContender, AutoCloseable {
     private static final Path MODULE = Path.of(System.getProperty("bourse.root", "."), "tools", "bench");

@@ -28,8 +28,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /**
- * Offers a whole {@code bourse run} the load of an exchange with a billion orders a day: the rush at the open, then the
- * average rate. What a phase cannot send in its time is dropped, so the rate that it reaches is a result.
+ * Puts a whole {@code bourse run} under the load of an exchange with a billion orders a day: the rush at the open, then
+ * the average rate. Orders that a phase cannot send in time are dropped, so the achieved rate can be lower.
  */
 @Command(name = "day", description = "The open and the day of 100 stocks, with market data, reports and history.")
 public final class DayBench implements Callable<Integer> {

@@ -79,7 +79,7 @@ final class MeasuredServer {
 
     /** Arguments: kind, folder, port of the exchange, and settings of gateway and node as {@code key=value}. */
     public static void main(String[] arguments) throws IOException, TimeoutException {
-        // The other threads would keep a server alive that has not started, and the benchmark would wait for it.
+        // If the server fails to start, its other threads would keep the process alive, and the benchmark would hang.
         Thread.currentThread().setUncaughtExceptionHandler((thread, failure) -> {
             System.err.println("the server did not start: " + failure);
             Runtime.getRuntime().halt(1);

@@ -53,7 +53,7 @@ final class MemberConnection extends Connection {
 
     /** The state that all members share. */
     static final class Market {
-        /** Nanoseconds from sending to the answer, without the time for which a message waited in the member. */
+        /** Nanoseconds from sending a message to its answer, excluding the time that it waited to be sent. */
         final Histogram sinceSent = new Histogram(3);
 
         private final SplittableRandom random = new SplittableRandom(1);

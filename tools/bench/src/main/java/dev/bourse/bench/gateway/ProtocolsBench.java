@@ -127,7 +127,7 @@ public final class ProtocolsBench implements Callable<Integer> {
                 }
             }
             server.send(ServerProbe.END);
-            // The server prints its figures during these orders.
+            // Keeps orders flowing while the server prints its figures.
             runs.getFirst().loop.atRate(rate, 0.3);
         } finally {
             runs.forEach(run -> CloseHelper.quietClose(run.loop));

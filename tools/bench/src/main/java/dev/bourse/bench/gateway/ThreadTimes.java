@@ -22,7 +22,7 @@ final class ThreadTimes {
         before = read();
     }
 
-    /** Nanoseconds since the beginning, by names without their numbers. Threads that have ended are missing. */
+    /** Nanoseconds used since measuring began, by thread name without its number. Ended threads are missing. */
     Map<String, Long> used() {
         Map<String, Long> used = new TreeMap<>();
         read().forEach((task, nanos) -> used.merge(task.name(), nanos - before.getOrDefault(task, 0L), Long::sum));

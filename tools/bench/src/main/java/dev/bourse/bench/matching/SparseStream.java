@@ -19,7 +19,7 @@ final class SparseStream {
 
     private static final int TIMED = 3_000_000;
     private static final int ACCOUNTS = 1_000;
-    /** Mean number of orders that are younger than a changed one. */
+    /** When an order is chosen for a change, on average this many resting orders are younger than it. */
     private static final double MEAN_YOUNGER = 300;
 
     private final SplittableRandom random = new SplittableRandom(20140407);

@@ -79,8 +79,8 @@ final class LoadClient implements AnswerListener, AutoCloseable {
     }
 
     /**
-     * Records the latency of the last answers with their number. Commands that were due and answered together have the
-     * same latency.
+     * Records the latency of the last answers, once for each answer. Commands that were due and answered together have
+     * the same latency.
      */
     private void recordLatency() {
         if (latencyCount > 0) {

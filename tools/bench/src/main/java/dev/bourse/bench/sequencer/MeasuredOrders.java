@@ -67,7 +67,7 @@ final class MeasuredOrders {
     int nextOfSetUp(long correlationId) {
         long step = setUpStep++ - 1;
         if (step < 0) {
-            // At full speed, one second has as many client order ids as 15 have at the peak of a market.
+            // At full speed, one second uses as many client order ids as 15 seconds do at a market's peak.
             return writer.lengthOf(writer.setCapacities(correlationId)
                     .idsPerSecond(IDS_PER_SECOND)
                     .idSeconds(1));

@@ -20,7 +20,7 @@ final class AnalysisFaults {
     private final SimulatedCluster cluster;
     private final List<Kind> kinds = new ArrayList<>();
     private final long gapMillis;
-    /** The process that gets most faults, so that they add up. Empty if all get the same share. */
+    /** The process that gets most of the faults, so that they accumulate. Empty if faults are spread evenly. */
     private final String target;
     /**
      * Until this time, faults come in quick succession, so that they hit the creation of the first instruments, slots
@@ -138,7 +138,7 @@ final class AnalysisFaults {
         };
     }
 
-    /** Whether more than half of the members with data work without this one. */
+    /** Whether a majority of the data members would still work without the victim. */
     private boolean canSpare(SimulatedCluster.Instance victim) {
         long others = cluster.instances().stream()
                 .filter(other -> !other.equals(victim) && other.works())

@@ -13,8 +13,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Hazelcast promises with the timeouts of {@code cluster.xml}. The majority keeps every entry as long as one
- * member with data lives, except for the last changes of leases, whose copies are asynchronous. It removes a dead
+ * A model of Hazelcast's guarantees with the timeouts of {@code cluster.xml}. The majority keeps every entry as long as
+ * one member with data lives, except for the last changes of leases, whose copies are asynchronous. It removes a dead
  * member within a second and a silent one after five. A removed member finds itself alone with some old entries, until
  * it is merged again.
  */
@@ -82,7 +82,7 @@ final class HazelcastModel {
         }
     }
 
-    /** Sees each value of the majority that an entry processor has changed. */
+    /** Is told of each value that an entry processor changes on the majority side. */
     interface Watcher {
         void processed(String map, Object key, Object value, Object processor);
     }

@@ -117,7 +117,7 @@ final class ModelMember {
         see(next.members);
     }
 
-    /** Tells this member of other members, a little later. */
+    /** Updates this member's view of the members after a network delay. */
     void learn(List<ModelMember> members) {
         int of = sides;
         events.add(world.network().delay(), () -> {

@@ -79,7 +79,7 @@ final class Oracle {
         return batches.get(partition);
     }
 
-    /** The signals by symbol and engine. Only within these do they have an order. */
+    /** The signals by symbol and engine. Their order is defined only within each such stream. */
     Map<String, List<Signal>> signals() {
         Map<String, List<Signal>> streams = new TreeMap<>();
         batches.forEach(partition -> partition.values().stream()
@@ -108,7 +108,7 @@ final class Oracle {
     private void readSignals(NavigableMap<Long, SignalBatch> known, PartitionLog log, List<LogEntry> added) {
         long last = log.head().last();
         known.tailMap(last, false).clear();
-        // An append can drop its own first entries, and a loaded log can have entries that no append has reached.
+        // A large append can evict its own first entries, and a log loaded from disk can have entries not seen yet.
         List<LogEntry> entries = new ArrayList<>(added);
         entries.addAll(
                 log.read(known.isEmpty() ? 0 : known.lastKey(), Long.MAX_VALUE).entries());

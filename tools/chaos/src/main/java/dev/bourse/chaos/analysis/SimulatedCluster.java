@@ -80,7 +80,7 @@ final class SimulatedCluster {
             return up && process.isRunning();
         }
 
-        /** Whether it has data, and is a member that the others hear. */
+        /** Whether it is up, holds data, and belongs to the majority. */
         boolean works() {
             return isUp() && member.hasData() && hazelcast.counts(member);
         }

@@ -106,7 +106,7 @@ final class CommittedLog {
         return snapshots;
     }
 
-    /** The states after this output of the surviving history, even if a restore has cut their snapshots off. */
+    /** The snapshot states at this output of the surviving history, including snapshots that a restore has cut off. */
     List<ExchangeState> statesAt(long output) {
         return everSaved.stream()
                 .filter(saved -> saved.output() == output)

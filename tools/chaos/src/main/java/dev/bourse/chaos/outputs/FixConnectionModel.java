@@ -222,7 +222,7 @@ final class FixConnectionModel implements DurableSession.Peer, OrderClient {
     @Override
     public void logOut(String why) {
         world.note(user() + " is logged out: " + why);
-        // A session that has not answered its Logon yet ends later, once it is ready to answer.
+        // If the answer to the Logon is still pending, the session ends later, once that answer is ready.
         if (!ended && (resendFrom == 0 || !outbox.isEmpty())) {
             session().end();
         }

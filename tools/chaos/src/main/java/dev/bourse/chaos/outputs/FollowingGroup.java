@@ -18,7 +18,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** A machine with a disk, on which one process after the other runs a group that follows the outputs. */
+/** A machine with a disk, which runs a group that follows the outputs. The disk outlives the group's processes. */
 abstract class FollowingGroup {
     final World world;
     final RaftModel raft;
@@ -50,7 +50,7 @@ abstract class FollowingGroup {
     /** Why the group cannot go on. Like the methods below, it is called only after {@link #launch}. */
     abstract Optional<String> failure();
 
-    /** Whether the group has all outputs up to the last one, and has stored what it keeps of them. */
+    /** Whether the group has read all outputs up to this one, and has stored the data that it derives from them. */
     abstract boolean has(long output);
 
     /** Compares the state and the records with those of the surviving history, after {@link #has} its last output. */
@@ -146,7 +146,7 @@ abstract class FollowingGroup {
         }
     }
 
-    /** Lists what a snapshot of a model has. */
+    /** Lists the contents of a model's snapshot. */
     List<String> describe(ExchangeModel model) {
         List<String> lines = new ArrayList<>();
         model.transfer(new Snapshot(false) {

@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A machine with a node of the exchange. The production {@link SequencerService} applies the committed entries, and
  * this class stands for Aeron around it: it keeps the snapshots and the recorded outputs from one start to the next.
- * Whatever the service records or saves must be what the {@link CommittedLog} has.
+ * Everything that the service records or saves must match the {@link CommittedLog}.
  */
 final class NodeModel {
     private static final int RETAINED_SNAPSHOTS = 2;
@@ -150,7 +150,7 @@ final class NodeModel {
         stored = raft.log.entries().size();
     }
 
-    /** Applies the entries of the log up to a number. Call it in the node's process, as the methods below. */
+    /** Applies the entries of the log up to a number. Like the methods below, it must run in the node's process. */
     void applyUpTo(int entries) {
         running.applyUpTo(entries);
     }
@@ -248,7 +248,7 @@ final class NodeModel {
             }
         }
 
-        /** The earlier build ends when it meets data of the next one. Any other end is a failure. */
+        /** A node of the earlier build exits when it meets data of the next build. Any other exit is a failure. */
         private void unlessRefused(Runnable work) {
             try {
                 work.run();

@@ -42,7 +42,7 @@ final class NodesAsSource implements FollowedOutputs.Source {
     private final Supplier<AutoCloseable> companions;
     private final List<Remote> nodes = new ArrayList<>();
 
-    /** @param companions opens what shares the connection of a subscription, and ends with it */
+    /** @param companions opens the resources that share a subscription's connection and are closed with it */
     NodesAsSource(World world, RaftModel raft, SimulatedProcess process, Supplier<AutoCloseable> companions) {
         this.world = world;
         this.raft = raft;
@@ -169,7 +169,7 @@ final class NodesAsSource implements FollowedOutputs.Source {
     private final class Replayed implements OutputNode.Batches {
         private final SimulatedProcess sender;
         private final NodeModel.Recording recording;
-        /** The end of a dead sender's stream is noticed at once on the same machine only. */
+        /** Whether the reader notices at once that the sender has died, as it does only on the same machine. */
         private final boolean noticesEnd = world.chance(0.5);
 
         private int next;

@@ -15,9 +15,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What PostgreSQL promises a writer of reports. A transaction is committed as a whole or not at all, and the writer may
- * not learn which. The lock belongs to another connection than the batches, so a batch can still be committed after its
- * writer has lost the lock.
+ * A model of PostgreSQL's guarantees to the report writer. A transaction is committed as a whole or not at all, and the
+ * writer may not learn which. The lock belongs to another connection than the batches, so a batch can still be
+ * committed after its writer has lost the lock.
  */
 final class PostgresModel {
     private static final Duration TIMEOUT = Duration.ofSeconds(5);

@@ -13,8 +13,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Aeron Cluster promises. One leader appends entries, and they are committed in their order while it reaches a
- * majority. If it does not, another node is elected, which keeps all committed entries and any prefix of the
+ * A model of Aeron Cluster's guarantees. One leader appends entries, and they are committed in their order while it
+ * reaches a majority. If it does not, another node is elected, which keeps all committed entries and any prefix of the
  * uncommitted ones. Sessions outlive a leader, and end if their client is silent.
  */
 final class RaftModel {
@@ -73,7 +73,7 @@ final class RaftModel {
                 && world.network().connects(other, one);
     }
 
-    /** Whether a node follows the leader, or is it. */
+    /** Whether a node is the leader, or a follower that the leader can reach in the current term. */
     boolean isServing(NodeModel node) {
         return leader != null && reaches(leader.process(), node.process()) && node.hasTerm(term);
     }
@@ -129,7 +129,7 @@ final class RaftModel {
         }
     }
 
-    /** Each node has the same messages of the service under the same numbers, and the leader's enter the log. */
+    /** All nodes produce the same numbered service messages. Only the leader's copies are appended to the log. */
     void onServiceMessage(NodeModel at, long number, DirectBuffer message) {
         if (leads(at) && at.isLeading() && number == serviceMessages + 1) {
             serviceMessages++;

@@ -16,8 +16,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * The tables of the reports, and what the writer's SQL promises to do with them. A row is a list of values in the order
- * of its table's columns, and is never changed in place.
+ * A model of the report tables and of the effects of the writer's SQL. A row is a list of values in the order of its
+ * table's columns, and is never changed in place.
  */
 final class ReportTables {
     private static final long MINUTE = 60_000_000;

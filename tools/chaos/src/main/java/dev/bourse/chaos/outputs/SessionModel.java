@@ -18,8 +18,8 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Aeron promises a client of the cluster. Each direction of a session is a stream without gaps, so all messages
- * after a lost one are lost too. A new leader begins new streams.
+ * A model of Aeron's guarantees to a cluster client. Each direction of a session is a stream without gaps, so all
+ * messages after a lost one are lost too. A new leader begins new streams.
  */
 final class SessionModel implements SequencerTransport {
     private static final long CONNECT_TIMEOUT_NANOS = Duration.ofSeconds(1).toNanos();

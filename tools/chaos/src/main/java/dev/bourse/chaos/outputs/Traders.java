@@ -142,7 +142,7 @@ final class Traders {
         };
     }
 
-    /** Mostly behind the middle, and sometimes across it. */
+    /** A price that is usually on the passive side of the mid price, and sometimes crosses it. */
     private long price(boolean buy) {
         long away = random.nextLong(-4, 8);
         return buy ? PRICE - away : PRICE + away;

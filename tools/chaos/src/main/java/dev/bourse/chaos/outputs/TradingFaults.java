@@ -147,7 +147,7 @@ final class TradingFaults {
         world.after(outage(), world.network()::heal);
     }
 
-    /** Mostly the answers of the leader, or those of the database. */
+    /** Drops the messages from the leader, or less often from the database, to some processes for a while. */
     private void cut() {
         SimulatedProcess from = world.chance(0.3)
                 ? postgres.process()
@@ -204,7 +204,10 @@ final class TradingFaults {
         }
     }
 
-    /** The archive lacks the end of the journal. Each store is older or newer, and its process may still run. */
+    /**
+     * Restores the exchange from an archive that lacks the end of the journal. Each group's store can be older or newer
+     * than the archive, and its process may still be running.
+     */
     private void restore() {
         int size = raft.log.entries().size();
         raft.restore(Math.max(opened, size - world.random().nextInt(world.oneOf(List.of(1, 10, 100, size)))));

@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /**
  * Implements a library's large interface with a model that has only the methods that Bourse calls. Any other call is an
- * {@link AssertionError}, so that a model never answers what it does not know.
+ * {@link AssertionError}, so that a call that is not modelled cannot go unnoticed.
  */
 public final class PartialStub {
     private static final ClassValue<Map<Method, Optional<Method>>> METHODS = new ClassValue<>() {

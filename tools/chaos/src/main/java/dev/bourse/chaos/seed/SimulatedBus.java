@@ -42,7 +42,7 @@ public final class SimulatedBus {
         this.world = world;
     }
 
-    /** Whether other processes know the consumers of this one. They do not while it is no member of the cluster. */
+    /** Sets whether other processes know this one's consumers. They do not while it is outside the cluster. */
     public void advertise(SimulatedProcess process, boolean known) {
         if (known) {
             hidden.remove(process);

@@ -43,7 +43,7 @@ public final class SimulatedDisk {
         free = freeBytes;
     }
 
-    /** Makes room again, and calls off a death that has not happened yet. */
+    /** Frees the disk space again, and cancels a kill that is scheduled for a later change. */
     public void repair() {
         world.note("disk " + name + " is in order");
         free = Long.MAX_VALUE;
@@ -94,7 +94,7 @@ public final class SimulatedDisk {
         return world.current().orElse(null);
     }
 
-    /** Call it before each change of a name. */
+    /** Call it before a file is created, renamed or deleted. */
     void change() {
         if (isFatal()) {
             die();

@@ -12,7 +12,7 @@ import org.slf4j.helpers.FormattingTuple;
 import org.slf4j.helpers.MessageFormatter;
 
 /**
- * Takes what this thread logs into the trace. A future turns a broken assertion into a failure that is logged and
+ * Copies this thread's log lines to the trace. A future turns a broken assertion into a failure that is logged and
  * retried, so such a line fails the run.
  */
 final class SimulatedLog extends TurboFilter implements AutoCloseable {

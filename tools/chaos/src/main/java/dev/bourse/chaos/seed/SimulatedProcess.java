@@ -129,7 +129,7 @@ public final class SimulatedProcess {
         mourners.add(listener);
     }
 
-    /** Stops the process for this time, as SIGSTOP does. Then its threads go on in any order. */
+    /** Stops the process for this time, as SIGSTOP does. Its threads then resume in any order. */
     public void pause(Duration time) {
         world.note(this + " pauses for " + time.toMillis() + " ms");
         pausedUntil = Math.max(pausedUntil, world.now() + time.toNanos());

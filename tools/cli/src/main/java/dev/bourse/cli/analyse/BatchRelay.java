@@ -72,7 +72,7 @@ final class BatchRelay<T> implements AutoCloseable {
         }
     }
 
-    /** Waits until the second thread has stopped. Without {@link #finish}, batches can stay full. */
+    /** Waits until the second thread has stopped. Without {@link #finish}, some batches may not be processed. */
     @Override
     public void close() {
         thread.close();

@@ -12,7 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Converts the bars that leave a state before a split, so that all bars of a file are in the newest shares. */
+/** Adjusts bars that are emitted before a split, so that all bars of a file are in the shares after the last split. */
 record LaterSplits(InstrumentState state, List<Split> splits, List<BarIndicator> indicators, BarListener next)
         implements BarListener {
     @Override

@@ -27,8 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Applies the ticks of a recording and of its derived topics to the states, as the state group does. What ends at the
- * same time is closed for all instruments before the listener gets any of their states. Used by one thread.
+ * Applies the ticks of a recording and of its derived topics to the states, as the state group does. Bars and intervals
+ * that end at the same time are closed for all instruments before the listener gets any of their states. Used by one
+ * thread.
  */
 public final class StateReplay {
     /** Why a state refuses a tick of a file. */
@@ -183,7 +184,7 @@ public final class StateReplay {
         return tick(tick.instrument, time, tick.price, tick.size, tick.flags);
     }
 
-    /** Goes through the moments at which something ends: bars of the files, intervals of topics, bars of ticks. */
+    /** Closes, in order of time, the file bars, topic intervals and tick bars that end up to this time. */
     public void closeUntil(long time) {
         for (long end = nextClose(); end <= time; end = nextClose()) {
             closingEnd = end;

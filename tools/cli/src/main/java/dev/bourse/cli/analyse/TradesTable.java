@@ -34,7 +34,7 @@ final class TradesTable {
     private final Universe universe;
     private final Map<Integer, BigDecimal> bids = new HashMap<>();
     private final Map<Integer, BigDecimal> asks = new HashMap<>();
-    /** The rows of the current millisecond. A cancel has the time of its trade, so it finds it here. */
+    /** The rows of the current millisecond. A cancel has the same time as its trade, so that trade is still here. */
     private final List<TradeRow> pending = new ArrayList<>();
 
     private long now;

@@ -134,7 +134,7 @@ final class AccountOptions {
         return terms.with(contracts, Optional.ofNullable(benchmark), from(terms.calendar()));
     }
 
-    /** The options for people, by name. Call it after {@link #apply}. */
+    /** The options as readable text, by name. Call it after {@link #apply}. */
     Map<String, String> describe() {
         return described;
     }

@@ -12,7 +12,7 @@ interface BacktestMarket extends AutoCloseable {
     /** Lets a run join a new copy of the market, and plays it until it ends or the trader stops. */
     void play(BacktestRun run) throws IOException;
 
-    /** What a reader needs to repeat a run, by name. */
+    /** The settings that are needed to repeat a run, by name. */
     Map<String, String> describe(long seed);
 
     /** Sentences about doubtful data. */

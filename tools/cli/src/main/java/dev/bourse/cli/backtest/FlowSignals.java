@@ -65,7 +65,7 @@ final class FlowSignals implements FlowObserver.Trades, StateReplay.Listener {
         }
     }
 
-    /** Whether trades wait for the engines. */
+    /** Whether trades have arrived since the engines were last flushed. */
     boolean hasTrades() {
         return hasTrades;
     }

@@ -61,7 +61,7 @@ final class SignalReplay implements StateReplay.Listener {
         private static final long serialVersionUID = 1;
     }
 
-    /** Joins the ticks with which a bar ends. They come one after the other. */
+    /** Combines the consecutive ticks that close a bar of a file into one closed bar. */
     private static final class BarParts {
         private int instrument;
         private long nanos = -1;

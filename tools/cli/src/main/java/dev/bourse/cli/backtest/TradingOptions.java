@@ -140,7 +140,7 @@ final class TradingOptions {
         return strategy;
     }
 
-    /** A strategy of signals for people, by name. */
+    /** Describes a signal strategy as readable text, by label. */
     Map<String, String> describe(TradingStrategy strategy) {
         Map<String, String> lines = new LinkedHashMap<>();
         if (strategy instanceof FollowSignals follow) {
@@ -155,7 +155,7 @@ final class TradingOptions {
         return lines;
     }
 
-    /** The terms for people, by name. */
+    /** The terms as readable text, by label. */
     Map<String, String> describe() {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("Cash", cash.toPlainString());

@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 
-/** Makes one journal of those in backups, archives and nodes. Methods block. */
+/** Merges the journals of backups, archives and nodes into one. Methods block. */
 final class Journals {
     private static final long PAUSE_MILLIS = 100;
 

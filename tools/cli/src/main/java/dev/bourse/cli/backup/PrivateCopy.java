@@ -102,7 +102,7 @@ final class PrivateCopy {
         }
     }
 
-    /** Copies a file with its time to the disk, in place of an old one. */
+    /** Copies a file durably with its modification time, replacing any existing file. */
     static void file(Path from, Path to) throws IOException {
         FileTime changed = Files.getLastModifiedTime(from);
         Path part = parentOf(to).resolve(to.getFileName() + ".part");
@@ -119,7 +119,7 @@ final class PrivateCopy {
         AtomicFiles.renameDurably(Files.setLastModifiedTime(part, changed), to);
     }
 
-    /** Gives a file a second name, in place of an old file. Returns false if the file system cannot. */
+    /** Creates a hard link, replacing any existing file. Returns false if the file system does not support that. */
     static boolean link(Path existing, Path to) throws IOException {
         Path part = parentOf(to).resolve(to.getFileName() + ".part");
         try {

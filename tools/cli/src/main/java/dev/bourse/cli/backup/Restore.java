@@ -39,7 +39,7 @@ final class Restore {
     private static final int PATIENCE_SECONDS = 3_600;
     private static final Path FILES = Path.of("data", "files");
 
-    /** The readers of a running market are seldom further behind than this. One that was continues from the archive. */
+    /** The readers of a running market seldom lag more than this. A reader that did continues from the archive. */
     private static final Duration LAG = Duration.ofMinutes(15);
 
     private final Optional<Backup> backup;
@@ -143,7 +143,7 @@ final class Restore {
                 }
             }
             case CHECKPOINTS -> {
-                // A group checks its snapshots itself, so those that have survived can stay.
+                // Each group validates its own snapshots, so surviving snapshots need not be removed.
             }
         }
         return places;

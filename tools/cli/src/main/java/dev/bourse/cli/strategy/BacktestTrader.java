@@ -69,7 +69,7 @@ public interface BacktestTrader extends BacktestListener {
         return true;
     }
 
-    /** What a reader of the results should know of the trader. */
+    /** Warnings about the trader, to be shown with the results. */
     List<String> warnings();
 
     @Override

@@ -165,7 +165,7 @@ final class StrategyOrders {
         return new Steps(id, broker.instruments().get(id - 1));
     }
 
-    /** The status of the order follows. */
+    /** Keeps the fill until the order's status arrives, which is the next event. */
     void filled(Fill traded) {
         fill = traded;
     }

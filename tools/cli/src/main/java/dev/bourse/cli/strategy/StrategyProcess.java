@@ -69,7 +69,7 @@ public final class StrategyProcess {
         }
     }
 
-    /** Ends a strategy that does not answer, and wakes the thread that waits for one that has ended. */
+    /** Kills a strategy that does not answer. If the strategy has exited, wakes the thread that waits for it. */
     private final class Watch implements Runnable {
         private final Process process;
         private final ServerSocketChannel server;

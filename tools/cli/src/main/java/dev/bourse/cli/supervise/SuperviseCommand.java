@@ -124,7 +124,8 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
             trading = true;
             arguments.addAll(List.of("--node.killable=true", "--market.simulated=true"));
             if (Runtime.getRuntime().availableProcessors() < ENOUGH_PROCESSORS) {
-                // On few processors, the second compilers of twelve JVMs would take most of the time for minutes.
+                // With few processors, the C2 compilers of twelve JVMs would use most of the processor time for
+                // minutes.
                 flags.addAll(List.of("-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC"));
             }
             return super.call();

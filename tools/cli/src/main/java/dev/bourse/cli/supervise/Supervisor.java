@@ -99,7 +99,7 @@ final class Supervisor {
         this.events = events;
         this.healthCheck = healthCheck;
         this.probeMillis = probeMillis;
-        // The history starts first, because the logs do not keep ticks for it.
+        // The history starts first, because the logs do not retain ticks for it before it has started.
         children = plan.members().stream()
                 .map(member -> new Child(member, policies.get()))
                 .sorted(Comparator.comparing(child -> !child.is(ClusterPlan.HISTORY)))
@@ -147,7 +147,7 @@ final class Supervisor {
                 && children.stream().anyMatch(other -> other.is(TradingLayout.EXCHANGE) && other.phase != Phase.UP);
     }
 
-    /** A page without its market would say that trading is closed. It starts earlier only if the quorum needs it. */
+    /** Web waits for the market, or the page would show trading as closed. It starts earlier only for the quorum. */
     private boolean waitsForMarket(Child child) {
         return child.is(WEB)
                 && plan.hasQuorumWithout(WEB)

@@ -147,7 +147,7 @@ public final class AccountRecorder {
         events.add(new TrueEvent(after, describe(event)));
     }
 
-    /** Nobody can see the account inside a command, where even a market order is open. */
+    /** The account is recorded only between commands. During a command, even a market order would count as open. */
     private void endCommand() {
         if (changed) {
             List<Exposure> exposures = exposures();

@@ -13,7 +13,7 @@ import java.util.TreeMap;
 import java.util.regex.Matcher;
 
 /**
- * A number about the account, of which one can have an expectation or a belief.
+ * A figure of the account, such as a position, to which an expectation or a belief can refer.
  *
  * @param symbol an instrument, or empty for all
  */

@@ -73,7 +73,7 @@ final class OrderAudit {
                                     .contains(order.clientOrderId()));
         }
 
-        /** Whether it is about this order, or about all orders of its kind. */
+        /** Whether the request names this order, or applies to all orders with its symbol and side. */
         boolean covers(TrueOrder order) {
             return names(order)
                     || (request.orderId().isEmpty()

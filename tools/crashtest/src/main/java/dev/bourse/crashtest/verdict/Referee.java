@@ -22,7 +22,7 @@ import java.util.stream.Stream;
  * the whole grace period.
  */
 public final class Referee {
-    /** A run that has this much history is stopped as if its time were over. */
+    /** A run with this many recorded moments is stopped as if its time were up. */
     private static final int MAX_MOMENTS = 100_000;
 
     /** A program is steady if it has sent a request in each of this many parts of its run. */
@@ -37,7 +37,7 @@ public final class Referee {
         SETTLING,
         /** The program has been told to stop. */
         STOPPING,
-        /** It gets no more time. */
+        /** The run is over, and the program gets no more time. */
         OVER
     }
 

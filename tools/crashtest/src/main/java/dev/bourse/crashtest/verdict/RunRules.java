@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a program is held to.
+ * The expectations and time limits that a program must meet.
  *
  * @param startup how long it may take until its first request
  * @param duration how long it trades, from that request on

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  *
  * @param run the run under these conditions
  * @param faultsAtFirst the number of faults that the seed had
- * @param elusive whether all attempts to show it again were in vain
+ * @param elusive whether all attempts to reproduce it have failed
  */
 public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtFirst, boolean elusive) {
     private static final int ATTEMPTS_TO_RECUR = 3;
@@ -56,7 +56,10 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
         return trials.map(shows).flatMap(Optional::stream).findFirst();
     }
 
-    /** No fault, each one alone, and all but one. Most failures need a single fault, so this order saves runs. */
+    /**
+     * Trials with no fault, then with each fault alone, then with all but one. Most failures need a single fault, so
+     * this order saves runs.
+     */
     private static Stream<Trial> simpler(TrialResult run) {
         List<Fault> met = run.evidence().faultsMet();
         List<List<Fault>> parts = new ArrayList<>();

@@ -219,7 +219,7 @@ public final class Broker {
         cause = Optional.empty();
     }
 
-    /** Delivers the commands that are due before the time of their instrument. */
+    /** Delivers each command that arrives before the time that the function gives for its instrument. */
     void arriveBefore(IntToLongFunction timeOfInstrument) {
         List<InFlight> early = new ArrayList<>();
         for (int left = inFlight.size(); left > 0; left--) {

@@ -3,10 +3,10 @@ package dev.bourse.simulation.backtest;
 import java.math.BigDecimal;
 
 /**
- * What a position in an instrument means to an account.
+ * How a position in an instrument is valued and margined.
  *
  * @param multiplier the value of one unit of the price, in the instrument's currency
- * @param leverage how many times the equity that it needs a position may be worth
+ * @param leverage the value of a position divided by the equity that it requires
  * @param rate converts the instrument's currency to that of the account
  */
 public record ContractTerms(BigDecimal multiplier, BigDecimal leverage, Rate rate) {

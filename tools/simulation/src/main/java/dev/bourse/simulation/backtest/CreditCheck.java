@@ -28,7 +28,7 @@ final class CreditCheck {
     }
 
     /**
-     * The most lots that an order may have open at a price. It may always close the position.
+     * The most lots that an order may have open at a price. Closing the position is always allowed.
      *
      * @param open the orders in the core
      */

@@ -32,7 +32,7 @@ final class FileBook {
         private static final double LOT_SHARE = 1e-10;
         /** The core counts money in ticks times lots, up to 10^18. So it can count 1,000 times the cash. */
         private static final double UNIT_SHARE = 1e-15;
-        /** Ticks get coarser only while a price keeps this many of them. */
+        /** The tick is made coarser only as long as a price is still at least this many ticks. */
         private static final double MIN_TICKS = 1e7;
 
         private static final long MAX_STEP = Long.MAX_VALUE / 100;

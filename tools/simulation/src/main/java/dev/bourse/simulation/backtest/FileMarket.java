@@ -207,7 +207,7 @@ public final class FileMarket {
         return venues.get(broker.instrumentId(instrument.symbol()) - 1);
     }
 
-    /** Positions get smaller first, so that their credit is free for those that grow. */
+    /** Orders that reduce positions go first, so that the freed credit is available to the other orders. */
     private void openBars() {
         openings.sort(Comparator.comparing(
                 opening -> opening.venue().holding().instrument().symbol()));

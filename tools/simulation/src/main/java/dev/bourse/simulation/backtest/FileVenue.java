@@ -340,7 +340,7 @@ final class FileVenue implements OrderRoute {
             sent = false;
             withdrawTakers();
             for (OwnOrder order : round < MAX_ROUNDS ? List.copyOf(open) : List.<OwnOrder>of()) {
-                // An earlier order of this round can have ended it.
+                // An earlier order in this round may have ended this order.
                 if (!order.isInCore() && !order.terms.isForAuction() && open.contains(order)) {
                     broker.orders().triggerOutside(order, Math.floorDiv(last + grid.tick() / 2, grid.tick()));
                     sent |= meet(order, order.isBuy() ? seller : buyer);
@@ -349,7 +349,7 @@ final class FileVenue implements OrderRoute {
         }
     }
 
-    /** An order that was placed, changed or triggered at a limit through the market must not rest there. */
+    /** Withdraws newly placed, changed or triggered orders whose limit crosses the market, since they must not rest. */
     private void withdrawTakers() {
         broker.orders().followPositions();
         for (OwnOrder order : List.copyOf(open)) {

@@ -9,8 +9,8 @@ import java.util.OptionalDouble;
 import java.util.function.Consumer;
 
 /**
- * The position in one instrument and the money that it has cost or brought. That money stays in the instrument's
- * currency, and each amount is converted when it is read.
+ * The position in one instrument and its net cash flow. The cash flow stays in the instrument's currency, and each
+ * amount is converted when it is read.
  */
 final class Holding {
     private final FlowInstrument instrument;
@@ -96,7 +96,7 @@ final class Holding {
         return value.abs().multiply(marginShare);
     }
 
-    /** @param counts false before the backtest begins, where the newest price is always the first one */
+    /** @param counts false before the backtest begins. Until then, each new price also replaces the first price */
     void mark(BigDecimal last, boolean counts) {
         price = last;
         priced = true;

@@ -43,7 +43,7 @@ final class OwnOrder {
     boolean isTarget;
 
     boolean mayGoShort = true;
-    /** Lots that a short sale with a bracket has sold, and that are in no exit yet. */
+    /** Lots that a short sale with a bracket has sold, and that no exit order covers yet. */
     long unprotected;
 
     BigDecimal exactFee = BigDecimal.ZERO;
@@ -136,7 +136,7 @@ final class OwnOrder {
         terms = copy(terms).set(field, value).build();
     }
 
-    /** What is left, as a new order. A stop that has triggered has become a market order or a limit order. */
+    /** The unfilled remainder as a new order. A stop that has triggered has become a market order or a limit order. */
     NewOrder.Builder rest() {
         NewOrder.Builder rest = copy(terms);
         if (accepted) {

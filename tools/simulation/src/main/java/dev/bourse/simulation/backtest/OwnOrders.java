@@ -45,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class OwnOrders extends OutputObserver {
     private static final long MICROS = 1_000;
-    /** A target is cut slightly whenever the price has risen since it was chosen. That does not deserve a warning. */
+    /** A target that is reduced by less than this share gives no warning, because any small price rise causes that. */
     private static final double NOTABLE_CUT = 0.1;
 
     private final SimulatedExchange exchange;
@@ -69,7 +69,7 @@ final class OwnOrders extends OutputObserver {
     private final CommandWriter writer = new CommandWriter(buffer);
     private @Nullable OwnOrder placing;
     private @Nullable OwnOrder replacing;
-    /** The further terms of the newest replace. It is accepted or refused before the next one. */
+    /** The extra terms of the latest replace. The core answers each replace before the next is sent. */
     private OrderChange asked = OrderChange.NONE;
 
     private @Nullable NewOrder exit;
@@ -101,7 +101,7 @@ final class OwnOrders extends OutputObserver {
         return ++numbers;
     }
 
-    /** The open orders of an instrument, oldest first. The list changes with them. */
+    /** The open orders of an instrument, oldest first. The list is a live view. */
     List<OwnOrder> of(int instrumentId) {
         return byInstrument.get(instrumentId - 1);
     }
@@ -260,8 +260,8 @@ final class OwnOrders extends OutputObserver {
     /** Puts what is left of an order into the core. */
     void send(OwnOrder order) {
         OrderRoute route = routes.apply(order.instrumentId());
-        // The core's account has enough of everything, and so is never short. The core checks the bracket of a short
-        // sale, but finds nothing to protect.
+        // The account in the core holds plenty of every asset, so it is never short. The core validates the bracket of
+        // a short sale, but places no exit for it.
         boolean hasShortBracket = !order.isBuy() && order.terms.isBracket() && order.mayGoShort;
         if (hasShortBracket) {
             int money = exchange.view().quoteAssetId(order.instrumentId());

@@ -48,7 +48,7 @@ final class Landlock {
                 AT_FDCWD, arena.allocateFrom(path.toString()).address(), O_PATH);
         SystemCall.LANDLOCK_ADD_RULE.call(
                 rules, PATH_BENEATH, arena.allocateFrom(JAVA_LONG, rights, file).address());
-        // Linux drops a folder of /proc that is not open anywhere, and the rule along with it.
+        // Paths in /proc stay open. Otherwise Linux would drop their inodes, and the rule with them.
         if (!path.startsWith("/proc")) {
             SystemCall.CLOSE.call(file);
         }

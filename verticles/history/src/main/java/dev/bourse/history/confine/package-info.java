@@ -1,7 +1,7 @@
 /**
  * Lets Linux confine the process that runs the SQL of users. {@link dev.bourse.history.confine.LauncherApplication}
  * starts it so that it can read only its own code and the tables. {@link dev.bourse.history.confine.Confinement} then
- * takes away all means to change anything, and tries whether that holds. Neither needs a privilege.
+ * takes away all means to change anything, and tests that this has worked. Neither needs a privilege.
  */
 @NullMarked
 package dev.bourse.history.confine;

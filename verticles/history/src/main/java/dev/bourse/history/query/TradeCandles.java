@@ -40,7 +40,7 @@ public final class TradeCandles {
         Period period = request.period();
         NavigableMap<Long, Candle> candles = new TreeMap<>();
         long until = period.endOf(calendar, period.startOf(calendar, request.to() - 1));
-        // One candle more than the limit shows that the others are complete.
+        // Finding one candle more than the limit proves that the newer candles are complete.
         for (long span = TimeUnit.DAYS.toMicros(1);
                 until > request.from() && candles.size() <= request.limit();
                 span *= WIDENING) {

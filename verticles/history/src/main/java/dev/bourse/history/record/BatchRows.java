@@ -93,7 +93,7 @@ public final class BatchRows {
     private void addTicks(TickBatch ticks, Filter filter) {
         for (int i = 0; i < ticks.size(); i++) {
             Instrument instrument = known.get(ticks.instrument(i));
-            // A dividend changes no recorded price.
+            // Dividends are not recorded, because they change no recorded price.
             boolean recorded = TickFlags.kind(ticks.flags(i)) != TickFlags.DIVIDEND;
             if (instrument != null && recorded && filter.isNew(instrument.symbol(), ticks.time(i))) {
                 addTick(

@@ -135,7 +135,7 @@ public final class ParquetFiles {
             List<String> written =
                     write(statement, HistorySql.journals(table, List.of(text.toString()), fine), table.word(), segment);
             if (table == HistoryTable.TICKS && !written.isEmpty()) {
-                // This takes less time than reading the text again.
+                // Reading the Parquet files just written is faster than reading the text again.
                 String ticks = HistorySql.parquet("*", written);
                 if (!fine && exists(statement, ticks + " WHERE fine")) {
                     String rows = HistorySql.journals(table, List.of(text.toString()), true);

@@ -25,7 +25,7 @@ public record HistoryFiles(List<String> journals, List<String> merged, List<Stri
     public static final String TYPES = "types" + PARQUET;
 
     private static final String DAY = "day=";
-    /** A day is finished if it has one file, and this number of later segments had no row of it. */
+    /** A day is finished once it has a single file, and this many later segments had no row of that day. */
     private static final int FINISHED_AFTER = 2;
 
     /** Keeps copies of the lists. */

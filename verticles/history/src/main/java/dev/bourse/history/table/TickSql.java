@@ -83,7 +83,7 @@ public final class TickSql {
     }
 
     /**
-     * The bars with all cancels. The view of bars lacks those that are only in text files yet.
+     * The bars with all cancels applied. The view of bars does not reflect cancels that are still only in text files.
      *
      * @param where a clause that selects the ticks of one symbol
      */

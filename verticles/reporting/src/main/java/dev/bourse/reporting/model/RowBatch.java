@@ -241,7 +241,7 @@ public final class RowBatch {
     /** Changes of balances. */
     public Rows balances() {
         Rows rows = new Rows(Integer.class, Integer.class, Long.class);
-        // In the order of the index, the database finds its pages in the processor's cache.
+        // Sorted in index order, so that the database finds its pages in the processor's cache.
         balances.entrySet().stream()
                 .sorted(Map.Entry.comparingByKey(
                         Comparator.comparingInt(AccountAsset::account).thenComparingInt(AccountAsset::asset)))

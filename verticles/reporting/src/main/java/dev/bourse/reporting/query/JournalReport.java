@@ -44,7 +44,7 @@ public final class JournalReport {
 
     private static final int MAX_POINTS = 240;
 
-    /** The curve of an account that has traded very many instruments has fewer points. */
+    /** Limits points times positions, so the curve of an account with very many instruments has fewer points. */
     private static final int MAX_VALUATIONS = 12_000;
 
     private static final long SECOND = 1_000_000;

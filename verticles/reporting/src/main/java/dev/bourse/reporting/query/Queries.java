@@ -209,9 +209,9 @@ final class Queries {
         """;
 
     /**
-     * What has changed the equity of account $1 up to the time $2, in decimals. A trade has its latest terms. Moved
-     * shares have the price of the last trade since the last split, or else of the next one. The correction of a
-     * transfer counts at the time of that transfer, unless a split lies between them.
+     * The events that changed the equity of account $1 up to the time $2, in decimals. A trade has its latest terms.
+     * Transferred shares have the price of the last trade since the last split, or else of the next one. The correction
+     * of a transfer counts at the time of that transfer, unless a split lies between them.
      */
     static final String JOURNAL = """
         WITH RECURSIVE units AS (
@@ -285,7 +285,7 @@ final class Queries {
         WHERE time <= $2::bigint ORDER BY time, output\
         """;
 
-    /** For each instrument in $1, the last trade up to the time at the same place in $2 that was not amended. */
+    /** For each instrument in $1, the last trade that was not amended, up to the time at the same index in $2. */
     static final String PRICES = """
         SELECT last.time, (last.price * reporting.tick_size(wanted.instrument, last.output))::text AS price
         FROM unnest($1::int[], $2::bigint[]) WITH ORDINALITY AS wanted (instrument, time, place)

@@ -52,7 +52,7 @@ public final class Reconciliation {
         return compare(all, limit, Reports.TIME_LIMIT);
     }
 
-    /** Lists the differences when no caller waits, so that it may take longer than a report. */
+    /** Lists the differences with a longer time limit than a report has, because no caller is waiting. */
     public Future<Result> compareInBackground() {
         return compare(false, MAX_DIFFERENCES, Duration.ofMinutes(10));
     }

@@ -97,7 +97,7 @@ public final class TaxReport {
         private final FifoLots lots = new FifoLots();
         /** By the id of a transfer that will be corrected: the first transfer of its chain. */
         private final Map<Long, FifoLots.Transfer> origins = new HashMap<>();
-        /** No gain is final before this output, because it corrects a lot. */
+        /** The output of the last correction of a lot. Gains are not final before it. */
         private long until;
 
         private Holding(InstrumentUnits units, Consumer<Gain> gains) {

@@ -6,8 +6,8 @@ import dev.bourse.reporting.model.StoredState;
 import io.vertx.core.Future;
 
 /**
- * What a {@link ReportWriter} needs of its database, and the event loop on which it uses it. All futures complete on
- * that loop.
+ * The database operations of a {@link ReportWriter}, and the event loop on which they run. All futures complete on that
+ * loop.
  */
 public interface ReportDatabase {
     /** Returns the address for messages. */

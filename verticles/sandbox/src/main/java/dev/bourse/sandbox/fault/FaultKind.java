@@ -28,7 +28,7 @@ public enum FaultKind {
     FILL_CROSSES_CANCEL,
     /** An order trades while its replace is on the way. */
     FILL_CROSSES_REPLACE,
-    /** An order trades in many small pieces. */
+    /** An order is filled in many small trades. */
     FILL_IN_PIECES,
     LATE_REPORT,
     DOUBLED_REPORT,

@@ -17,7 +17,7 @@ public record FaultScript(List<Fault> faults) {
     private static final int MIN_SEEDED = 3;
     private static final int MAX_SEEDED = 6;
 
-    /** The races that cost most, which a seed draws twice as often. */
+    /** The most costly race conditions. A seed draws them twice as often as other faults. */
     private static final List<FaultKind> RACES = List.of(
             FaultKind.LOST_ANSWER,
             FaultKind.FILL_BEFORE_ANSWER,

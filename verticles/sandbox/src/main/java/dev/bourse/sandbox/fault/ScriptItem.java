@@ -69,7 +69,7 @@ record ScriptItem(String path, Map<?, ?> fields) {
                 return duration;
             }
         } catch (IllegalArgumentException ignored) {
-            // The message below covers it.
+            // The error thrown below covers this case.
         }
         throw invalid(name, "a time with its unit of up to 1h, such as 300ms");
     }

@@ -37,7 +37,7 @@ abstract class ClientStream {
     /** Announces the end as the protocol does, and closes. */
     abstract void shutDown();
 
-    /** Closes both sides, without a word to the client. */
+    /** Closes both sockets without sending the client a message. */
     abstract void closeSockets();
 
     final ClientProtocol protocol() {

@@ -245,7 +245,10 @@ final class FaultInjector {
         private final String symbol = lastSymbol;
         private final FaultSchedule script = schedule;
 
-        /** Completes after the answer, with the id of the order that the venue has accepted, or with an empty one. */
+        /**
+         * Completes after the answer, with the id of the order that the venue has accepted, or else with an empty
+         * string.
+         */
         private final Promise<String> concluded = Promise.promise();
 
         CallInFlight(long number, ParsedRequest parsed, ClientCall call, FaultSchedule.Due due) {
@@ -422,7 +425,7 @@ final class FaultInjector {
             return script.equals(schedule) ? after(fault.duration()) : Future.succeededFuture();
         }
 
-        /** The results of other calls can have tokens and secrets. */
+        /** The text for the transcript. Results of non-trading calls are left out, because they can contain secrets. */
         private String shown(VenueAnswer answer, String text) {
             return request.action() == Action.OTHER && answer.isAccepted() ? "" : ClientRequest.shortened(text);
         }

@@ -22,7 +22,8 @@ public interface FaultMarket {
     Future<Boolean> fill(Target order, int percent, int pieces);
 
     /**
-     * Puts small orders in the way of an order that is about to trade on arrival. Their ids, or none if it will rest.
+     * Puts small orders in the way of an order that is about to trade on arrival. Returns their ids, or none if that
+     * order will rest.
      */
     Future<List<Long>> offerPieces(ClientRequest order, int percent, int pieces);
 

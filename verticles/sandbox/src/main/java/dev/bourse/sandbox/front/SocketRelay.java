@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Relays one WebSocket of a trader, message by message, to a WebSocket of an API. */
 final class SocketRelay extends ClientStream {
-    /** Far more than an API keeps pending. The limit is only reached by requests that it could not answer by id. */
+    /** Far more than an API keeps pending. Only requests whose answers cannot be matched by id pile up this far. */
     private static final int MAX_UNANSWERED = 1_000;
 
     private static final short GOING_AWAY = 1001;

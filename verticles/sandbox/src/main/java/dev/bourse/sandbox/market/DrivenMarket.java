@@ -164,7 +164,8 @@ public final class DrivenMarket {
     /** Applies commands with nothing in between. */
     List<CommittedAnswer> applyTogether(List<byte[]> commands) {
         if (commands.stream().allMatch(DrivenMarket::isTick)) {
-            // A gateway sends ticks to learn the newest output. Nothing is due, and a query must leave no trace.
+            // A gateway sends tick commands to learn the newest output. Nothing is due, so they are not applied or
+            // recorded.
             return Collections.nCopies(commands.size(), log.answer(exchange.commands(), () -> {}));
         }
         remember(market -> market.applyTogether(commands));

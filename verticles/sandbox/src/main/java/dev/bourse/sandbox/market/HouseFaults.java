@@ -167,8 +167,8 @@ public final class HouseFaults implements FaultMarket {
             if (!hasRoom) {
                 place(other.opposite(), best, book().bestQuantity(other), TimeInForce.IOC);
             }
-            // The last offer replaces the level that has gone, so that the order trades no less than it would without
-            // the fault.
+            // The last offer restores the level that the house took, so that the fault does not reduce the order's
+            // fill.
             return LongStream.concat(split(lots, percent, pieces), hasRoom ? LongStream.empty() : LongStream.of(lots))
                     .mapToObj(piece -> place(other, hasRoom ? inside : best, piece, TimeInForce.GTC))
                     .filter(outcome -> outcome.rejection().isEmpty())

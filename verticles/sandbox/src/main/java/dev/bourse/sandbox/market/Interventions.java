@@ -87,7 +87,7 @@ final class Interventions {
         if (lacking > 0) {
             market.execute(writer.deposit(0, account, asset.id(), lacking, reference, cost(asset, lacking)));
         } else if (lacking < 0) {
-            // A withdrawal waits for a bank, and a halt stops it. The correction of a deposit is paid at once.
+            // A withdrawal would wait for a bank and be blocked by a halt. Correcting a deposit takes effect at once.
             TransferKey deposit = new TransferKey(account, market.lastOutput() + 1, reference);
             market.execute(writer.deposit(0, account, asset.id(), 1, reference));
             market.execute(
@@ -145,7 +145,9 @@ final class Interventions {
         market.publish(new Headline(market.now(), List.of(listed), headline));
     }
 
-    /** The crowd moves its quotes, the house takes what is left in the way, and a trade shows the new price. */
+    /**
+     * The crowd moves its quotes, the house trades with any orders still in the way, and a trade sets the new price.
+     */
     void jump(String symbol, BigDecimal percent) {
         int instrument = market.instrument(symbol);
         if (percent.compareTo(LOWEST_PERCENT) < 0 || percent.compareTo(HIGHEST_PERCENT) > 0) {
@@ -170,7 +172,7 @@ final class Interventions {
         market.execute(writer.setPriceBands(0, instrument, band, collar, CommandWriter.KEEP));
     }
 
-    /** Much higher prices would be beyond the money of the crowd and the house. */
+    /** The crowd and the house could not afford much higher prices. */
     private void requireAffordable(String symbol, BigDecimal percent, long target) {
         if (percent.signum() > 0
                 && market.blueprint().instruments().stream()

@@ -41,7 +41,7 @@ public final class MarketBlueprint {
 
     private static final BigDecimal USUAL_WORTH = new BigDecimal("1000000");
     private static final int MAX_ORDERS = 250_000;
-    /** A second of a paused market never ends, so this bounds the memory of its client order ids. */
+    /** In a paused market the current second never ends, so this limits the memory for its client order ids. */
     private static final int IDS_PER_SECOND = 4_000_000;
 
     private final SandboxScenario scenario;

@@ -84,7 +84,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
 
     private long anchorNanos;
 
-    /** A run at full speed up to a time, and then for as long as an auction lasts, but not beyond the latest time. */
+    /** A run at full speed up to {@code time}. It continues while an auction lasts, but not beyond {@code latest}. */
     private record Leap(long time, long latest, Promise<Void> done) {}
 
     /** Sets the market up, and starts its thread. Time stands still until {@link #begin}. Blocks. */

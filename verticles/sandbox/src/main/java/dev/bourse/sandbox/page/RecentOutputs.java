@@ -48,7 +48,9 @@ final class RecentOutputs implements FollowedOutputs.Source {
         return new BackdatedListing(market.exchangeState());
     }
 
-    /** The analysis takes only the assets and instruments from a state, and may learn of them early. */
+    /**
+     * A state with an earlier number. The analysis reads only its assets and instruments, and may learn of them early.
+     */
     private record BackdatedListing(ExchangeState present) implements ExchangeState {
         @Override
         public long number() {

@@ -9,7 +9,7 @@ import java.util.Arrays;
  * first.
  */
 final class ActorQueue {
-    /** A part of the crowd that acts at times of its own choice. */
+    /** A part of the crowd that schedules its own actions. */
     abstract static class Actor {
         private long time = OrderFlow.NEVER;
         private int number;

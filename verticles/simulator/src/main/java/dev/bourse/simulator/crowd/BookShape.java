@@ -2,7 +2,7 @@ package dev.bourse.simulator.crowd;
 
 /**
  * How much the market makers of a stock offer. The quantity up to a price grows with the square of its distance from
- * the centre, so an order reaches into the book by the square root of its size.
+ * the centre, so the price distance that an order sweeps grows with the square root of its size.
  *
  * @param unit a distance, as a share of the price
  * @param depth the lots within one unit
@@ -21,7 +21,7 @@ record BookShape(double unit, double depth) {
         return depth * (units + 0.5) * (units + 0.5);
     }
 
-    /** The price distance that this many lots reach, with their sign. */
+    /** How far an order of this many lots sweeps the book, as a share of the price. It has the sign of the lots. */
     double reach(double lots) {
         return Math.copySign(unit * Math.sqrt(Math.abs(lots) / depth), lots);
     }

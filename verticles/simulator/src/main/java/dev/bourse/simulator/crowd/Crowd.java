@@ -182,7 +182,7 @@ public final class Crowd extends OrderFlow {
         actors.add(new Greeting(stocks.getFirst().stock), now);
     }
 
-    /** A first headline that moves nothing, so that a new market is not without news for minutes. */
+    /** An early headline with no effect on prices, so that a new market has news from the start. */
     private static final class Greeting extends ActorQueue.Actor {
         private final CrowdStock stock;
 

@@ -30,7 +30,10 @@ import java.util.stream.Stream;
  */
 public final class CrowdPast {
     private static final Duration REACH = Duration.ofDays(3_653);
-    /** Real bars below a minute are not kept for long. After a longer gap, the invented ones would not join them. */
+    /**
+     * Bars shorter than a minute are invented only if the oldest real bar starts within this time of the crowd's start.
+     * Real ones are not kept for long, so there would otherwise be a gap.
+     */
     private static final Duration LONGEST_GAP = Duration.ofMinutes(1);
 
     private static final int SAMPLES = 12;
@@ -127,7 +130,7 @@ public final class CrowdPast {
         return found;
     }
 
-    /** The clock of the walks. It runs backwards, fast at the opening and slowly at night. */
+    /** Converts a time to the clock of the walks: minutes counted backwards, weighted by the pace of the day. */
     private synchronized double minutesBefore(long time) {
         while (time < days.firstKey()) {
             DayShape day = DayShape.of(calendar, days.firstKey() - 1);

@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a crowd plays: its stocks, its traders, and the events that are set. The seed decides the rest. */
+/** The stocks, the traders and the scheduled events of a crowd. The seed decides the rest. */
 public record CrowdScenario(List<CrowdStock> stocks, CrowdMix mix, List<ScenarioEvent> events) {
     /** The number of stocks in the default market. */
     public static final int STANDARD_STOCKS = 100;

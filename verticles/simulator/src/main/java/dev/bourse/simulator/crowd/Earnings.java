@@ -8,9 +8,12 @@ import java.time.LocalDate;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
 
-/** The quarterly results of a company. They come between two dates. The date is no secret, but the result is. */
+/**
+ * The quarterly results of a company. They are published between two trading dates. The date is public, the result is
+ * not.
+ */
 final class Earnings extends ActorQueue.Actor {
-    /** How many aggressive orders results provoke. */
+    /** How many aggressive orders an earnings report provokes. */
     static final double PROVOKED_ORDERS = 40;
 
     private static final int QUARTER_DAYS = 91;

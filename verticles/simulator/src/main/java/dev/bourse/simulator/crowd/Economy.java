@@ -42,7 +42,7 @@ final class Economy {
     private long nextStep;
     private double pace;
     private double speed;
-    /** Busy days follow busy days. This is the logarithm of a factor for the pace. */
+    /** The logarithm of a factor for the pace. It persists, so that busy days follow busy days. */
     private double mood;
 
     /** @param timeless see {@link Crowd#timeless} */

@@ -2,13 +2,13 @@ package dev.bourse.simulator.crowd;
 
 /**
  * How far outsiders have moved a price by what they bought from the market makers. It grows with the square root of the
- * net quantity. One part lasts as long as the position, and the other fades.
+ * net quantity. One part of the impact lasts as long as the position is held, and the rest decays.
  *
  * <p>The impact depends only on the net quantity of all outsiders together, and the book is always steeper than the
  * impact. So nobody profits from pushing the price and trading back, even with many small orders or many accounts.
  */
 final class MarketImpact {
-    /** The lasting and the fading part, as shares of the distance that the same quantity reaches into the book. */
+    /** The lasting and the decaying part of the impact, as shares of how far the same quantity would sweep the book. */
     private static final double LASTING = 0.42;
 
     private static final double FADING = 0.23;

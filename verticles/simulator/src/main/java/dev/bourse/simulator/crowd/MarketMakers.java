@@ -116,7 +116,7 @@ final class MarketMakers {
         double before = centre;
         centre = price * (1 - 0.3 * shape.unit() * load());
         heldByCollar = false;
-        // The side that retreats goes first, so that the other does not run into it.
+        // The side that moves away from the old centre is updated first, so that the other side does not cross it.
         (centre > before ? asks : bids).quote(now, commands);
         (centre > before ? bids : asks).quote(now, commands);
     }
@@ -288,7 +288,7 @@ final class MarketMakers {
             return courage * Math.clamp(1 - side * inventories[maker] / inventoryLimit, 0.25, 1);
         }
 
-        /** After a jump, the collar lets the quotes move only in steps. Each new quote widens it. */
+        /** After a jump, the collar lets the quotes move only in steps, because it follows the best resting quote. */
         private long firstLevel() {
             long wanted = level(centre * (1 - side * halfSpread));
             if (side * (wanted * spacing - venue.collar(side, venue.lastPrice)) <= 0) {

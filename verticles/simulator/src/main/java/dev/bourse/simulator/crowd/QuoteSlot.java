@@ -7,8 +7,9 @@ import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /**
- * One order of a market maker, or the place for one. It counts a change as done when it is sent. Only a new order waits
- * for its answer, which has its id. If none comes, it is sent again after a pause that doubles.
+ * One order of a market maker, or the place for one. A change counts as done as soon as it is sent. Only a new order
+ * waits for its answer, which carries the order id. Without an answer, the order is sent again after a pause that
+ * doubles.
  */
 final class QuoteSlot {
     private static final long NO_ORDER = -1;

@@ -165,7 +165,7 @@ final class StockCrowd extends ActorQueue.Actor {
         }
     }
 
-    /** Makes large traders take one side until a time, and market makers careful. */
+    /** Forces large traders to trade on one side until a time, during which market makers are more cautious. */
     void force(int side, long until) {
         forcedSide = side;
         forcedUntil = until;

@@ -26,7 +26,7 @@ final class Takers {
     private static final int MAX_PARTS = 300;
     /** How far the first part of a large order moves the belief, in steps per square root of the number of parts. */
     private static final double FIRST_PART = 0.5;
-    /** Informed traders all take one side if the value is this many typical steps away. */
+    /** All informed traders take the same side once value and belief are this many typical steps apart. */
     private static final double CONVINCING_STEPS = 12;
 
     private static final double HERDING = 0.6;
@@ -126,8 +126,9 @@ final class Takers {
     }
 
     /**
-     * The value's own step has the usual size of a surprise, and not that of this one. So it hardly depends on what
-     * outsiders do, and two runs with the same seed can be compared.
+     * Moves the belief by an order's surprise, and the hidden value by a random step. That step is scaled by the
+     * average surprise instead of this order's, so it hardly depends on outsiders, and two runs with the same seed can
+     * be compared.
      */
     private void tell(double surprise, long lots) {
         double weight = step * Math.sqrt(lots / (MEAN_SIZE * stock.orderSize()));

@@ -3,7 +3,9 @@ package dev.bourse.simulator.replay;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/** Remembers when an own order has last joined each queue, so that recorded orders keep their place ahead of it. */
+/**
+ * Remembers when one of the user's orders last joined each queue, so that recorded orders keep their place ahead of it.
+ */
 final class OwnQueues {
     private static final int MAX_QUEUES = 1 << 16;
 

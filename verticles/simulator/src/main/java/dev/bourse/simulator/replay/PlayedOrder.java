@@ -33,7 +33,7 @@ final class PlayedOrder {
 
         long filled;
 
-        /** How many own orders had joined any queue when this one did. */
+        /** How many of the user's orders had joined any queue before this part did. */
         long joinsBefore;
 
         Part(PlayedOrder order, long clientId, int account) {

@@ -40,7 +40,8 @@ import org.jspecify.annotations.Nullable;
  * called <em>own</em> orders.
  *
  * <p>After each event, every recorded order is brought to its recorded size, less what own orders have taken of it. So
- * no liquidity is taken twice, and the book returns to the recorded one as the recording removes what was touched.
+ * no liquidity is taken twice, and the book returns to the recorded one as the recording removes the orders that own
+ * orders have traded with.
  *
  * <p>The flow waits for the outputs of each taker before it goes on, so late outputs change no result. It names its
  * orders by client order ids, and needs to wait for nothing else.
@@ -143,7 +144,7 @@ public final class ReplayFlow extends OrderFlow {
         accountSet = Set.copyOf(accounts);
         joined = start.time();
         now = joined;
-        // An earlier flow in the same market has used lower numbers.
+        // Client order ids start at the joining time, so that they are above those of any earlier flow in this market.
         clientId = Math.max(0, joined);
     }
 

@@ -16,7 +16,7 @@ interface FlowMarket {
      * @param output the number of the last output before that moment
      * @param grids the allowed prices by the number of the instrument
      * @param divisors the tick divisors of the instruments whose ticks have become finer
-     * @param adjusted the symbols whose prices no longer count as they did at the listing
+     * @param adjusted the symbols whose prices have been adjusted since the listing
      * @param resting the orders of others that are in the books
      */
     record Entry(

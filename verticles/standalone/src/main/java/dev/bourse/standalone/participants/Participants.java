@@ -17,7 +17,9 @@ interface Participants {
     /** How many accounts each flow needs. */
     int accounts();
 
-    /** Returns a new flow that has joined the market, or none if an adjustment has made their prices wrong. */
+    /**
+     * Returns a new flow that has joined the market, or none if an adjustment has invalidated the participants' prices.
+     */
     Optional<OrderFlow> join(FlowMarket.Entry entry);
 
     /**

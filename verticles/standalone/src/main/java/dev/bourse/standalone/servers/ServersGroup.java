@@ -30,7 +30,7 @@ public final class ServersGroup implements Group {
             EmbeddedRedis own = EmbeddedRedis.at(redisFolder(settings), FreePorts.tcp());
             own.start().keepRunning();
             provide(settings, "redis.url", own.url());
-            // Only this user has the password, so no other user can store a program.
+            // Only this user has the Redis password, so no other user can store a Python engine there.
             settings.provide(PythonOptions.ALLOWED, "true");
         }
         if (EmbeddedPostgres.KEYS.stream().allMatch(key -> settings.secret(key).isEmpty())) {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class SimulatedService {
     /** A longer delay is left to the gateway's retries, so that its request does not time out. */
     private static final long MAX_WAIT_MILLIS = 10_000;
-    /** The request was cancelled or answered, or it has to wait and comes again. There is nothing to do. */
+    /** Statuses that need no action: the request is already cancelled or answered, or will be sent again later. */
     private static final Set<Integer> SETTLED = Set.of(404, 409, 422);
 
     private static final int RANDOM_BYTES = 32;

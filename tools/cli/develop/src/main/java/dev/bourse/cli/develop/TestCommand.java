@@ -97,7 +97,7 @@ final class TestCommand implements Callable<Integer> {
         }
     }
 
-    /** Only a whole tier deletes the earlier logs, so that they are still there while one failure is repeated. */
+    /** Only a run of a whole tier deletes earlier logs, so that they remain while a single failed test is repeated. */
     private TestReport newReport(Path logs) throws IOException {
         try (Stream<Path> earlier = Files.list(logs)) {
             for (Path log : names.isEmpty() ? earlier.toList() : List.<Path>of()) {
@@ -163,7 +163,7 @@ final class TestCommand implements Callable<Integer> {
         return output.end(tree.run(job.folder(), job.command(), output, DEADLINE));
     }
 
-    /** Without the servers, nothing can be tested. The tests that need one of the others skip themselves. */
+    /** PostgreSQL and Redis are required. A test that needs any other program is skipped if that is missing. */
     private static void providePrograms(Workspace tree) {
         Installer installer = Installer.ofThisUser(Develop::tell);
         installer.provide(Programs.POSTGRES);

@@ -13,13 +13,16 @@ import java.util.Locale;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** A value over time as an SVG chart. Memory is bounded: it keeps only the extremes of each period, which grows. */
+/**
+ * A value over time as an SVG chart. Memory is bounded: it keeps only the extremes of each period, and periods get
+ * longer as points are added.
+ */
 final class TimeChart {
     private static final int WIDTH = 1_000;
     private static final int LEFT = 84;
     private static final int MARGIN = 24;
     private static final int MAX_POINTS = 8 * WIDTH;
-    /** More markers would hide the line, so then there are none. */
+    /** More markers would hide the line, so a chart with more shows none. */
     private static final int MAX_MARKERS = 300;
 
     private static final int TIME_LABELS = 5;
