@@ -140,7 +140,10 @@ final class BinanceWireFormat implements WireFormat {
         return list > 0 ? String.valueOf(2 * list) : firstLeg(text(fields, "orderId", "cancelOrderId"));
     }
 
-    /** A list is one order in the core. Its first leg has twice the id of the list, and its stop leg the next one. */
+    /**
+     * A list is one order in the core. The id of its first leg is twice the list's id, and that of its stop leg is one
+     * higher.
+     */
     private static String firstLeg(String orderId) {
         return number(orderId) % 2 == 0 ? orderId : String.valueOf(number(orderId) - 1);
     }

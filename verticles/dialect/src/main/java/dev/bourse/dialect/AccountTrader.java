@@ -214,7 +214,7 @@ public final class AccountTrader {
 
         @Override
         public boolean hasRoom() {
-            // A revoked key gets nothing more, even before the dialect ends its subscription.
+            // A revoked key gets no more events, even before the dialect ends its subscription.
             return listener.isOpen() && caller.isLive();
         }
 

@@ -23,7 +23,7 @@ public record OrderLimits(ListedInstrument instrument) {
         return instrument.quote().step().times(limit(instrument.rules().maxOrderValue(), Money.MAX));
     }
 
-    /** A rule of 0 is no limit, and one of -1 allows nothing. */
+    /** A rule of 0 means no limit, and -1 allows nothing. */
     private static long limit(long rule, long highest) {
         return rule == 0 ? highest : Math.max(0, rule);
     }

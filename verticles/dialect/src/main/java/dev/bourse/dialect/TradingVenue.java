@@ -26,9 +26,9 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 
 /**
- * The exchange as a dialect sees it. What is public is read here, and what belongs to an account through a
- * {@link Caller} and its {@link AccountTrader}, which check the rights. Failures are problems of Bourse's own API,
- * which the dialect translates. Use it on the gateway's context, where the dialect's routes run.
+ * The exchange as a dialect sees it. Public data is read here. The data of an account is read through a {@link Caller}
+ * and its {@link AccountTrader}, which check the rights. Failures are problems of Bourse's own API, which the dialect
+ * translates. Use it on the gateway's context, where the dialect's routes run.
  */
 public final class TradingVenue {
     private static final long SECOND_MILLIS = 1_000;
@@ -103,7 +103,7 @@ public final class TradingVenue {
     }
 
     /**
-     * Reads books, trades and candles, once they show all that the gateway has answered.
+     * Reads books, trades and candles, once they reflect every request that the gateway has answered.
      *
      * @param query gets the market and its time in microseconds, on the market's thread
      */

@@ -134,7 +134,7 @@ final class MarketService implements FixService {
                 }));
     }
 
-    /** A client must not take silence for a quiet market. The next request starts a new model. */
+    /** A client must not mistake missing updates for a quiet market. The next request starts a new model. */
     private void fail() {
         running = false;
         List.copyOf(recipients.keySet()).forEach(client -> client.logOut("Market data is interrupted. Log on again"));

@@ -116,7 +116,7 @@ final class DurableGateway {
         return MarketUpdate.apply(gateway.context(), server.calls(), database.market(), definition);
     }
 
-    /** What an operator has to look at after a restore, or an empty text. Thread-safe. */
+    /** A summary for the operator to review after a restore, or an empty text. Thread-safe. */
     String restored() {
         return usersStore.summary();
     }

@@ -97,7 +97,7 @@ public final class EmbeddedGateway {
     /**
      * Completes when the gateway listens, and has all outputs so far.
      *
-     * @param initial stays as it is, because the gateway works on a copy
+     * @param initial is not modified, because the gateway works on a copy
      * @param wall the time of clients
      */
     public static Future<EmbeddedGateway> deploy(

@@ -138,7 +138,10 @@ public record GatewayOptions(
                         settings, "gateway", settings.path("gateway.snapshot-folder", folder.resolve("snapshots"))));
     }
 
-    /** The certificate for a listener. Only loopback needs none, or {@code gateway.plain} behind a proxy with TLS. */
+    /**
+     * The certificate for a listener. It is required, except on loopback or with {@code gateway.plain} behind a TLS
+     * proxy.
+     */
     public static Optional<Tls> requireTls(Settings settings, String hostKey, String host) {
         boolean local = LOOPBACK.contains(host);
         Optional<Path> certificate = settings.readableFile("gateway.tls-certificate");

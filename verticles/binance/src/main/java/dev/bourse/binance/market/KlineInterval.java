@@ -50,7 +50,7 @@ record KlineInterval(String word, ZoneOffset zone) {
         return Long.parseLong(word.substring(0, word.length() - 1)) * unit.seconds() * SECOND;
     }
 
-    /** The longest stored candles of which these klines consist. */
+    /** The longest stored candle period from which these klines can be built. */
     Period parts() {
         return Stream.of(Period.DAY, Period.HOUR, Period.FIVE_MINUTES, Period.MINUTE)
                 .filter(period -> zone.getTotalSeconds() % period.seconds() == 0

@@ -3,10 +3,11 @@ package dev.bourse.binance.market;
 import dev.bourse.binance.protocol.BinanceError;
 
 /**
- * How much of a book everybody may read. Binance's clients show no key for market data, so none is entitled to more.
+ * How much of a book everybody may read. Binance's clients send no API key for market data, so all of them get the same
+ * depth.
  */
 public enum PublishedDepth {
-    /** What Bourse's own API shows without an entitlement. */
+    /** The depth that Bourse's own API shows without an entitlement. */
     BEST_LEVELS(5),
     WHOLE_BOOK(5_000);
 

@@ -113,7 +113,7 @@ public enum BinanceOperation {
         return kind == Kind.ORDER || this == TEST || this == CANCEL_ALL;
     }
 
-    /** What a request adds to the count of orders. */
+    /** How many orders a request counts as for the order rate limit. */
     public int orders() {
         return this == PLACE_OCO || this == PLACE_OLD_OCO ? 2 : kind == Kind.ORDER ? 1 : 0;
     }

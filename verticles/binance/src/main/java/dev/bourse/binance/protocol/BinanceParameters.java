@@ -51,7 +51,7 @@ public final class BinanceParameters {
                 switch (value) {
                     case null -> "";
                     case String text -> text;
-                    // A huge exponent is short to send and long to write out.
+                    // Limits the scale, because a few bytes with a huge exponent would expand to a huge string.
                     case BigDecimal number when number.scale() >= 0 && number.scale() <= 20 -> number.toPlainString();
                     default -> Json.encode(value);
                 }));

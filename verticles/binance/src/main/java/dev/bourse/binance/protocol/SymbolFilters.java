@@ -13,8 +13,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The rules of an instrument as Binance's filters. The core has the last word. What needs no book is also checked here,
- * because a test order must fail on it, and a replace must fail before it cancels.
+ * The rules of an instrument as Binance's filters. The core makes the final decision. Rules that need no book are also
+ * checked here, because a test order must fail if it breaks them, and a replace must fail before it cancels.
  */
 public record SymbolFilters(ListedInstrument instrument) {
     private static final long MAX_TICKS = 1_000_000_000_000_000L;

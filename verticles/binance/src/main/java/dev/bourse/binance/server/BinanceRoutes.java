@@ -76,7 +76,7 @@ public final class BinanceRoutes {
         return router;
     }
 
-    /** Looks after the WebSockets. Call it each second. */
+    /** Runs the periodic checks of all WebSockets. Call it each second. */
     public void check() {
         sockets.check();
     }

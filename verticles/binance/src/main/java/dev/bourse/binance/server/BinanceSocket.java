@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A client of the market streams or of the WebSocket API. */
 abstract class BinanceSocket {
-    /** Clients take a connection without Binance's pings for dead. */
+    /** Clients treat a connection as dead unless it gets pings as Binance sends them. */
     private static final int CHECKS_BETWEEN_PINGS = 20;
 
     final WebSocketConnection connection;

@@ -22,7 +22,8 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What each request of REST and of the WebSocket API passes: its signature, the gateway's rate limits and Binance's.
+ * The checks for each request of REST and of the WebSocket API: its signature, the gateway's rate limits and Binance's
+ * rate limits.
  */
 public final class RequestAdmission {
     private static final Pattern KEY = Pattern.compile("[!-~]{1,128}");
@@ -55,7 +56,7 @@ public final class RequestAdmission {
         return new Attempt(venue.anonymous(address));
     }
 
-    /** Counts a message that is no operation. */
+    /** Counts a message that is not an operation against the rate limit of its address. */
     void admitPublic(Address address) {
         venue.anonymous(address).admit(false);
     }

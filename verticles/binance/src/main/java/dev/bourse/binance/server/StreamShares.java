@@ -5,8 +5,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Counts the market streams of each party over all its connections. They need no key, and are written by the thread
- * that takes everybody's orders. Not thread-safe.
+ * Counts the market streams of each party over all its connections. They are limited because they need no API key, and
+ * the thread that writes them also handles all orders. Not thread-safe.
  */
 final class StreamShares {
     static final int MAX_STREAMS = 2_048;

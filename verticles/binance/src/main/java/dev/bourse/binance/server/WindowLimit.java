@@ -6,9 +6,11 @@ import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
 
-/** One of Binance's rate limits. It counts in fixed windows of the wall clock, which clients calculate with. */
+/**
+ * One of Binance's rate limits. It counts in fixed windows of the wall clock, because clients rely on those windows.
+ */
 public final class WindowLimit {
-    /** Further parties of a window are not counted. The gateway's own limits still apply to them. */
+    /** Parties beyond this number in one window are not counted. The gateway's own limits still apply to them. */
     private static final int MAX_PARTIES = 100_000;
 
     private final String type;

@@ -50,7 +50,7 @@ public final class BinanceIds {
         return PREFIX + orderId;
     }
 
-    /** The {@code orderId} that a client's id stands for, 0 if it is unknown. */
+    /** The {@code orderId} for a client order id, or 0 if it is unknown. */
     static long resolve(Account account, String clientId) {
         return GENERATED.matcher(clientId).matches()
                 ? Long.parseLong(clientId.substring(PREFIX.length()))

@@ -10,7 +10,7 @@ import java.util.Optional;
 
 /**
  * The ids that a client has given to the legs of its lists. A list is one order, for which the core stores one id, but
- * ccxt always sends three. This is the only thing that the API remembers. Where it is lost, legs have generated ids.
+ * ccxt always sends three. This is the only thing that the API remembers. If it is lost, the legs get generated ids.
  */
 final class LegClientIds {
     private static final int MAX_LISTS = 200;

@@ -91,7 +91,7 @@ final class LegDocuments {
         return new ExchangeTrade.Terms(fill.price(), fill.quantity(), fill.value(), fill.fee());
     }
 
-    /** @param terms those of the fill, unless an operator has corrected them */
+    /** @param terms the terms of the fill, or the corrected ones if an operator has changed them */
     static JsonObject trade(OrderLeg leg, AccountEvent.Executed fill, ExchangeTrade.Terms terms) {
         Order order = leg.order();
         JsonObject json = new JsonObject()
@@ -238,7 +238,7 @@ final class LegDocuments {
                 .put("commissionAsset", instrument.quote().symbol());
     }
 
-    /** At Binance, a negative value means that it is not known. */
+    /** The executed value, or -1 if it is unknown, as at Binance. */
     private static String value(OrderLeg leg) {
         return leg.order().isTradingKnown()
                 ? decimal(leg.order().instrument().quote(), leg.value())

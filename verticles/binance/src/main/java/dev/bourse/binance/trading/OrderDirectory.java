@@ -10,7 +10,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.SequencedMap;
 
-/** Places and finds orders by their legs, and remembers the ids that clients have given to those. */
+/** Places and finds orders by their legs, and remembers the ids that clients have given to the legs. */
 public final class OrderDirectory {
     private static final int MAX_ACCOUNTS_WITH_LEG_IDS = 2_000;
 

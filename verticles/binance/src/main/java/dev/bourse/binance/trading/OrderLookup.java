@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 /**
  * How a request names an order or a list: by the exchange's id, by the client's, or by both.
  *
- * @param fits what else the request says about the order
+ * @param fits tests an order against the request's other conditions
  */
 record OrderLookup(OptionalLong orderId, Optional<String> clientId, Predicate<Order> fits) {
     static OrderLookup ofOrder(BinanceParameters parameters, String idName, String clientIdName) {

@@ -207,7 +207,7 @@ final class OrderTranslation {
         return number;
     }
 
-    /** A list without an id takes that of a leg, so that the core recognises it if it is sent again. */
+    /** A list without an id uses the id of a leg, so that the core recognises the list if it is sent again. */
     private Translated named(String idName, String... legs) {
         List<Optional<String>> legIds = Stream.of(legs)
                 .map(leg -> BinanceIds.readNew(parameters, leg + "ClientOrderId"))

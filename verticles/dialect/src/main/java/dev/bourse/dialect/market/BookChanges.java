@@ -66,7 +66,7 @@ public final class BookChanges {
         }
     }
 
-    /** Counts the prices in ticks that are finer by a factor. */
+    /** Converts the prices to ticks that are finer by a factor. */
     void refine(int factor) {
         bids.refine(factor);
         asks.refine(factor);

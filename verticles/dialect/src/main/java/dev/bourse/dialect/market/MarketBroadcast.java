@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the market streams in rounds. The market's thread writes each event once for all its subscribers, and the
- * next round begins when they have been given it. Runs on the gateway's context.
+ * next round begins once the events have been handed to them. Runs on the gateway's context.
  */
 public final class MarketBroadcast {
     private static final Logger LOG = LoggerFactory.getLogger(MarketBroadcast.class);
@@ -41,7 +41,7 @@ public final class MarketBroadcast {
         /** Sends an event, which is JSON. */
         void send(String stream, String event);
 
-        /** Ends the connection, so that the client does not take silence for a quiet market. */
+        /** Ends the connection, so that the client does not mistake missing events for a quiet market. */
         void interrupt();
     }
 

@@ -21,9 +21,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.agrona.DirectBuffer;
 
-/** The market data of the other APIs, and what only dialects publish. One thread. */
+/** The market data that the other APIs have, plus the data that only dialects publish. Not thread-safe. */
 public final class PublicMarket implements ExchangeModel, MarketListener {
-    /** The minutes cover a ticker of 24 hours. Weeks and months are made of days. */
+    /** There are enough minute candles for a 24-hour ticker. Weeks and months are built from daily candles. */
     private static final MarketLimits LIMITS = new MarketLimits(
             Map.of(
                     Period.SECOND,

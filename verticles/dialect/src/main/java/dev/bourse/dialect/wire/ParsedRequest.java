@@ -1,10 +1,10 @@
 package dev.bourse.dialect.wire;
 
 /**
- * A request with those parts that faults need, and that do not belong into a transcript.
+ * A request, plus the details that injected faults need but a transcript must not contain.
  *
  * @param key its API key, or empty
  * @param signedMillis the client's time in it, or 0
- * @param question the same for all queries that ask the same, and empty if an earlier answer cannot be given again
+ * @param question equal for equivalent queries, and empty if an earlier answer cannot be reused
  */
 public record ParsedRequest(ClientRequest request, String key, long signedMillis, String question) {}

@@ -3,7 +3,7 @@ package dev.bourse.dialect.wire;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 
-/** The errors that faults give to a client. Each protocol writes them as its API does. */
+/** The errors that injected faults return to a client. Each protocol writes them in the format of its API. */
 public enum VenueError {
     TIMEOUT,
     TRY_AGAIN,

@@ -4,7 +4,7 @@ import dev.bourse.marketdata.market.MarketModel;
 import java.util.Optional;
 import quickfix.Message;
 
-/** The messages about one subject. A stream remembers what the client knows, and so needs no queue. */
+/** The messages about one subject. A stream remembers what it has sent to the client, so it needs no queue. */
 @FunctionalInterface
 interface MarketStream {
     /** The next message, or empty if the client is up to date. The first one has the whole state. */

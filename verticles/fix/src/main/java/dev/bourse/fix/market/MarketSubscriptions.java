@@ -74,7 +74,7 @@ public final class MarketSubscriptions {
     }
 
     /**
-     * Sends what the client does not know yet.
+     * Sends the updates that the client has not received yet.
      *
      * @return false if the connection was full before all streams had their turn
      */

@@ -57,7 +57,7 @@ public final class FixFrames {
                 .toString();
     }
 
-    /** A message of {@link #frame} again, with its old number, for a ResendRequest. */
+    /** Rebuilds a message from {@link #frame} as a possible duplicate with its original number, for a ResendRequest. */
     public String duplicate(String sent, long nowMillis) {
         FixBody body = new FixBody(field(sent, MsgType.FIELD))
                 .put(PossDupFlag.FIELD, 'Y')

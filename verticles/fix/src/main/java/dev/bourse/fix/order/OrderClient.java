@@ -33,7 +33,7 @@ public interface OrderClient {
     /** Counts reports of a mass status. */
     void chargeStatusReports(int count);
 
-    /** The number that stands for all accounts of the client: that of its firm or its own account, or 0. */
+    /** The id that covers all of the client's accounts: its firm's number, else its own account number, or 0. */
     int homeAccount();
 
     /** The account for which the client trades, or a thrown {@code Problem}. 0 names its own. */

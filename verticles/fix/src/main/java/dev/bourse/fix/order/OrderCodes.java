@@ -14,7 +14,7 @@ final class OrderCodes {
     static final int SIDE = quickfix.field.Side.FIELD;
     static final int TIME_IN_FORCE = quickfix.field.TimeInForce.FIELD;
 
-    /** The TradingSessionSubID "any auction". The dictionary of 5.0 SP2 lacks it, and has a TimeInForce instead. */
+    /** The TradingSessionSubID "any auction". FIX 5.0 SP2 lacks this value, and uses a TimeInForce instead. */
     static final String ANY_AUCTION = "8";
 
     private OrderCodes() {}

@@ -468,7 +468,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         return header.getOptionalString(PossResend.FIELD).orElse("").equals("Y");
     }
 
-    /** The time since a message that is sent again was first sent, by the client's own clock. */
+    /** For a resent message, the time since it was first sent, by the client's clock. Otherwise 0. */
     long ageMillis() throws FieldNotFound {
         return header.isSetField(OrigSendingTime.FIELD)
                 ? Math.max(

@@ -3,11 +3,11 @@ package dev.bourse.fix.order;
 import dev.bourse.market.snapshot.Since;
 
 /**
- * What never changes in an order, and is known before the exchange accepts it.
+ * The attributes of an order that never change, and are known before the exchange accepts it.
  *
- * @param firstClientId the ClOrdID of the NewOrderSingle, which is the client order id in the exchange. The exit order
- *     of a bracket has {@link #EXIT} and its order id, and so has an order from another API in the request that cancels
- *     it
+ * @param firstClientId the ClOrdID of the NewOrderSingle, which is the client order id in the exchange. It is
+ *     {@link #EXIT} plus the order id for the exit order of a bracket, and in a request that cancels an order from
+ *     another API
  */
 record OrderIdentity(
         int account,

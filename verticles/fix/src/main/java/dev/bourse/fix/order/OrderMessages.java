@@ -152,8 +152,8 @@ public final class OrderMessages {
     }
 
     /**
-     * Finds an order from another API, or one that the session no longer remembers. An ended order counts only for a
-     * duplicate, because its id may be free again.
+     * Finds an order from another API, or one that the session no longer remembers. An ended order is returned only for
+     * a duplicate-id error, because otherwise its id may be free again.
      */
     private @Nullable SessionOrder storedOrder(OrderFields fields, Problem problem) {
         try {

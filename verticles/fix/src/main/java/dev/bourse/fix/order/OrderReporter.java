@@ -107,7 +107,7 @@ public final class OrderReporter {
         begin();
     }
 
-    /** The timelines on which the outputs of a {@link #checkpoint} count. */
+    /** The timelines to which the output numbers in a {@link #checkpoint} refer. */
     public static Timelines timelinesOf(byte[] checkpoint) {
         return new EntryBytes(checkpoint).value("timelines", Timelines.NONE);
     }
@@ -315,7 +315,7 @@ public final class OrderReporter {
                         : reports.change(order, ExecType.REPLACED).put(OrigClOrdID.FIELD, original));
     }
 
-    /** As in the standard's matrix for a split, CumQty and AvgPx count in new shares too. */
+    /** As in the FIX standard's order state matrix for a split, CumQty and AvgPx are converted to new shares too. */
     void adjusted(OrderAdjustedDecoder event) {
         SessionOrder order = find(event.accountId(), event.orderId());
         if (order != null) {

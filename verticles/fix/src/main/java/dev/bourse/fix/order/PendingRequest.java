@@ -34,7 +34,7 @@ record PendingRequest(
         CANCEL,
         /** At once, or by the dead man's switch. */
         MASS_CANCEL,
-        /** Only uses up its number, and gets no report. */
+        /** A placeholder that only uses up its number in the command stream, and gets no report. */
         VOID
     }
 

@@ -170,7 +170,7 @@ final class SessionOrder {
         return status == OrdStatus.NEW || status == OrdStatus.PARTIALLY_FILLED;
     }
 
-    /** What never changes. */
+    /** The attributes of the order that never change. */
     record Key(long id, OrderIdentity identity, OrderType type, TimeInForce timeInForce) {
         SessionOrder order() {
             return new SessionOrder(id, identity, type, timeInForce);

@@ -19,16 +19,19 @@ import java.util.List;
 import java.util.function.Function;
 
 /**
- * The part of a session that outlives its process: it decides what is stored, and when a message may leave.
+ * The part of a session that outlives its process: it decides what is stored, and when a message may be sent.
  *
- * <p>A message normally waits for the entry that has it. A report of the session's own order need not, if all other
- * messages before it are stored. Whoever takes the session next can {@link #recover} it, with the same MsgSeqNum, from
- * the last entry and the outputs. Runs on the gateway's context.
+ * <p>A message normally waits until its journal entry is stored. A report on the session's own order need not wait, if
+ * all other messages before it are stored. The process that takes the session over can {@link #recover} it, with the
+ * same MsgSeqNum, from the last entry and the outputs. Runs on the gateway's context.
  */
 public final class DurableSession implements SessionClaim.Member {
     /** Reports are sent ahead of the journal for at most this many outputs and messages, which bounds a recovery. */
     private static final int MAX_AHEAD = 10_000;
-    /** A restore loses messages that the client has. Engines accept a gap, but no number that is too low. */
+    /**
+     * A restore loses messages that the client has received. FIX engines accept a gap in the sequence numbers, but not
+     * a number that is too low.
+     */
     private static final int NUMBERS_OF_LOST_TIMELINE = 1_000_000;
 
     private static final int MAX_UNSTORED_BYTES = 1 << 12;
@@ -69,7 +72,7 @@ public final class DurableSession implements SessionClaim.Member {
         /** Gives a message the next number, queues it for its {@link #entryOfMessage}, and returns its text. */
         String transmit(FixBody message);
 
-        /** The messages that wait for this entry may leave. */
+        /** Called when an entry is stored, so that the messages that wait for it may be sent. */
         void onStored(SessionPosition position);
 
         /** The session has all outputs so far, and can take requests. */

@@ -19,7 +19,7 @@ import quickfix.IncorrectTagValue;
 import quickfix.Message;
 import quickfix.field.MsgType;
 
-/** A session while one connection has it. Runs on the gateway's context. */
+/** A FIX session for the lifetime of one connection. Runs on the gateway's context. */
 final class FixSession implements Counterparty, SessionEngine.Listener, DurableSession.Peer {
     private static final Logger LOG = LoggerFactory.getLogger(FixSession.class);
     private static final int MAX_REQUESTS = 256;
@@ -27,7 +27,7 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
     private static final long CHECKPOINT_MILLIS = 30_000;
     private static final long LINGER_MILLIS = 30_000;
 
-    /** A client is disconnected if more than this waits for it. */
+    /** A client is disconnected if more than this many bytes are queued for it. */
     private static final int MAX_UNREAD_BYTES = 16_000_000;
 
     final DurableSession durable;
@@ -255,7 +255,7 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
         return durable.stored().session();
     }
 
-    /** The id of QuickFIX/J names the parties as Bourse sends them, so the client's are the other way round. */
+    /** QuickFIX/J's session id has Bourse as the sender, so the two CompIDs are swapped to give the client's view. */
     FixSessionReport report() {
         return new FixSessionReport(
                 id(),

@@ -30,7 +30,8 @@ import quickfix.field.TestMessageIndicator;
 import quickfix.field.Username;
 
 /**
- * The first message of a connection. It is read before the dictionaries are, which an unknown client must not cause.
+ * The first message of a connection. It is parsed without the dictionaries, because an unknown client must not make the
+ * process load them.
  *
  * @param id the session, with this side as the sender
  */

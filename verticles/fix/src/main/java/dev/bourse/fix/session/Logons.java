@@ -126,7 +126,7 @@ final class Logons {
                 .mapEmpty();
     }
 
-    /** Waits for the last output that the session has reported, unless that is a number of another timeline. */
+    /** Waits for the last output that the session has reported, unless that output belongs to another timeline. */
     private Future<Void> reach(SessionPosition position, List<byte[]> orders) {
         ExchangeService exchange = host.gateway().exchange();
         if (orders.isEmpty()

@@ -48,7 +48,10 @@ public final class SessionJournal implements MessageStore {
         return stream + "-" + last.entry() + "-" + nextSent;
     }
 
-    /** The id of a TestRequest whose answer proves that the client has all kept messages. Empty if that is known. */
+    /**
+     * The id of a TestRequest whose answer proves that the client has all kept messages. Empty if they are already
+     * confirmed.
+     */
     Optional<String> askForConfirmation() {
         awaited = nextSent;
         return lastKept >= unconfirmed ? Optional.of(String.valueOf(awaited)) : Optional.empty();

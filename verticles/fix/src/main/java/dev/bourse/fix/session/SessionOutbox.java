@@ -12,8 +12,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a session sends, in order. Messages wait for an entry of the journal, and then take one write. Later ones wait
- * while old ones are sent again. Runs on the gateway's context.
+ * The queue of a session's outgoing messages. Messages wait until their journal entry is stored, and are then written
+ * together. New messages wait while old ones are resent. Runs on the gateway's context.
  */
 final class SessionOutbox {
     /** A waiting ResendRequest counts as this many bytes. */
@@ -53,7 +53,7 @@ final class SessionOutbox {
         socket.drainHandler(drained -> drain());
     }
 
-    /** The bytes that wait. */
+    /** The number of queued bytes. */
     long bytes() {
         return bytes;
     }
@@ -85,7 +85,7 @@ final class SessionOutbox {
         drain();
     }
 
-    /** Sends without the journal. */
+    /** Sends the queued messages without waiting for the journal. */
     void sendAtOnce() {
         onStored(Long.MAX_VALUE);
     }

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks with the gateway, for each message, what the client of a session may do. Runs on the gateway's context. */
 final class SessionRights implements OrderClient {
-    /** Status reports are stored. They have a limit of their own, so that cancels never wait for it. */
+    /** Status reports are stored, so they are rate-limited. The limit is separate, so that it never delays cancels. */
     private static final int STATUS_REPORTS_A_SECOND = 1_000;
 
     private final GatewayParts gateway;

@@ -1,6 +1,6 @@
 /**
  * Connections and sessions of FIX, on the context of a gateway. Messages flow in through QuickFIX/J's session level.
- * Commands and answers flow out, each after the session's journal has it.
+ * Commands and answers flow out, each once it is stored in the session's journal.
  */
 @NullMarked
 package dev.bourse.fix.session;

@@ -132,7 +132,7 @@ final class LogClaim implements SessionClaim {
         return imported.future().andThen(ended -> log.removeWriter(session, this));
     }
 
-    /** Sends what is due. Returns false if the exchange cannot take all of it now. */
+    /** Sends the pending parts. Returns false if the exchange cannot take all of them now. */
     boolean flush() {
         while (!released && unconfirmed.size() < MAX_UNCONFIRMED_PARTS) {
             if (!unsent.isEmpty()) {

@@ -5,7 +5,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.function.Function;
 
-/** The journal of a session, for the process that has taken it last. Runs on the gateway's context. */
+/** The journal of a session, as held by the process that claimed it last. Runs on the gateway's context. */
 public interface SessionClaim {
     /** The session, which supplies the entries. */
     interface Member {
@@ -28,7 +28,10 @@ public interface SessionClaim {
     /** The position of the session when it was claimed. */
     SessionPosition position();
 
-    /** The last checkpoint of its orders then, and the requests after it. Empty for a new session. */
+    /**
+     * The last checkpoint of the session's orders at the time of the claim, and the later requests. Empty for a new
+     * session.
+     */
     List<byte[]> orders();
 
     /** Whether the journal is in the log of the exchange, as it is since version 3. */

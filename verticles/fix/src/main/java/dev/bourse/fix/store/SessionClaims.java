@@ -29,7 +29,7 @@ public final class SessionClaims {
     public static final int LATEST_MESSAGES = 40_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(SessionClaims.class);
-    /** Two processes that import at once take sessions from each other, so the pauses grow. */
+    /** Two processes that import at the same time take sessions from each other, so the retries back off. */
     private static final Retry UNTIL_IMPORTED =
             new Retry(Duration.ofMillis(200), Duration.ofSeconds(10), Integer.MAX_VALUE);
 
@@ -58,7 +58,10 @@ public final class SessionClaims {
         vertx = gateway.context().owner();
     }
 
-    /** Fails if version 2 is in force and the tables belong to another exchange. The import follows by itself. */
+    /**
+     * Fails if version 2 is in force and the tables belong to another exchange. The import starts automatically once
+     * version 3 is in force.
+     */
     public Future<?> start() {
         return exchange.declared()
                 .compose(declared -> gateway.stores().watch(List.of()))

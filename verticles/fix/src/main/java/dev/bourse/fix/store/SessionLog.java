@@ -150,7 +150,7 @@ public final class SessionLog {
                 .map(answer -> !answer.allOf(SessionChangedDecoder::new).isEmpty());
     }
 
-    /** Sends again what may be lost. */
+    /** Resends the writes that may have been lost. */
     public void passTime() {
         writers.values().forEach(LogClaim::passTime);
     }

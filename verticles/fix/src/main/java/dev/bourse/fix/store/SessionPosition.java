@@ -11,7 +11,7 @@ package dev.bourse.fix.store;
  * @param checkpointEntry the last entry with the whole state of the orders, or 0
  * @param reportedOutput the last output of the exchange that has a report
  * @param quietOutput the orders were still those of the checkpoint at this output, or 0
- * @param ahead whether the client may have reports that no entry has
+ * @param ahead whether the client may have received reports that are not stored yet
  */
 public record SessionPosition(
         int session,

@@ -186,7 +186,8 @@ public final class SessionTables implements CheckedStore {
     }
 
     /**
-     * Stores entries in one transaction. The result has their sessions, except those that another process has taken.
+     * Stores entries in one transaction. Returns the ids of their sessions, except sessions that another process has
+     * claimed.
      */
     public Future<Set<Integer>> append(List<SessionEntry> entries) {
         List<SessionPosition> positions =

@@ -37,7 +37,7 @@ public record KeyLimits(
     /**
      * Returns the limits for the command of an order. Fails if the key may not trade the instrument.
      *
-     * @param credential names the key
+     * @param credential identifies the key
      * @param isNamed whether the instrument has or had a symbol
      * @param quote the asset in which the instrument is priced
      */

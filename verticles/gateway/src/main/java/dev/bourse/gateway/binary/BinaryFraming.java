@@ -76,7 +76,7 @@ public final class BinaryFraming {
         malformed.accept(fault);
     }
 
-    /** A client of version 0 lacks the later fields, and zero bytes say that they are absent. */
+    /** A client of version 0 omits the later fields. They are read as zero bytes, which mean absent. */
     private static int firstBlockLength(int template) {
         return switch (template) {
             case SubscribeDecoder.TEMPLATE_ID -> SubscribeDecoder.balancesEncodingOffset();

@@ -40,7 +40,7 @@ public final class AccountAccess {
         this.exchange = exchange;
     }
 
-    /** The number that stands for all accounts of a trader: that of the firm, or of the own account. */
+    /** The id that covers all of a trader's accounts: the firm's number, or the trader's own account number. */
     public int home(Principal principal) {
         return switch (affiliation(principal)) {
             case AccountClaim claim -> claim.account();

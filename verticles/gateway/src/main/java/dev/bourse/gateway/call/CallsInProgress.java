@@ -20,7 +20,7 @@ import java.util.function.Supplier;
  * gateway's context.
  */
 public final class CallsInProgress {
-    /** One party may fill one of this many parts of a pool. */
+    /** One party may use at most 1/PARTS of a pool. */
     private static final int PARTS = 8;
 
     private static final int MAX_OF_DATABASE = 512;

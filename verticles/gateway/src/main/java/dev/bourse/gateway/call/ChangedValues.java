@@ -13,8 +13,8 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 
 /**
- * What a call changes, for the audit log. It is read before and after the call. The answers of other calls have the
- * fields {@code before} and {@code after} already.
+ * Reads the values that a call changes, before and after the call, for the audit log. The answers of other calls have
+ * the fields {@code before} and {@code after} already.
  */
 final class ChangedValues {
     private final Users users;
@@ -25,7 +25,7 @@ final class ChangedValues {
         this.exchange = exchange;
     }
 
-    /** The present value of what a call changes, empty if there is none or the call changes nothing. */
+    /** The current value of the data that a call changes. Empty if there is none, or if the call changes nothing. */
     Optional<JsonObject> of(Call call, Request request) {
         return switch (call) {
             case CREATE_KEY, REVOKE_KEY, CHANGE_PASSWORD, CONFIRM_SECOND_FACTOR, REMOVE_SECOND_FACTOR ->

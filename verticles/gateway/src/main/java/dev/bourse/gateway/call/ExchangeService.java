@@ -173,7 +173,10 @@ public final class ExchangeService implements Outputs.Owner {
         }
     }
 
-    /** What was checked at the start no longer holds if the exchange is restored under a running gateway. */
+    /**
+     * Sets the timelines that were checked at the start. That check no longer holds if the exchange is restored while
+     * the gateway runs.
+     */
     public void requireTimelines(Timelines checked) {
         timelines = checked;
     }

@@ -16,9 +16,9 @@ import java.util.function.Supplier;
 
 /**
  * Limits the rate of calls per address and per caller. A caller is an API key, or a user with all sessions. Each
- * verified user has the limit of an address for itself, so that nobody else at that address can use it up. Its cancels
- * have a reserve beyond both limits, for each session and key, so that the thief of another one cannot use it up. Runs
- * on the gateway's context.
+ * verified user has a separate address limit, so that nobody else at that address can use it up. Each of the user's
+ * sessions and keys also has a reserve for cancels beyond both limits, which an attacker with a different, stolen
+ * session or key cannot use up. Runs on the gateway's context.
  */
 public final class RateLimiter {
     /** A large answer takes as long as many orders, so it counts as one more call for each block of this many bytes. */

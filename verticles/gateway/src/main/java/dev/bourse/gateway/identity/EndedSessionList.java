@@ -7,9 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * The sessions that have ended, until all of their tokens expire. Services that read access tokens get those whose
- * access tokens are still valid, as a signed text. The numbers are those of the shared changes, so the services can ask
- * any gateway. Not thread-safe.
+ * The sessions that have ended, until all of their tokens expire. Services that verify access tokens get a signed list
+ * of the ended sessions whose access tokens are still valid. Entries are numbered like the changes that all gateways
+ * share, so the services can ask any gateway. Not thread-safe.
  */
 final class EndedSessionList {
     /** The number of a session that ended here, while the change is not stored yet. */

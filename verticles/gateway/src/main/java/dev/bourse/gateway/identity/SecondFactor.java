@@ -9,11 +9,11 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The second factor of a user, as it is stored. Nothing in it gives a code without the gateways' secret.
+ * The second factor of a user, as it is stored. No code can be derived from it without the gateways' secret.
  *
  * @param secret the secret of the authenticator app, encrypted
  * @param recoveryCodes keyed hashes of the recovery codes
- * @param spent those of the hashes whose codes were used
+ * @param spent the hashes of the recovery codes that were used
  * @param lastStep the newest step whose code was used. Its code and those of earlier steps are refused
  * @param guesses the wrong codes of each session, key and kind of sign-in
  * @param repeatable keyed hashes of requests that may come again with their code, and until when in milliseconds
@@ -25,7 +25,7 @@ public record SecondFactor(
         long lastStep,
         Map<String, Guesses> guesses,
         Map<String, Long> repeatable) {
-    /** More than a user can have sessions and keys, so that no guesser is forgotten. */
+    /** Higher than a user's maximum number of sessions and keys, so that no source of wrong codes is forgotten. */
     private static final int MAX_GUESSERS = 50;
 
     /**
@@ -89,7 +89,7 @@ public record SecondFactor(
         return new SecondFactor(secret, recoveryCodes, spent, lastStep, Map.of(), repeatable);
     }
 
-    /** Each entry needed a code, which bounds the number of unexpired entries. */
+    /** Adding an entry requires a valid code, which bounds the number of unexpired entries. */
     SecondFactor withRepeatable(String hash, long untilMillis, long nowMillis) {
         Map<String, Long> current = new HashMap<>(repeatable);
         current.values().removeIf(until -> until <= nowMillis);

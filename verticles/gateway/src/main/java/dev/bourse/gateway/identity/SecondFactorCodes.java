@@ -25,8 +25,9 @@ import java.util.stream.Stream;
  * The rules of second factors: how one is made, and whether a code belongs to it. A code is six digits of an
  * authenticator app, or a recovery code. Each works once. The caller gives the time, and stores the results.
  *
- * <p>Six digits can be guessed, so wrong ones slow down their source: the session, the key or the kind of sign-in. A
- * thief with one of these therefore does not stop the owner. A recovery code has 80 bits, and never has to wait.
+ * <p>Six digits can be guessed, so wrong ones slow down their source: the session, the key or the kind of sign-in. An
+ * attacker who has stolen a session or a key therefore cannot lock the owner out. A recovery code has 80 bits, so it is
+ * never throttled.
  */
 public final class SecondFactorCodes {
     /** The header in which a request has its code. */
@@ -116,7 +117,7 @@ public final class SecondFactorCodes {
                 .toList();
     }
 
-    /** What is stored of recovery codes. */
+    /** The hashes that are stored in place of the recovery codes. */
     public List<String> hashes(String user, List<String> recoveryCodes) {
         return recoveryCodes.stream().map(code -> hash(user, plain(code))).toList();
     }
@@ -124,7 +125,7 @@ public final class SecondFactorCodes {
     /**
      * Checks a code.
      *
-     * @throws Problem if the attempt is no guess of six digits and is refused, or if its source has to wait
+     * @throws Problem if the code is refused and is not a six-digit guess, or if its source is throttled
      */
     public Verdict check(String user, SecondFactor factor, Attempt attempt, long nowMillis) {
         String code = plain(attempt.code());

@@ -2,7 +2,7 @@ package dev.bourse.gateway.identity;
 
 /**
  * The signatures of requests that other gateways have accepted, or earlier runs of this one. So a request cannot be
- * replayed elsewhere. Two numbers of each signature are enough, because nobody can choose a signature.
+ * replayed elsewhere. Two longs of each signature are enough, because nobody can choose a signature.
  */
 public interface SeenSignatures {
     /** For a single gateway. */

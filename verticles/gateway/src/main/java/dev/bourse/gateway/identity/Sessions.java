@@ -24,8 +24,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The sessions of users. A session has a short-lived access token, and a refresh token for its next tokens. User and
  * role are those of the session, whatever a token contains. A refresh token is valid once. If it is used again, it was
- * copied, so the session ends. If there are too many sessions, the oldest one of the user with the most ends. Users
- * that are not verified come first.
+ * copied, so the session ends. If there are too many sessions, the user with the most sessions loses the oldest one.
+ * Unverified users lose theirs first.
  *
  * <p>All gateways with the same secret accept the tokens. They share the changes of sessions, and a token is accepted
  * before its session is known here. The caller gives the time. Not thread-safe.

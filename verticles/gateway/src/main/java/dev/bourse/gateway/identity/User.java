@@ -172,7 +172,7 @@ public record User(
         return affiliation.filter(FirmMembership.class::isInstance).map(FirmMembership.class::cast);
     }
 
-    /** Ends the time in which a registered user can expire. */
+    /** Marks a self-registered user as permanent, so that the user no longer expires. */
     public User permanent() {
         return next(enabled, false, credentials, affiliation);
     }

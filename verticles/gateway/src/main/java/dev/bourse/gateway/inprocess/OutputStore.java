@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 public final class OutputStore implements AutoCloseable {
 
     private static final int MAX_IN_POLL = 256;
-    /** The core does not wait longer for a reader that has stopped. */
+    /** The longest time that the core waits for a stalled reader. */
     private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final int stored;

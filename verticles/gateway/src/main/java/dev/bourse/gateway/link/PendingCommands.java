@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 
 /** Commands without an answer, by correlation id, and the state of the connection to the leader. Thread-safe. */
 final class PendingCommands implements AnswerListener {
-    /** A failover takes less time. Commands wait for a new leader, and are rejected only after this time. */
+    /** Longer than a failover takes. Commands wait for a new leader, and are rejected only after this time. */
     private static final long MAX_FAILOVER_NANOS = TimeUnit.SECONDS.toNanos(2);
 
     private final CommandLatency latency;

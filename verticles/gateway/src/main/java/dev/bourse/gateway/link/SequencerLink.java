@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 public final class SequencerLink implements Exchange, Outputs {
     private static final int QUEUE_BYTES = 1 << 22;
     /**
-     * Offered commands are not otherwise limited, so they get only this part of the queue, and their cancels the same
-     * again.
+     * Offered commands have no other limit, so they may fill only this many bytes of the queue, or twice as many if
+     * they are cancels.
      */
     private static final int OFFERED_BYTES = QUEUE_BYTES / 8;
 

@@ -230,14 +230,14 @@ public final class Account {
         return positions.getOrDefault(instrument.id(), new Position(instrument, model.version));
     }
 
-    /** The balance of an asset, for changes. */
+    /** The balance of an asset, for a caller that will change it. */
     Balance balanceOf(Asset asset) {
         Balance balance = balances.computeIfAbsent(asset.id(), added -> new Balance());
         model.balanceChanges.touch(this, asset, balance);
         return balance;
     }
 
-    /** The position in an instrument, for changes. */
+    /** The position in an instrument, for a caller that will change it. */
     Position positionOf(ListedInstrument instrument) {
         return positions.computeIfAbsent(instrument.id(), added -> new Position(instrument, model.version));
     }

@@ -21,7 +21,7 @@ public sealed interface AccountEvent extends Sequenced {
     /** The order in its current state, not in that at the time of the event. */
     Order order();
 
-    /** The divisor of the ticks in which the prices of this event count. */
+    /** The divisor of the ticks in which this event's prices are expressed. */
     default int tickDivisor() {
         return order().instrument().ticks().divisorAt(sequence());
     }

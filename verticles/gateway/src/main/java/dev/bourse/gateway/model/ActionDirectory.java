@@ -44,7 +44,10 @@ public final class ActionDirectory {
         return action;
     }
 
-    /** Whether an action after an output has made the terms of an order wrong: a split, or for a buy a dividend. */
+    /**
+     * Whether a corporate action after an output has made an order's terms outdated: a split, or for a buy also a
+     * dividend.
+     */
     public boolean outdates(long sequence, ListedInstrument instrument, boolean buy) {
         int asset = instrument.base().id();
         return splits.getOrDefault(asset, 0L) > sequence || (buy && dividends.getOrDefault(asset, 0L) > sequence);

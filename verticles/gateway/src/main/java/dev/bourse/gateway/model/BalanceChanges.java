@@ -8,8 +8,9 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds the balances that an output changes, by comparing each one that it touches with its value before. So no rule
- * can forget its event. An output changes one account, apart from the fees of the exchange. Not thread-safe.
+ * Finds the balances that an output changes, by comparing each balance that it touches with its previous value. This
+ * way, no code that changes a balance can forget to publish an event. An output changes one account, apart from the
+ * fees of the exchange. Not thread-safe.
  */
 final class BalanceChanges {
     private final List<Amounts> before = new ArrayList<>();

@@ -12,7 +12,7 @@ public record CapacityLimits(
         int holdings,
         int idsPerSecond,
         int idSeconds) {
-    /** What a model has that was loaded from a snapshot before version 3. */
+    /** The capacities of a model that was loaded from a snapshot before version 3. */
     static final CapacityLimits UNKNOWN = new CapacityLimits(0, 0, 0, 0, 0, 0, 0);
 
     static CapacityLimits of(Capacities capacities) {

@@ -6,8 +6,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds the newest order with a client order id, without an object for each. An id has a few places in an array, and
- * goes into a map if they are taken. So ids with chosen hashes cannot make a search long. Not thread-safe.
+ * Finds the newest order with a client order id, without keeping an object per order. Each id has a few candidate slots
+ * in an array, and overflows into a map if they are taken. So an attacker who chooses colliding ids cannot slow the
+ * search down. Not thread-safe.
  */
 final class ClientOrderIndex {
     private static final int PLACES = 8;

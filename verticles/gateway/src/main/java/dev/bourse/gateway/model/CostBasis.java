@@ -15,7 +15,7 @@ import java.math.BigInteger;
  * @param earlierProfit the whole profit at the start of that day
  */
 record CostBasis(long lots, BigInteger cost, BigInteger cashFlow, long day, BigInteger earlierProfit) {
-    /** The lots arrived before the first trade of the instrument, and cost its price. */
+    /** Marks lots that arrived before the instrument's first trade. Their cost is the price of that trade. */
     private static final long UNPRICED = -1;
 
     static final CostBasis EMPTY = unpriced(0);

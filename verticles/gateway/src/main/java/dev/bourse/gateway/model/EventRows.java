@@ -1,10 +1,10 @@
 package dev.bourse.gateway.model;
 
-/** Stores events as {@link FlatRows}, and makes them again for each reader. Not thread-safe. */
+/** Stores events as {@link FlatRows}, and rebuilds the objects for each reader. Not thread-safe. */
 abstract sealed class EventRows<T extends Sequenced> permits OrderEventRows, BalanceEventRows {
     static final int SEQUENCE = 0;
     static final int TIME = 1;
-    /** The account in the lower half. A subclass may use the upper one. */
+    /** The column with the account number in its lower half. A subclass may use the upper half. */
     static final int OWNER = 2;
 
     static final int DETAILS = 3;

@@ -15,8 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded history, from which a busy holder cannot push out the others. A holder is a firm, or an account without
- * one. Half of the room has the newest items of all, because a busy holder needs its recent ones. In the other half,
- * the holder with the most items loses its oldest. Each holder therefore loses its items in their order. Not
+ * one. Half of the capacity holds the newest items of all holders, because a busy holder needs its recent ones. In the
+ * other half, the holder with the most items loses its oldest. Each holder therefore loses its items oldest first. Not
  * thread-safe.
  */
 final class FairHistory<T> {
@@ -52,7 +52,7 @@ final class FairHistory<T> {
         this.holderOf = holderOf;
     }
 
-    /** Adds an item. Returns the one that had to leave, if any. */
+    /** Adds an item. Returns the item that was evicted, if any. */
     @Nullable
     T add(T item) {
         newest.add(item);

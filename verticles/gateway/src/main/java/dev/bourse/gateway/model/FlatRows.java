@@ -9,9 +9,9 @@ import org.agrona.collections.IntArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A table in a few large arrays. The collector stops the process while it copies each object that lives longer than a
- * moment, and a row is no object. Each row has columns of numbers, and columns for objects that exist anyway, such as
- * constants. Not thread-safe.
+ * A table in a few large arrays. Rows are not objects, because the garbage collector pauses the process to copy each
+ * long-lived object. Each row has columns of numbers, and columns for objects that exist anyway, such as constants. Not
+ * thread-safe.
  */
 final class FlatRows {
     private static final int PAGE = 256;
@@ -80,7 +80,10 @@ final class FlatRows {
         own(row).objects[row % PAGE * objects + column] = value;
     }
 
-    /** The numbers of a row from a column on, for an object that describes its fields to a snapshot. */
+    /**
+     * Exposes a row's numbers, from a column on, as a snapshot to which an object can save its fields or from which it
+     * can load them.
+     */
     Snapshot columns(int row, int from, boolean loading) {
         long[] page = (loading ? pages.get(row / PAGE) : own(row)).numbers;
         return new Snapshot(loading) {

@@ -163,7 +163,7 @@ public final class ListedInstrument implements OrderSteps {
         return step;
     }
 
-    /** The tick in which an output of the exchange counts. */
+    /** The tick in which the prices of an output are expressed. */
     public Step tickAt(long sequence) {
         return tick(ticks.divisorAt(sequence));
     }
@@ -215,7 +215,7 @@ public final class ListedInstrument implements OrderSteps {
         tick = decimalTick(history.divisor());
     }
 
-    /** Counts the prices of the instrument in ticks that are finer by a factor. */
+    /** Converts the instrument's prices to ticks that are finer by a factor. */
     void refine(int factor) {
         rules = rules.withBands(rules.collarBps(), rules.bandBps(), rules.referencePrice() * factor);
         prices.refine(factor);

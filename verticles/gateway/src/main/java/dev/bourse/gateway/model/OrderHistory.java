@@ -18,9 +18,9 @@ import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 
 /**
- * The orders of all accounts with their events, and the events of balances. It has all open orders, and of the rest as
- * much as the bounds allow. Only open orders are objects, so that the past adds nothing to the pauses of the collector.
- * Not thread-safe.
+ * The orders of all accounts with their events, and the events of balances. It keeps all open orders, and as much
+ * history as the bounds allow. Only open orders are objects, so that the history does not lengthen garbage collection
+ * pauses. Not thread-safe.
  */
 final class OrderHistory {
     final Long2ObjectHashMap<Order> open = new Long2ObjectHashMap<>();

@@ -11,7 +11,7 @@ import org.agrona.collections.Long2LongHashMap;
 
 /**
  * The orders that the model or an event refers to. The row of an open order has the order itself. An order that has
- * ended no longer changes, so it becomes numbers, and each reader gets a copy. Not thread-safe.
+ * ended no longer changes, so it is stored as a row of numbers, and each reader gets a copy. Not thread-safe.
  */
 final class OrderRows {
     private static final int ID_WORDS = 5;

@@ -3,7 +3,7 @@ package dev.bourse.gateway.model;
 import dev.bourse.exchange.order.OrderField;
 import org.jspecify.annotations.Nullable;
 
-/** What it takes to read an order for an instrument, in a running market or in a backtest. */
+/** The instrument data needed to parse an order, in a running market or in a backtest. */
 public interface OrderSteps {
     /** The instrument's number in the exchange. */
     int id();

@@ -138,7 +138,7 @@ public final class Position {
         count(buy, after, 1);
     }
 
-    /** Adds shares whose history the model does not know. They count at the last price. */
+    /** Adds shares whose history the model does not know. They are valued at the last price. */
     void found(long unitsBefore, long units) {
         if (average != null) {
             average = average.change(lots(units) - lots(unitsBefore), 0, instrument.prices);
@@ -184,7 +184,7 @@ public final class Position {
         dividends = dividend ? dividends.add(BigInteger.valueOf(amount)) : dividends;
     }
 
-    /** Counts the position in new shares. */
+    /** Converts the position to new shares after a split. */
     void split(long newShares, long oldShares) {
         taxLots.split(newShares, oldShares, sale -> {});
         bought = restated(bought, newShares, oldShares);

@@ -362,7 +362,7 @@ public final class ReadModel implements ExchangeModel {
         firstInstrument(asset).ifPresent(instrument -> account.found(instrument, before));
     }
 
-    /** Follows the switch to version 3. */
+    /** Converts all positions to tax lots at the switch to version 3. */
     void beginTaxLots() {
         accounts.forEachInt((id, account) -> account.positions.forEach((instrumentId, position) -> {
             ListedInstrument instrument = instrument(instrumentId).orElseThrow();

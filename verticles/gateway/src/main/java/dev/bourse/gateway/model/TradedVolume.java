@@ -14,7 +14,7 @@ public final class TradedVolume {
 
     private final long[] usual = new long[PARTS];
     private long total;
-    /** The part of the newest trade, counted since 1970. */
+    /** The quarter of an hour in which the newest trade took place, counted since 1970. */
     private long part;
 
     private long lotsOfPart;

@@ -39,7 +39,7 @@ public final class Transfers {
 
     /**
      * @param assets all assets by number
-     * @param instrumentOf finds the instrument in whose money the cost of an asset counts
+     * @param instrumentOf finds the instrument in whose quote asset the cost of an asset is expressed
      * @param closed for the transfers that have a final state
      */
     Transfers(

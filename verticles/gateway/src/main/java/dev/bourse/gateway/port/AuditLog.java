@@ -48,7 +48,9 @@ public interface AuditLog {
             entries = List.copyOf(entries);
         }
 
-        /** The first entries of those that were found. One more than the limit shows that another page follows. */
+        /**
+         * Builds a page from the first {@code limit} entries found. A further entry means that another page follows.
+         */
         public static Page first(int limit, List<AuditEntry> found) {
             return found.size() > limit
                     ? new Page(found.subList(0, limit), found.get(limit - 1).number())

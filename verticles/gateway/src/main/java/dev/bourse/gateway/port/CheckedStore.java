@@ -5,8 +5,8 @@ import dev.bourse.exchange.state.Timelines;
 import io.vertx.core.Future;
 
 /**
- * A store that knows its exchange, and that the exchange knows. Used on the gateway's context. A call fails while the
- * store does not answer.
+ * A store that records which exchange it belongs to, and whose id the exchange records in turn. Used on the gateway's
+ * context. A call fails while the store does not answer.
  */
 public interface CheckedStore {
     /**
@@ -38,8 +38,8 @@ public interface CheckedStore {
     Future<?> save(State found, Timelines timelines, long output);
 
     /**
-     * Prepares the content for an exchange with another past. It can be called again after a failure, and by several
-     * processes at once.
+     * Adapts the store's content to an exchange with a different history. It can be called again after a failure, and
+     * by several processes at once.
      *
      * @param accepted whether an operator has accepted a mismatch. Otherwise the exchange was restored
      */

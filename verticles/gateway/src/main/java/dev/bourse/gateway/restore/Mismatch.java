@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  * Two stores that do not belong together.
  *
  * @param finding what was found and what was expected
- * @param cure what makes them fit
+ * @param cure how to resolve the mismatch
  * @param code with which an operator accepts it, or empty if nobody can. It covers this one mismatch, so a setting that
  *     is left behind accepts no later one
  */
@@ -75,7 +75,7 @@ public record Mismatch(String finding, String cure, String code) {
                 "");
     }
 
-    /** The journal knows another store of this kind. */
+    /** The journal has recorded a different store of this kind. */
     static Mismatch ofOtherStore(CheckedStore store, State found, long expected) {
         String state = found.timelines().all().isEmpty() ? " is new" : " has the id " + Timelines.name(found.id());
         return new Mismatch(
@@ -85,7 +85,7 @@ public record Mismatch(String finding, String cure, String code) {
                 code(store.kind(), found.id(), expected));
     }
 
-    /** The journal has seen more of this store. */
+    /** The store is an old copy: the journal has recorded more progress than the store has. */
     static Mismatch ofOldStore(CheckedStore store, State found, long expected) {
         return new Mismatch(
                 "%s ends at %s %d, but the exchange has seen %d, so it is an old copy"

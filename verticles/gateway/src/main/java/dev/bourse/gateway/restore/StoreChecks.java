@@ -74,7 +74,7 @@ public final class StoreChecks {
         return checked;
     }
 
-    /** Tells the exchange how far the stores have got, unless that takes longer than a second. Never fails. */
+    /** Reports the stores' progress to the exchange, and gives up after a second. Never fails. */
     public Future<Void> stop() {
         stopped = true;
         return Future.join(watches.stream()
@@ -196,7 +196,7 @@ public final class StoreChecks {
             return Optional.of(Mismatch.ofOldStore(store, found, expected)).filter(old -> found.progress() < expected);
         }
 
-        /** The position is stored last, so that the next start repeats what a failure has cut off. */
+        /** The position is stored last, so that the next start repeats any step that a failure has interrupted. */
         private Future<Void> settle(State found, Optional<Mismatch> mismatch) {
             if (mismatch.isPresent()) {
                 String code = mismatch.get().code();

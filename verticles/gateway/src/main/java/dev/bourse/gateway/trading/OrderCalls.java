@@ -33,7 +33,7 @@ import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
 
-/** Places, changes and cancels orders of the caller's accounts. What an answer contains is committed. */
+/** Places, changes and cancels orders of the caller's accounts. Answers report only committed results. */
 final class OrderCalls {
     private final ExchangeService exchange;
     private final AccountAccess accounts;

@@ -81,7 +81,7 @@ public final class TradingSession {
         return stream == null ? OptionalLong.empty() : OptionalLong.of(stream.sequence());
     }
 
-    /** Has the next orders cancelled when the session ends, see {@link CancelOnDisconnect#start}. */
+    /** Arranges for later orders to be cancelled when the session ends, see {@link CancelOnDisconnect#start}. */
     public Future<?> cancelOnDisconnect(long timeoutSeconds) {
         return cancelTimer.start(events.timerOwner(principal), timeoutSeconds);
     }

@@ -36,7 +36,7 @@ public final class Accounts {
     // These two flags are in the status word, above the bits of the account number.
     private static final long REDUCE_ONLY = 1L << 61;
     private static final long WATCHED = 1L << 62;
-    // The word of the transfers packs the open deposits, the open withdrawals, the pending give-ups and the freeze.
+    // One word packs the counts of open deposits, open withdrawals and pending give-ups, and the freeze flag.
     private static final int WITHDRAWALS_SHIFT = 16;
     private static final long OPEN_TRANSFERS_MASK = 0xFFFF;
     private static final long FROZEN = 1L << 48;

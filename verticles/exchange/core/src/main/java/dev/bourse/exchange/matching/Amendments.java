@@ -216,7 +216,7 @@ final class Amendments {
         return RejectReason.NONE;
     }
 
-    /** Takes an order from its place, and enters it with new terms. Only a new stop price can trigger it. */
+    /** Removes an order from its queue, and enters it again with new terms. Only a new stop price can trigger it. */
     private void requeue(int order, int flags, long price, long left, long stopPrice) {
         state.unlink(order, flags);
         store.records[order + PRICE] = price;

@@ -6,7 +6,7 @@ import dev.bourse.market.snapshot.Snapshot;
 public final class BookImage {
     /** The trading phase. */
     public Phase phase = Phase.CONTINUOUS;
-    /** The opening or closing auction that a halt or a further auction prolongs, otherwise CONTINUOUS. */
+    /** The opening or closing auction that is being prolonged by a halt or another auction, otherwise CONTINUOUS. */
     public Phase prolonged = Phase.CONTINUOUS;
     /** Decides which of the orders at one price trade. */
     public MatchingPolicy policy = MatchingPolicy.PRICE_TIME;

@@ -33,7 +33,7 @@ final class BookState {
      */
     boolean mayHaveAuctionOrders;
 
-    /** The opening or closing auction that a halt or a further auction prolongs, otherwise CONTINUOUS. */
+    /** The opening or closing auction that is being prolonged by a halt or another auction, otherwise CONTINUOUS. */
     Phase prolonged = Phase.CONTINUOUS;
 
     Phase phase = Phase.CONTINUOUS;

@@ -39,7 +39,7 @@ public final class Budget {
         return left > 0;
     }
 
-    /** Returns how much the last call has paid. */
+    /** Returns how much of the budget the last call has spent. */
     public long spent() {
         return maxTrades - left;
     }
@@ -49,7 +49,7 @@ public final class Budget {
         blocked = isBlocked;
     }
 
-    /** Pays for work of the present call. */
+    /** Charges work of the current call to the budget. */
     public void spend(long cost) {
         left -= cost;
     }

@@ -126,7 +126,7 @@ public final class PriceGuard {
         return inside(side, side == Side.BUY ? above(around, collarBps) : below(around, collarBps));
     }
 
-    /** Returns the last price of the grid that the edge of a collar allows. */
+    /** Rounds the edge of a collar inwards to a price on the grid. */
     public long inside(Side side, long edge) {
         return side == Side.BUY ? state.grid.floor(edge) : state.grid.ceil(edge);
     }

@@ -165,7 +165,7 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
         return command;
     }
 
-    /** Returns whether this is an accepted order that its client has sent again, on any connection. */
+    /** Returns whether this order is a resend of the accepted one, on any connection. */
     public boolean repeats(NewOrder accepted) {
         return instrumentId == accepted.instrumentId
                 && OrderField.ALL.stream().allMatch(field -> get(field) == accepted.get(field) || mayDiffer(field));

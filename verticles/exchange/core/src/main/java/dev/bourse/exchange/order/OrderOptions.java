@@ -70,7 +70,7 @@ public interface OrderOptions {
         return get(OrderField.REDUCE_ONLY) != 0;
     }
 
-    /** Returns whether the order follows its position. */
+    /** Returns whether the order is an exit: a reduce-only order, or the exit order of a bracket. */
     default boolean isExit() {
         return reducesOnly() || parentId() != 0;
     }
@@ -102,7 +102,7 @@ public interface OrderOptions {
         return buy ? grid.ceil(tradedPrice + distance) : grid.floor(tradedPrice - distance);
     }
 
-    /** Returns the limit of the stop leg for another stop price, from which it keeps its distance, or 0 for none. */
+    /** Returns the stop leg's limit for another stop price, at the same distance as now, or 0 if it has no limit. */
     default long ocoLimitAt(long stopPrice) {
         return ocoLimitPrice() == 0 ? 0 : ocoLimitPrice() + (stopPrice - ocoStopPrice());
     }

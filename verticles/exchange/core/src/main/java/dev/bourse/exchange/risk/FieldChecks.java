@@ -104,7 +104,7 @@ public final class FieldChecks {
         return options.trailingBps() != 0 ? TRAILING_BPS : TRAILING_DISTANCE;
     }
 
-    /** Returns the field that stands for the bracket of an order. */
+    /** Returns the field that an error about the bracket names: the stop loss if there is one, else the take profit. */
     public static OrderField bracketField(OrderOptions options) {
         return options.stopLossPrice() != 0 ? STOP_LOSS_PRICE : TAKE_PROFIT_PRICE;
     }

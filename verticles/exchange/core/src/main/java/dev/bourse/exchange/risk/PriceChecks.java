@@ -211,7 +211,7 @@ public final class PriceChecks {
                 : VALID;
     }
 
-    /** A bracket lies around the price at which its order is expected to trade. */
+    /** The stop loss and the take profit must lie on opposite sides of the order's expected entry price. */
     private static RejectReason checkAroundEntry(
             OrderBook book, boolean buy, long price, long stopPrice, OrderOptions options, Violation violation) {
         OrderField lower = buy ? STOP_LOSS_PRICE : TAKE_PROFIT_PRICE;

@@ -10,8 +10,8 @@ import org.agrona.DirectBuffer;
 
 /**
  * Builds the answer to one command from its outputs. If they do not all fit, the answer has the first ones that fit and
- * the last two. These contain the result of the command. So that side effects cannot displace it, they only get half of
- * the room, and do not count among the last two.
+ * the last two. These contain the result of the command. Side effects get only half of the room and do not count among
+ * the last two, so that they cannot displace the result.
  *
  * <p>The fields of the answer are written directly into the array at the offsets of the generated encoder, as the core
  * does for its outputs. Not thread-safe.

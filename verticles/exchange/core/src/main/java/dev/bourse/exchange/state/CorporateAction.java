@@ -35,7 +35,7 @@ public record CorporateAction(
     public static final int MAX_SHARES = 10_000;
     /** A dividend has this many more decimals than its quote asset. */
     public static final int DIVIDEND_DECIMALS = 4;
-    /** The parts of a quote unit in which a dividend is counted. */
+    /** Dividends are counted in fractions of a quote unit. This many make up one unit. */
     public static final long DIVIDEND_SCALE = 10_000;
 
     /**

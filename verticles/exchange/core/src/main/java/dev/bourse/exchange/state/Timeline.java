@@ -27,7 +27,7 @@ public record Timeline(int number, long id, long fork) {
     /**
      * Returns what this timeline adds to a counter of ids, so that it repeats no id of a lost branch: nothing on
      * timeline 1, and one more step on each later one. A random part of up to a quarter of a step separates two
-     * restores that know nothing of each other.
+     * independent restores.
      *
      * @param step 4 or more. No id is repeated as long as a restore loses fewer than three quarters of it
      */

@@ -51,10 +51,13 @@ final class AccountCalls {
     private final Payees payees;
     private final IdentityChecks checks;
 
-    /** Each application is a command in the journal, and a check for which the identity service may charge. */
+    /**
+     * Rate-limited, because each application adds a command to the journal, and the identity service may charge for its
+     * check.
+     */
     private final TokenBuckets<String> applications = new TokenBuckets<>(1.0 / 3_600, 10, 100_000);
 
-    /** What a user hands in for the verification. */
+    /** The data that a user submits for verification. */
     private record Application(String legalName, List<KycDocument> documents) {}
 
     private enum DocumentType {

@@ -25,7 +25,7 @@ final class DocumentCalls {
     private static final int MAX_ACCOUNT = (1 << 22) - 1;
     private static final int SHA256_LENGTH = 64;
 
-    /** The unverified users of one address may fill one of this many parts of the storage for their files. */
+    /** The unverified users of one address may use at most 1/PARTS of the storage for unverified users' files. */
     private static final int PARTS = 100;
 
     private final Vertx vertx;

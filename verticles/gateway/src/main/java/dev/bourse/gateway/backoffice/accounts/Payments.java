@@ -26,7 +26,7 @@ import java.util.Set;
 
 /**
  * The approved transfers as requests to the bank, and the bank's answers. The bank claims a payment before it pays. The
- * exchange puts the claim and a cancellation into one order, so only one of them succeeds.
+ * exchange applies a claim and a cancellation one after the other, so only one of them succeeds.
  */
 final class Payments implements OpenRequests {
     private static final List<TransferState> ANSWERS =

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<Webhook> webhook, Minute minute) {
     static final AlertBook EMPTY = new AlertBook(List.of(), List.of(), 0, Optional.empty(), new Minute(0, 0));
 
-    /** An alert that repeats ignores the signals of this time after each firing. */
+    /** A repeating alert ignores signals for this long after each firing. */
     static final long QUIET_MICROS = 60_000_000;
     /** If a gateway dies during an attempt, the next one follows after this time. */
     static final long LEASE_MILLIS = 30_000;

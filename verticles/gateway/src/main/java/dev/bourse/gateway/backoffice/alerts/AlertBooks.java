@@ -55,7 +55,7 @@ final class AlertBooks {
         return versions.getOrDefault(user, 0L);
     }
 
-    /** The users of one kind who have alerts. */
+    /** The verified or the unverified users who have waiting alerts. */
     List<String> watched(boolean verified) {
         return waiting.keySet().stream()
                 .filter(user -> users.isVerified(user) == verified)

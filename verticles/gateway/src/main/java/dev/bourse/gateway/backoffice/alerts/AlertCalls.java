@@ -125,7 +125,7 @@ final class AlertCalls {
         };
     }
 
-    /** Refuses an alert that could never fire. */
+    /** Returns the instrument's current state, and refuses an alert that could never fire. */
     private Future<JsonObject> present(Fields body) {
         String symbol = body.text("symbol", Instrument.LONGEST_SYMBOL);
         if (gateway.exchange()
@@ -214,7 +214,7 @@ final class AlertCalls {
         return books.change(user, rule).compose(changed -> all(user));
     }
 
-    /** Returns the user. */
+    /** Applies the rate limit for changes, and returns the user's name. */
     private String admit(Request request) {
         String user = request.principal().user();
         (gateway.users().isVerified(user) ? verifiedChanges : otherChanges)

@@ -115,7 +115,7 @@ final class AlertJson {
         return json.encode();
     }
 
-    /** A webhook that an earlier secret of the gateways has encrypted is lost. */
+    /** Drops a webhook that was encrypted with an earlier secret of the gateways, since it cannot be decrypted. */
     AlertBook read(String content) {
         JsonObject json = new JsonObject(content);
         Optional<Webhook> webhook =

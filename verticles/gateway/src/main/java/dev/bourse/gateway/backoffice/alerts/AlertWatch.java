@@ -186,7 +186,7 @@ final class AlertWatch {
                 .toList();
     }
 
-    /** The splits up to a time that the price of an alert does not include, oldest first. */
+    /** The splits up to a time for which an alert's price has not been adjusted yet, oldest first. */
     private List<Split> lacking(Alert alert, List<CorporateAction> splits, long untilMillis) {
         if (splits.isEmpty() || !(alert.condition() instanceof Alert.OnPrice)) {
             return List.of();

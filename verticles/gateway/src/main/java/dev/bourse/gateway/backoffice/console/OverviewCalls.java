@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What waits for an operator, and which accounts are stopped. The overview has counts and sums but names nobody, so a
- * console can repeat it without entries in the audit log.
+ * Shows the items that wait for an operator, and the restricted accounts. The overview has counts and sums but names
+ * nobody, so a console can repeat it without entries in the audit log.
  */
 final class OverviewCalls {
     private static final int MAX_PROPOSALS = 1_000;

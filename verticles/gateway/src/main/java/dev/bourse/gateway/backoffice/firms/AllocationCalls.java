@@ -124,7 +124,7 @@ final class AllocationCalls {
         CommandOutcome outcome = CommandOutcome.of(answer, 0);
         RejectReason reason = outcome.rejection().orElse(null);
         if (reason != null && reason != RejectReason.ALLOCATION_REPEATED) {
-            // The block account gives shares for a buy and money for a sale, and the receiver gives the other.
+            // For a buy, the block account delivers shares and the receiver pays money. For a sale, it is the reverse.
             int lacking = buy == (reason == RejectReason.INSUFFICIENT_SHARES) ? block : receiver;
             throw switch (reason) {
                 case INVALID_RECEIVER ->

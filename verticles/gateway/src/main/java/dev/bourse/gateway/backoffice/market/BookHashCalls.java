@@ -17,12 +17,12 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * Makes the core hash a book, for clients that check their copy. Anybody may ask, and each hash is a command in the
- * journal. So callers share one hash of a book for a second, and all books together have a limit, of which each
- * {@link Party} gets a part. Visitors and unverified users have a smaller one of their own.
+ * journal. So a book's hash is cached for a second, and one rate limit covers all books, with a share for each
+ * {@link Party}. Visitors and unverified users have a separate, smaller limit.
  */
 final class BookHashCalls {
     private static final int HASHES_PER_SECOND = 10;
-    /** One party may use one of this many parts of the limit for all books. */
+    /** One party may use at most 1/PARTS of the limit for all books. */
     private static final int PARTS = 4;
 
     private static final int MAX_REMEMBERED = 10_000;

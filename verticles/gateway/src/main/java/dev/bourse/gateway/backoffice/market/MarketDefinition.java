@@ -40,12 +40,15 @@ public final class MarketDefinition {
         this.commands = List.copyOf(commands);
     }
 
-    /** The commands that list all of it on a core without assets. */
+    /** The commands that create all these assets and instruments on a core that has none. */
     public List<byte[]> commands() {
         return commands;
     }
 
-    /** Reads the file of the setting {@code market}. Empty without one, or with faults, which the settings get. */
+    /**
+     * Reads the file that the setting {@code market} names. Empty if there is no file, or if it has faults, which are
+     * added to the settings.
+     */
     public static Optional<MarketDefinition> from(Settings settings) {
         return MarketFile.from(settings)
                 .flatMap(file -> MarketTrial.of(file, fault -> settings.fault(MarketOptions.FILE, fault)));

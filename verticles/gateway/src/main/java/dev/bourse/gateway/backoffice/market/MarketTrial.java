@@ -37,9 +37,9 @@ import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tries a market file on a new core in memory, before the real one sees any of it. Each value passes the contract, the
- * readers of the API and the core, so the file has no rules of its own. A field with a fault is left out and the trial
- * goes on, to find all faults at once.
+ * Tries a market file on a new core in memory, before the real one sees any of it. Each value is checked by the
+ * contract, the API's request readers and the core, so the file needs no validation of its own. A field with a fault is
+ * left out and the trial goes on, to find all faults at once.
  */
 final class MarketTrial {
     private static final Pattern NUMBER = Pattern.compile("-?\\d{1,20}(\\.\\d{1,20})?");

@@ -30,8 +30,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
- * What no operator of a real market may do alone: book more than an asset's approval limit in 24 hours, amend a trade,
- * give rights, and whatever would get around these rules. Runs on the gateway's context.
+ * Guards the actions that no operator of a real market may take alone: booking more than an asset's approval limit in
+ * 24 hours, amending a trade, granting rights, and anything that would get around these rules. Runs on the gateway's
+ * context.
  */
 final class SecondOperator {
     private static final int MAX_NAME_LENGTH = 64;

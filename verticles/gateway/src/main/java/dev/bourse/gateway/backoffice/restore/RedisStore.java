@@ -73,7 +73,7 @@ public final class RedisStore implements CheckedStore {
     }
 
     private static String text(long id, Timelines timelines, long output) {
-        // Each release reads this form, so it keeps its version until it changes.
+        // Every release can read this format, so its version stays the oldest one until the format changes.
         return JsonObject.of("version", DataVersion.OLDEST, "id", id, "timelines", timelines.text(), "output", output)
                 .encode();
     }

@@ -34,10 +34,10 @@ import org.slf4j.LoggerFactory;
 /**
  * The database of the users, and the work that makes it agree with a journal from another moment.
  *
- * <p>A database that is newer has users whose accounts are lost. They get them back, empty and with the same numbers.
- * An older one lacks the users of some accounts, which wait for an operator. Neither may give a number twice, or go on
- * with work that the journal has done or lost. The audit log gets what was done, and what an operator must look at.
- * Runs on the gateway's context.
+ * <p>If the database is newer, some users have lost their accounts, which are reopened empty and with the same numbers.
+ * If it is older, some accounts have no user and wait for an operator. In both cases, no number may be assigned twice,
+ * and no work may continue that the journal has already done or lost. The audit log records the repairs, and what an
+ * operator must review. Runs on the gateway's context.
  */
 public final class UsersStore implements CheckedStore {
     private static final Logger LOG = LoggerFactory.getLogger(UsersStore.class);
@@ -191,8 +191,8 @@ public final class UsersStore implements CheckedStore {
             ReadModel model = exchange.model();
             Timeline now = timelines.current();
             Timeline before = foreign ? Timeline.NONE : found.timelines().current();
-            // An accepted old copy or new database lacks numbers that were already used, although there is no new
-            // timeline.
+            // If an operator accepted an old copy or a new database, it does not know all numbers that were used, so
+            // skip a step even without a new timeline.
             int steps = accepted ? 1 : 0;
             long skippedIds = Math.max(0, now.offset(ID_STEP) - before.offset(ID_STEP)) + steps * ID_STEP;
             int highest = Math.max(model.highestAccount(), gateway.users().highestAccount());

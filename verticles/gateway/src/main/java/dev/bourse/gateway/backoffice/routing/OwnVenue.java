@@ -60,7 +60,7 @@ final class OwnVenue implements VenueConnector {
     private final SmoothedLatency roundTrip = new SmoothedLatency();
     private final Supplier<ReadModel> model;
     private final Function<byte[], Future<CommittedAnswer>> exchange;
-    /** A time at which the model was current. */
+    /** The latest time at which the model was confirmed to be up to date. */
     private final RecentFetch<Long> confirmed;
 
     /** @param exchange executes a command, and completes once the model has all outputs up to its last one */
@@ -202,7 +202,7 @@ final class OwnVenue implements VenueConnector {
         ListedInstrument instrument = order.instrument();
         Step money = instrument.quote().step();
         BigDecimal quantity = instrument.lot().times(filled(ticket, order));
-        // If the model lacks earlier executions, the order was resting, and so it traded at its price or better.
+        // If the model lacks earlier executions, the order was resting, so they are valued at its limit.
         BigDecimal value = order.isTradingKnown()
                 ? money.times(order.value())
                 : instrument.lot().times(order.filled()).multiply(order.tick().times(order.price()));

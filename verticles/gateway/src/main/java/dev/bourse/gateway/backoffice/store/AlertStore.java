@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * One document for each user, with alerts, firings and webhook. It ends with its user. Used on the gateway's context,
- * on which its futures complete.
+ * One document for each user, with alerts, firings and webhook. It is deleted with its user. Used on the gateway's
+ * context, on which its futures complete.
  */
 public interface AlertStore {
     /** @param version grows with each change of any document, from 1 */

@@ -14,7 +14,9 @@ public interface DocumentStore {
      */
     Future<Boolean> save(String user, String sha256, byte[] file);
 
-    /** The bytes that the files of some users take, without the one that a user is about to store or replace. */
+    /**
+     * The total size of some users' files in bytes, excluding the file that {@code user} is about to store or replace.
+     */
     Future<Long> bytes(List<String> users, String user, String sha256);
 
     /** A file of a user, empty if it was not sent. */

@@ -55,8 +55,8 @@ public interface ParentStore {
     Future<List<Stored>> list(int account, boolean onlyOpen, long after, int limit);
 
     /**
-     * Stores an order with its latest decision, or returns false if the order no longer has the given version. Of a
-     * decision that is stored already, only the results change.
+     * Stores an order with its latest decision, or returns false if the order no longer has the given version. If the
+     * decision is already stored, only its results are updated.
      */
     Future<Boolean> replace(Stored order, OptionalLong due, Optional<Sealed> decision);
 

@@ -155,7 +155,7 @@ final class IdentityCalls {
         return begin(checked.name());
     }
 
-    /** Adds an address to a user. Without the database, the next login from there does it. */
+    /** Records a login address of a user. If the database is down, the next login from that address records it. */
     private Future<Void> remember(String name, String address) {
         return changes.change(name, newest -> newest.withAddress(address))
                 .recover(failure ->

@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The way back for an operator who has lost password, app and recovery codes, if no other operator can help. Somebody
- * writes the operator's name to a file in the gateway's folder, which only the owner of the gateways' secret can do.
- * The gateway then removes the second factor and makes a new password. Runs on the gateway's context.
+ * Restores access for an operator who has lost the password, the authenticator app and the recovery codes, if no other
+ * operator can help. Somebody writes the operator's name to a file in the gateway's folder, which only the owner of the
+ * gateways' secret can do. The gateway then removes the second factor and makes a new password. Runs on the gateway's
+ * context.
  */
 final class OperatorRecovery {
     private static final Logger LOG = LoggerFactory.getLogger(OperatorRecovery.class);

@@ -197,7 +197,10 @@ final class PreferenceCalls {
         return store.delete(admit(request), name(request)).map(Reply.ok(named(request)));
     }
 
-    /** Returns the user. Each call reaches the database, so the limit is far below that of orders. */
+    /**
+     * Applies the rate limit, and returns the user's name. Each call reaches the database, so the limit is far below
+     * that of orders.
+     */
     private String admit(Request request) {
         String user = request.principal().user();
         rates.admit(user, clock.monotonicNanos());

@@ -8,8 +8,8 @@ import java.util.function.IntFunction;
 import java.util.function.Predicate;
 
 /**
- * The users who have registered themselves, and whose registration is now over. An identity service verifies an account
- * at the exchange, without a call of the gateway. So only the exchange knows which users must stay.
+ * The self-registered users who have now been verified or have expired. An identity service verifies an account at the
+ * exchange, without a call of the gateway. So only the exchange knows which users must stay.
  *
  * @param verified users whose account was verified
  * @param expired users who were not verified in time

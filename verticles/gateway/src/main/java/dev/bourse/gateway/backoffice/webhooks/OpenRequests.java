@@ -5,7 +5,7 @@ import io.vertx.core.json.JsonObject;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What the exchange wants from a service, according to the read model. Used on the gateway's context. */
+/** The exchange's open requests to a service, according to the read model. Used on the gateway's context. */
 public interface OpenRequests {
     /**
      * A request that the service can answer now.

@@ -23,12 +23,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends the open requests of one service as signed webhooks. There is no queue that a crash could lose: what is open
- * comes from the exchange's outputs, and the database only says when a request is due and keeps two gateways from
- * sending it together.
+ * Sends the open requests of one service as signed webhooks. There is no queue that a crash could lose: the open
+ * requests come from the exchange's outputs, and the database only says when a request is due and keeps two gateways
+ * from sending it together.
  *
- * <p>The requests are visited in rounds, and an account has one webhook in each, so that its many requests do not delay
- * those of others. Runs on the gateway's context.
+ * <p>The requests are visited in rounds, with one webhook per account in each round, so that its many requests do not
+ * delay those of others. Runs on the gateway's context.
  */
 public final class Webhooks {
     private static final Logger LOG = LoggerFactory.getLogger(Webhooks.class);
@@ -53,7 +53,7 @@ public final class Webhooks {
     private final Counter failed;
     private final Set<Integer> sending = new HashSet<>();
     private final Set<Integer> served = new HashSet<>();
-    /** When to ask the database about a webhook again. Those that a round has not visited are forgotten. */
+    /** When to ask the database about each webhook again. Webhooks that a round has not visited are removed. */
     private Map<String, Long> due = new HashMap<>();
 
     private Map<String, Long> dueOfLastRound = new HashMap<>();

@@ -43,7 +43,7 @@ final class AdjustedOrder {
     private boolean changed;
     private long priceBefore;
 
-    /** Takes the prices of the instrument as they are before the action. */
+    /** Reads the instrument's prices, so call it before the action changes them. */
     AdjustedOrder(OrderRecords orders, ContingentOrders contingent, CoreInstrument instrument, Adjustment adjustment) {
         this.orders = orders;
         this.contingent = contingent;
@@ -92,7 +92,7 @@ final class AdjustedOrder {
         return changed;
     }
 
-    /** Returns whether the order is in the book, and has another place there. */
+    /** Returns whether the order rests in the book, and a split or a new price changes its price level. */
     boolean hasMoved() {
         boolean rests = !image.parked && (image.type == OrderType.LIMIT || image.type == OrderType.MARKET);
         return rests && (adjustment.isSplit() || image.price != priceBefore);

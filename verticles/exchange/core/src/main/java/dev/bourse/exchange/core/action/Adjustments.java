@@ -186,8 +186,8 @@ public final class Adjustments {
     }
 
     /**
-     * A dividend lowers prices by whole ticks, rounded up, and not at all if it is less than a tick. In another quote
-     * asset, it is the same part of the market price.
+     * A dividend lowers prices by whole ticks, rounded up, and not at all if it is less than a tick. An instrument with
+     * another quote asset falls by the same fraction of its market price.
      */
     private static Adjustment adjustment(CoreInstrument named, Terms terms, CoreInstrument of) {
         if (terms.kind() == ActionKind.SPLIT) {
@@ -208,7 +208,10 @@ public final class Adjustments {
                 none ? 0 : floor(ticks.negate(), divisor).negate().min(MAX).longValue());
     }
 
-    /** Returns what the holders get, sorted by account. Money is rounded down, so a short account pays rounded up. */
+    /**
+     * Returns what the holders get, sorted by account. Money is rounded down, so the amount that a short account pays
+     * is rounded up.
+     */
     private List<Entitlement> entitlements(CoreInstrument named, Terms terms) {
         List<Entitlement> found = new ArrayList<>();
         for (int id = 0; id < accounts.ledger().accountEnd(); id++) {

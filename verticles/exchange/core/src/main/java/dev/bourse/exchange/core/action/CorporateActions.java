@@ -128,7 +128,7 @@ public final class CorporateActions {
         return RejectReason.NULL_VAL;
     }
 
-    /** Lets the actions of a market take effect whose ex-date is this one or earlier, by ex-date and then by id. */
+    /** Applies a market's actions whose ex-date is this date or earlier, ordered by ex-date and then by id. */
     public void beginDate(int marketId, int date) {
         if (scheduled.isEmpty()) {
             return;
@@ -190,7 +190,7 @@ public final class CorporateActions {
                 : action.instrument() == instrument.id && own.equals(terms);
     }
 
-    /** A sender that repeats its command must not split twice. */
+    /** Rejects duplicates, so that a repeated command does not apply a split twice. */
     private RejectReason checkNew(CoreInstrument instrument, Terms terms, int exDate) {
         boolean repeated = all.values().stream()
                 .anyMatch(other -> other.exDate() == exDate

@@ -267,7 +267,8 @@ public final class OrderAdmission {
     }
 
     /**
-     * Checks the holder's share of one side. Its orders on both sides count, up to the number of orders on that side.
+     * Checks the holder's share of one side. Its orders on both sides count against that share, but never more than the
+     * side's total number of orders.
      */
     private RejectReason checkRoom(CoreInstrument instrument, Side side, int holder) {
         int reserved = instrument.hasTriggers() ? instrument.triggers().reservedForExits(side) : 0;

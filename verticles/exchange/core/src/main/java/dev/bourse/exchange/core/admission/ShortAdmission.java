@@ -50,7 +50,7 @@ public final class ShortAdmission {
         this.exits = exits;
     }
 
-    /** Returns how much more collateral the last short sale needs that has passed its check. */
+    /** Returns the additional collateral needed by the last short sale that passed its check. */
     long collateral() {
         return collateral;
     }

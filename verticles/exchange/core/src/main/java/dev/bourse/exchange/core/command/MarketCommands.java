@@ -244,7 +244,7 @@ public final class MarketCommands {
         return RejectReason.NULL_VAL;
     }
 
-    /** Returns the fee that the two fields of a command give, or one that is out of range. */
+    /** Combines the two fee fields of a command into millionths. Invalid basis points give an out-of-range result. */
     private static int ppm(int bps, int extraPpm, int before) {
         if (bps == CommandWriter.KEEP_INT && extraPpm == 0) {
             return before;

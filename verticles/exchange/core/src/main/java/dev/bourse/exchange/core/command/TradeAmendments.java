@@ -75,10 +75,10 @@ public final class TradeAmendments {
         }
     }
 
-    /** What an account gains of an asset, or loses if the amount is negative. */
+    /** An account's gain in an asset, or its loss if the amount is negative. */
     private record Move(int account, int asset, long amount) {}
 
-    /** The last price and the close of the day before, each 0 if it stays. */
+    /** The last price and the previous day's close. Each is 0 if it does not change. */
     private record Prices(long last, long close) {}
 
     public TradeAmendments(

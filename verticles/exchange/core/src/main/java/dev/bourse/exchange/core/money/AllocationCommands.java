@@ -23,8 +23,8 @@ import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.risk.Exposures;
 
 /**
- * Passes the trades of block accounts on, with their share of the value and of the fees. The last lots take the rest,
- * so no unit is lost. Each method returns the reason for a rejection, or NULL_VAL. Not thread-safe.
+ * Passes the trades of block accounts on, with their share of the value and of the fees. The last lots get the rounding
+ * remainder, so no unit is lost. Each method returns the reason for a rejection, or NULL_VAL. Not thread-safe.
  *
  * <p>An allocation within a firm is booked at once. A <em>give-up</em> goes to another firm and is pending until that
  * firm answers. In the meantime, the block account holds what it has to deliver.

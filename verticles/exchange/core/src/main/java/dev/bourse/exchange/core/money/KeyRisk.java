@@ -63,7 +63,9 @@ public final class KeyRisk {
         this.orders = orders;
     }
 
-    /** Returns what a key has used, without one of its open orders. The order is -1 for none. */
+    /**
+     * Returns how much of its daily limit a key has used, excluding the order {@code without}, which is -1 for none.
+     */
     public long used(long keyId, int without) {
         passDay();
         Usage usage = byKey.get(keyId);

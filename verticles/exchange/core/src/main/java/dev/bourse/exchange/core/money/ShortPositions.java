@@ -191,7 +191,7 @@ public final class ShortPositions {
         changed(account, position, instrument, 0);
     }
 
-    /** A change by the core keeps the value of a short sale, since no check of the collateral came before it. */
+    /** An automatic change does not revalue a short sale, because the collateral was not checked for it. */
     public void replaced(CoreInstrument instrument, int order, long lots, IncomingOrder change) {
         int account = orders.account(order);
         ShortPosition position = find(account, instrument.baseAssetId);
@@ -262,8 +262,8 @@ public final class ShortPositions {
     }
 
     /**
-     * Accepts a balance that a corporate action or a cancelled trade may have taken below zero. Shares that are missing
-     * become a short position, whatever the account's limit, and money becomes a debt.
+     * Handles a balance that a corporate action or a cancelled trade may have taken below zero. Shares that are missing
+     * become a short position, whatever the account's limit, and missing money becomes a debt.
      */
     void balanceAdjusted(int account, int assetId) {
         ShortPosition position = find(account, assetId);

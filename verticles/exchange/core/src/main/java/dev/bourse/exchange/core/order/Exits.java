@@ -139,7 +139,7 @@ public final class Exits {
         }
     }
 
-    /** Returns the lots that an order can close: those that the account owes for a buy, or owns for a sell. */
+    /** Returns the lots that an order can close: the account's short position for a buy, its long one for a sell. */
     public long position(int account, CoreInstrument instrument, boolean buy) {
         long units = balances.total(balances.find(account, instrument.baseAssetId));
         return Math.max(0, buy ? Math.ceilDiv(-units, instrument.lotBaseUnits) : units / instrument.lotBaseUnits);
@@ -247,8 +247,8 @@ public final class Exits {
     }
 
     /**
-     * Does the next thing that the exits of an instrument have to do, and returns false if there is none. Each step can
-     * cause trades.
+     * Runs the next pending step for an instrument's exits, and returns false if there is none. Each step can cause
+     * trades.
      *
      * @param low the lowest price since the command began, and {@code high} the highest
      */

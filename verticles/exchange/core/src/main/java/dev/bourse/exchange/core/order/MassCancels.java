@@ -189,7 +189,7 @@ public final class MassCancels {
             return cancelled;
         }
         int order = hasOrders(account, instrumentId, sides) ? accounts.newestOrder(account) : -1;
-        // No counter has the orders of one side across all instruments, so this search stops where the previous one
+        // There is no counter for one side's orders across all instruments, so this search stops where the previous one
         // began.
         long searched = order >= 0 && instrumentId == ANY_INSTRUMENT && sides != Sides.BOTH
                 ? orders.markSearched(order, sides == Sides.BUY)

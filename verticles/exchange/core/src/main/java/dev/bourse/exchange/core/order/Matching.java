@@ -82,7 +82,7 @@ public final class Matching {
         }
     }
 
-    /** Fits the exits to the changes of positions that no trade in their own book has made, such as a withdrawal. */
+    /** Adjusts exits to position changes that did not come from a trade in their own book, such as a withdrawal. */
     public void fitExits() {
         while (exitPositions.hasChanges()) {
             CoreInstrument instrument = exitPositions.nextChanged();

@@ -103,7 +103,7 @@ public final class CircuitBreaker {
         return RejectReason.NULL_VAL;
     }
 
-    /** Follows a cancelled or corrected trade that has changed the market price. This halts nothing. */
+    /** Updates the index after a cancelled or corrected trade changed the market price. Never starts a halt. */
     public void restated(CoreInstrument instrument, long marketBefore) {
         IndexMember member = instrument.indexMember;
         long market = instrument.book.guard().market();

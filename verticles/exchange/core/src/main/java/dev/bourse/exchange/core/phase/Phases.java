@@ -132,7 +132,7 @@ public final class Phases {
         phaseTimers.set(instrument, time);
     }
 
-    /** Changes the phase, or goes on with a volatility auction if another auction would end at a far price. */
+    /** Changes the phase, or starts a volatility auction instead if the current auction needs an extension. */
     private void moveOrExtend(CoreInstrument instrument, Phase to) {
         settlement.begin(instrument);
         exits.beforePhase(instrument, to);

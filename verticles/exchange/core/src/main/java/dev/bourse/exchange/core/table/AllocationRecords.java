@@ -32,7 +32,7 @@ public final class AllocationRecords {
     private final Ledger ledger;
     private final int maxPending;
 
-    /** @param kept number of further allocations that are remembered, and maximum number of pending ones */
+    /** @param kept how many allocations are remembered beyond the required ones, and how many may be pending */
     public AllocationRecords(OutputNumbering numbering, Ledger ledger, int kept) {
         this.ledger = ledger;
         Retention retention = new Retention(numbering, ledger, Ledger.ALLOCATION_REFERENCES, Retention.MINUTE, 0);

@@ -7,7 +7,7 @@ import org.agrona.collections.Long2ObjectHashMap;
 
 /**
  * The announced deposits that no bank has claimed yet, by the time at which they expire. An announcement costs its
- * owner nothing, so without an expiry a forgotten one would keep its room for ever. Not thread-safe.
+ * owner nothing, so without an expiry a forgotten one would take up capacity forever. Not thread-safe.
  */
 public final class Announcements {
     /** Time from the request of a deposit until it expires. */
@@ -59,7 +59,9 @@ public final class Announcements {
         }
     }
 
-    /** Returns whether a slice is due. The next one is then a moment later, so that other commands come in between. */
+    /**
+     * Returns whether a slice is due. If so, delays the next slice briefly, so that other commands can run in between.
+     */
     public boolean beginSlice(long now) {
         boolean due = first() <= now;
         if (due) {

@@ -22,7 +22,7 @@ final class ClientIdIndex {
     /** Flag of a slot whose entry is not in the line of its hash. */
     private static final int AWAY = Integer.MIN_VALUE;
 
-    /** A larger table takes all reserved memory at once, because all orders wait while it is rebuilt. */
+    /** Above this many entries, the table uses all reserved memory at once, because orders wait during each rebuild. */
     private static final int CHEAP_TO_REBUILD = 8_192;
 
     private final ClientIds ids;

@@ -53,7 +53,7 @@ public final class ClientIds {
     private int oldest;
 
     private int open;
-    /** Changes whenever the number of entries has doubled, whatever memory this node has reserved. */
+    /** The hash seed. It changes whenever the number of entries doubles, regardless of this node's reserved memory. */
     private long seed;
     /** The seed with which the index was built. It is not part of the state. */
     private long indexSeed;

@@ -36,7 +36,10 @@ public final class Collateral {
         return available + amount < ExchangeCollateral.minimum(required, shortValue);
     }
 
-    /** Returns what buys may take. The margin of open short sales stays, because it pays for their exits. */
+    /**
+     * Returns the collateral that buys may use. The margin of open short sales is excluded, because it pays for their
+     * exits.
+     */
     public long forBuys() {
         return Math.max(0, amount - ShortPosition.margin(orderValue));
     }

@@ -55,7 +55,7 @@ public final class CoreInstrument {
     public final ArrayList<ShortPosition> shorts = new ArrayList<>();
     /** The balance of the exchange in the quote asset, which receives the fees. */
     public final int feeBalance;
-    /** The instrument's part of the keys of the holdings with its exposures. */
+    /** Identifies this instrument in the key of each holding that stores an exposure in it. */
     public final int holding;
 
     /** The fees of accounts without a schedule. */

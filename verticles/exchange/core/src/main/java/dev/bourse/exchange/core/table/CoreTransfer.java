@@ -19,7 +19,7 @@ public final class CoreTransfer {
     /** What deposited shares have cost, or 0. The core only passes it on. */
     public long cost;
 
-    /** Whether the amount is part of the sum of the day of the request. */
+    /** Whether the amount counts towards the daily sum of the day on which it was requested. */
     public boolean counted;
 
     public TransferState state = TransferState.REQUESTED;

@@ -76,7 +76,10 @@ public final class Identity {
         return simulated;
     }
 
-    /** Notes whether the money is play money, unless that is known. Returns the reason for a rejection, or NULL_VAL. */
+    /**
+     * Records whether the money is play money, unless that is already declared. Returns the reason for a rejection, or
+     * NULL_VAL.
+     */
     public RejectReason declare(DeclareMarketDecoder command) {
         if (command.simulatedRaw() > Flag.YES.value()) {
             return RejectReason.MALFORMED;

@@ -21,7 +21,7 @@ public final class MarketIndex {
         return members;
     }
 
-    /** Follows a trade of a member. */
+    /** Updates the index after a trade in one of its members. */
     public void traded(IndexMember member, long price) {
         sum -= member.weighted();
         member.traded(price);

@@ -303,8 +303,8 @@ public final class OrderRecords {
     }
 
     /**
-     * Notes that the caller cancels all orders of one side of an account, from its newest order on. Returns the id up
-     * to which an earlier caller has done so, or 0.
+     * Records that the caller is cancelling all of an account's orders on one side, up to its newest order. Returns the
+     * order id that the previous such call recorded, or 0.
      */
     public long markSearched(int newest, boolean buy) {
         return searched.put(2L * accountId(newest) + (buy ? 0 : 1), orderId(newest));

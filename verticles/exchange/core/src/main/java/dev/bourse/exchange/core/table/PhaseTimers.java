@@ -54,7 +54,7 @@ public final class PhaseTimers {
         return randomEnds.after(instrument, numbering.timestamp + TimeUnit.SECONDS.toMicros(seconds));
     }
 
-    /** Follows a change of the phase, and starts the timer of an auction that has no scheduled end. */
+    /** Handles a phase change, and starts the timer of an auction that has no scheduled end. */
     public void phaseChanged(CoreInstrument instrument, Phase to) {
         instrument.awaitsRandomEnd = false;
         boolean goesOn = to == Phase.VOLATILITY_AUCTION || to == Phase.HALTED;

@@ -34,7 +34,7 @@ public final class PositionExits {
     public long activeLots;
     public long bracketLots;
 
-    /** Whether the orders have yet to follow a change. Always false between two commands. */
+    /** Whether the exits still have to be adjusted to a change. Always false between two commands. */
     public boolean changed;
 
     /** The next exits of the account in the same asset, by {@link #rank}. */

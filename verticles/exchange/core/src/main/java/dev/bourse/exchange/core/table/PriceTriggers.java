@@ -27,7 +27,7 @@ public final class PriceTriggers {
     /** By side: positions that wait for a trade beyond the limit of a suspended exit. */
     public final List<DueQueue<PositionExits.Watch>> suspendedLimits = List.of(new DueQueue<>(), new DueQueue<>());
 
-    /** The exits that have yet to follow a change. Always empty between two commands. */
+    /** The exits that still have to be adjusted to a change. Always empty between two commands. */
     public final ArrayDeque<PositionExits> changedExits = new ArrayDeque<>();
 
     /**
@@ -42,7 +42,9 @@ public final class PriceTriggers {
     int orders;
     /** Number of the short sales with a bracket among them. */
     int shortBrackets;
-    /** Range of the trades that the orders have not followed yet. Always empty between two commands. */
+    /**
+     * Price range of the trades that stop legs and trailing stops have not seen yet. Always empty between two commands.
+     */
     public long low = Long.MAX_VALUE;
 
     public long high = Long.MIN_VALUE;
@@ -66,7 +68,7 @@ public final class PriceTriggers {
         traded(price);
     }
 
-    /** Empties the range of the suspended limits. */
+    /** Resets the price range of trades that suspended limit orders have not seen yet. */
     public void clearExecutions() {
         executedLow = Long.MAX_VALUE;
         executedHigh = Long.MIN_VALUE;
@@ -88,7 +90,7 @@ public final class PriceTriggers {
         return low <= high;
     }
 
-    /** Empties the range of the stop legs and trailing stops. */
+    /** Resets the price range of trades that stop legs and trailing stops have not seen yet. */
     public void clearTrades() {
         low = Long.MAX_VALUE;
         high = Long.MIN_VALUE;

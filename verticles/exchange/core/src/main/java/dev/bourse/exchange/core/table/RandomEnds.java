@@ -27,7 +27,10 @@ public final class RandomEnds {
         return (key[0] | key[1]) != 0;
     }
 
-    /** Returns the time at which an auction ends that is due at a time. Both are in microseconds. */
+    /**
+     * Returns the end of an auction that is due at the given time, including its random delay. Both are in
+     * microseconds.
+     */
     public long after(CoreInstrument instrument, long due) {
         long longest = TimeUnit.SECONDS.toMicros(instrument.durations.randomEndSeconds());
         return isSeeded() && longest > 0 ? due + 1 + Long.remainderUnsigned(hash(instrument.id, due), longest) : due;

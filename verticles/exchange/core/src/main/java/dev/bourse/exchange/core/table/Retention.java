@@ -15,7 +15,7 @@ import dev.bourse.market.snapshot.Snapshot;
  * outage nor a jump of the clock uses up the time in which a client can repeat a command.
  */
 public final class Retention {
-    /** The number of an account's latest orders, and of its latest transfers, that are remembered for any time. */
+    /** How many of an account's latest orders, and of its latest transfers, are remembered indefinitely. */
     public static final int LATEST = 10;
     /** The length of a period for references, in seconds. */
     static final int MINUTE = 60;
@@ -46,7 +46,7 @@ public final class Retention {
      * Creates the rules of one table.
      *
      * @param word the first of two words in the records of accounts
-     * @param latest the number of an account's latest ids that are remembered for any time
+     * @param latest the number of an account's latest ids that are remembered indefinitely
      */
     public Retention(OutputNumbering numbering, Ledger ledger, int word, int periodSeconds, int latest) {
         this.numbering = numbering;

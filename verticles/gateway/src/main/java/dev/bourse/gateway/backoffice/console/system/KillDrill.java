@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds out whether killing a process has lost any messages. It notes all sequences before the kill, and again when the
- * process is back. Nothing is lost if each reader gets from the first to the second without a gap.
+ * process is back. Nothing is lost if each reader advances from the earlier sequence to the later one without a gap.
  *
  * @param number 1 for the first kill
  * @param user the operator

@@ -65,7 +65,7 @@ public record StreamPositions(long time, Map<String, List<Cursor>> streams, Map<
         return partition < partitions.size() ? partitions.get(partition) : new Cursor(0, 0);
     }
 
-    /** Whether each source is at least as far as it was. */
+    /** Whether each stream's source has reached at least its earlier sequence. */
     boolean continues(StreamPositions earlier) {
         return earlier.streams.entrySet().stream()
                 .allMatch(stream -> IntStream.range(0, stream.getValue().size())
@@ -107,7 +107,7 @@ public record StreamPositions(long time, Map<String, List<Cursor>> streams, Map<
         };
     }
 
-    /** Only one process of reporting follows the exchange. */
+    /** Only one reporting process reads the exchange's outputs. The others are on standby. */
     private static boolean standsBy(String reader, ProcessReport report) {
         return reader.equals("reporting") && report.named(REPORTING).allMatch(writing -> writing.value() == 0);
     }

@@ -40,7 +40,7 @@ public final class SystemMap {
 
     private record Seen(ProcessReport report, long time) {}
 
-    /** @param safe whether all data of the analysis has its copies */
+    /** @param safe whether all data of the analysis is fully replicated */
     public record View(
             long time,
             List<ProcessRow> processes,
@@ -89,7 +89,7 @@ public final class SystemMap {
                 analysis.failovers());
     }
 
-    /** During a network partition each side reports, and the one that works is ready. */
+    /** During a network partition both sides report, so prefer a report from a process that is ready. */
     static ProcessReport.Analysis analysis(List<ProcessReport> reports) {
         return reports.stream()
                 .filter(report -> report.analysis() != null)

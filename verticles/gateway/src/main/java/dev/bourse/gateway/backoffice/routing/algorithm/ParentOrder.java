@@ -19,7 +19,7 @@ public final class ParentOrder {
     private static final long ARRIVAL = 3 * SECOND;
     /** A slice that is later than this was delayed by an outage. */
     private static final long LATE = 5 * SECOND;
-    /** An order that waits takes a step this often, to notice a mass cancel or a lost right. */
+    /** A waiting order takes a step this often, to notice a mass cancel or the loss of the right to trade. */
     private static final long CHECK = 5 * SECOND;
 
     private static final int MAX_SWEEPS = 3;

@@ -11,7 +11,8 @@ import java.util.TreeMap;
  * @param start when this plan began
  * @param filledBefore the order's filled quantity at that time
  * @param volume the market's volume since then
- * @param counters the volume counters at that time, by the sequence from which they count. Gateways can differ in it
+ * @param counters the volume counters at that time, keyed by the sequence from which each counts, which can differ
+ *     between gateways
  */
 public record SliceSchedule(long start, BigDecimal filledBefore, BigDecimal volume, Map<Long, BigDecimal> counters) {
     private static final int ALL_BPS = 10_000;

@@ -17,8 +17,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * The audit log in the database. The gateway that writes the next number has its entry in the chain. The others then
- * take the following number. Runs on the gateway's context.
+ * The audit log in the database. Gateways compete for the next entry number. The first to write it extends the chain,
+ * and the others retry with the following number. Runs on the gateway's context.
  */
 final class DatabaseAuditLog implements AuditLog {
     /** Entries that may wait while the database does not answer. */
@@ -52,7 +52,7 @@ final class DatabaseAuditLog implements AuditLog {
             this(entry, resultOf, eventually, 0, stored);
         }
 
-        /** The number of entry numbers that it uses. */
+        /** How many entry numbers this entry uses up, including skipped ones. */
         long numbers() {
             return skipped == 0 ? 1 : skipped + 2;
         }
@@ -156,8 +156,8 @@ final class DatabaseAuditLog implements AuditLog {
                 .recover(failure -> {
                     head = Head.UNKNOWN;
                     if (Tables.isDuplicate(failure)) {
-                        // Another gateway was first. Its entry has our hash if it got the same request at the same
-                        // time.
+                        // Another gateway wrote first. Its entry can have the same hash as ours, if it got the same
+                        // request at the same time.
                         attempt = unanswered ? attempt : Head.UNKNOWN;
                         return write(batch).mapEmpty();
                     }

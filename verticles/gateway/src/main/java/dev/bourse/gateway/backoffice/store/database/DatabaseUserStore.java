@@ -115,7 +115,7 @@ final class DatabaseUserStore implements UserStore {
         }
     }
 
-    /** Reports the change before the future completes, or the newer one after a conflict. */
+    /** Reports the change to the listener before the future completes. After a conflict, reports the newer change. */
     private Future<Void> stored(User user, Future<RowSet<Row>> change) {
         return change.map(rows -> rows.rowCount() == 1)
                 .recover(failure ->

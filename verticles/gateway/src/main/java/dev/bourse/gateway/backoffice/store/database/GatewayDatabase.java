@@ -247,7 +247,10 @@ public final class GatewayDatabase implements GatewayStores {
                         failure)));
     }
 
-    /** Stores what waits, and ends. If the database does not answer, the audit entries go to the folder. */
+    /**
+     * Stores the pending changes, and stops. If the database does not answer, the audit entries are saved to the
+     * folder.
+     */
     public Future<Void> stop(Vertx vertx, Folder folder) {
         timers.forEach(vertx::cancelTimer);
         return flush().andThen(tried -> tables.stop())

@@ -62,7 +62,7 @@ final class WriteBehind<T> {
         return lost;
     }
 
-    /** Stores what waits. Completes when all is stored, or when the database does not answer. */
+    /** Stores the pending entries. Completes when all are stored, or when the database does not answer. */
     Future<Void> flush() {
         if (writing) {
             return written;

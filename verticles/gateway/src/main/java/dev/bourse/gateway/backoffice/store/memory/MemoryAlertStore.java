@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The alerts of users in memory. They wait for times of the market, so they go back in time with it. */
+/** The alerts of users in memory. They refer to the market's time, so they are rewound with the market. */
 final class MemoryAlertStore implements AlertStore {
     private final MemoryUserStore users;
     private final Map<String, Owned> documents = new HashMap<>();

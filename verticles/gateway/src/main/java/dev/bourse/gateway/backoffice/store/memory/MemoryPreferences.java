@@ -12,7 +12,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** The preferences of users, for gateways that follow each other. Thread-safe. */
+/** The preferences of users, shared by successive gateways. Thread-safe. */
 final class MemoryPreferences {
     private final Map<Author, Map<String, Document>> documents = new ConcurrentHashMap<>();
 
