@@ -108,7 +108,7 @@ function details(path, method, described, isHere) {
   ];
 }
 
-/** A call, closed. Its details are made when it is opened. */
+/** A collapsed operation. Its details are built when it is expanded. */
 function operation(path, method, described, isHere) {
   const summary = element('summary', {}, element('h3', {}, element('span', { class: 'method' }, method.toUpperCase()), ` ${path}`),
     element('span', { class: 'about' }, described.summary ?? ''));

@@ -40,8 +40,8 @@ final class ArrowCells {
     private ArrowCells() {}
 
     /**
-     * The text of each row of the batch that a column holds at the time. Empty for a column without one value of a
-     * known type in each row, such as lists, structs and bytes.
+     * Returns a function that gives the column's text in a row of the current batch. Empty if the column's type is not
+     * supported, such as lists, structs and bytes.
      */
     static Optional<IntFunction<String>> of(FieldVector column, DictionaryProvider dictionaries) {
         DictionaryEncoding coded = column.getField().getDictionary();

@@ -24,7 +24,9 @@ import org.jspecify.annotations.Nullable;
  * the same time are sorted by symbol, so the order of the rows has no effect. Used by one thread.
  */
 final class BarRows implements AutoCloseable {
-    /** Marks the head of a row, whose price field holds the local time. No real tick has this kind yet. */
+    /**
+     * Marks the first entry of a row, whose price field holds the local time. No real tick has this kind at this stage.
+     */
     private static final int HEAD = TickFlags.BAR_OPENING;
 
     private final TickSorter sorter = TickSorter.ofWholeRows(TickSorter.RUN_TICKS);
@@ -133,7 +135,7 @@ final class BarRows implements AutoCloseable {
             newest.put(row.head.symbol, new TimedRow(row, time, firstId));
             return;
         }
-        // Some files of trades call their price a close, and have many of them in a second.
+        // Some trade files name their price column "close", and have many rows in the same second.
         if (time.end() == before.time.end() && (row.hasOpen() || time.ofDates())) {
             repeated.accept(
                     Objects.requireNonNull(row.close),

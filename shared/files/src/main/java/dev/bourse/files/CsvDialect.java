@@ -52,9 +52,7 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names, b
                                 + " also in gz, zst, xz and zip"));
     }
 
-    /**
-     * The right separator leaves the most cells that are one number or time. A space counts only as the last resort.
-     */
+    /** Scores a separator by the number of cells that are a single number or time. A space is only the last resort. */
     private static long plainCells(List<String> lines, char separator, char quote) {
         long count = lines.stream()
                 .filter(line -> !isComment(line))
@@ -92,7 +90,9 @@ record CsvDialect(char separator, char quote, int skipped, List<String> names, b
         return withHeader;
     }
 
-    /** Two spaces can also be an empty cell, but then some lines have fewer words. */
+    /**
+     * Whether spaces align the columns. Two spaces could also mean an empty cell, but then some lines have fewer words.
+     */
     private static boolean isAligned(List<String> lines) {
         List<String> table = lines.stream().filter(line -> !isComment(line)).toList();
         return table.stream().anyMatch(line -> line.startsWith(" ") || line.contains("  "))

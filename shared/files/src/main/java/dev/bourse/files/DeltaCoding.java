@@ -9,7 +9,7 @@ import java.nio.ByteOrder;
  * their bytes. Unlike a varint, this needs no branch for each byte.
  */
 final class DeltaCoding {
-    /** The space that the numbers need in a buffer, also for reading. */
+    /** The buffer space in bytes that one write or read needs. */
     static final int ROOM = 64;
 
     private static final int HEAD_BYTES = 3;

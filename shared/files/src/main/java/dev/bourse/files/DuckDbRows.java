@@ -51,7 +51,10 @@ final class DuckDbRows implements RowSource {
         this.dialect = dialect;
     }
 
-    /** Only the missing cells of a short row are null, and a further column shows that a row is too long. */
+    /**
+     * Opens a CSV file. Only the missing cells of a short row are null, and an extra column detects rows that are too
+     * long.
+     */
     static DuckDbRows csv(Connection database, SourceFile file, CsvDialect dialect) throws IOException {
         Path text = file.textForDatabase();
         List<String> cells = Row.numbered(dialect.names().size() + 1).stream()

@@ -35,7 +35,7 @@ final class FileLoader implements AutoCloseable {
     private static final int PART_BYTES = 1 << 17;
     private static final int DATABASE_MEGABYTES = 512;
 
-    /** DuckDB works on the thread that reads ahead. A further one would only take time from the conversion. */
+    /** DuckDB runs on the read-ahead thread. A second thread would only take processor time from the conversion. */
     private static final int DATABASE_THREADS = 1;
 
     private final ReadHints hints;

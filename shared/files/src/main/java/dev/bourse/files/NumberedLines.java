@@ -51,7 +51,7 @@ public final class NumberedLines implements Closeable {
         return number;
     }
 
-    /** The beginning of a message about the last line. */
+    /** The prefix of an error message about the last line read. */
     String place() {
         return label + number + ": ";
     }

@@ -124,7 +124,7 @@ final class Overlaps {
             if (first == other.first && last == other.last && checksum == other.checksum) {
                 return Optional.of("with the same values" + apart);
             }
-            // Files of two periods can share the moment between them.
+            // Files of consecutive periods can both contain the moment at their boundary.
             boolean touches = first == other.last || last == other.first;
             return content.guessedSymbol() && other.content.guessedSymbol() && !touches
                     ? Optional.of("by its name. They can be one instrument or two. Join them with --symbol,"

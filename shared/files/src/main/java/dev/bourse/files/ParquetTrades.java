@@ -68,7 +68,7 @@ final class ParquetTrades {
                 plain = take(rows);
             }
         } catch (SQLException ignored) {
-            // The general reader meets the same value or damage, and can name the row.
+            // The general reader will hit the same bad value or damage, and can report its row.
         }
         return taken;
     }

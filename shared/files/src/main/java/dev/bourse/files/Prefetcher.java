@@ -23,7 +23,7 @@ final class Prefetcher<T> implements AutoCloseable {
     private final Supplier<T> newPart;
     private @Nullable T taken;
 
-    /** Replaces the content of a part by what comes next. It is also called a few times after the end. */
+    /** Refills a part with the next data. It is also called a few times after the end of the file. */
     @FunctionalInterface
     interface Source<T> {
         void fill(T part) throws IOException;

@@ -33,8 +33,8 @@ final class RawVector {
     }
 
     /**
-     * Copies the first texts, and puts the start and end of each into the upper and lower half of its bounds. Returns
-     * the target, or a larger array if that is too small.
+     * Copies the texts of the first rows. Each entry of {@code bounds} gets the start of a text in its upper 32 bits
+     * and the end in its lower 32 bits. Returns the target, or a larger array if the target is too small.
      */
     byte[] copyTexts(byte[] target, long[] bounds, int rows) {
         int end = rows * ENTRY_BYTES;

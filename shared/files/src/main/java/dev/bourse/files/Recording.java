@@ -100,7 +100,7 @@ public final class Recording implements AutoCloseable {
         return symbols.get(numbers.find(instrument.symbol()).orElseThrow().id());
     }
 
-    /** What became of the rows. */
+    /** The counts of accepted and rejected rows. */
     public FeedReport report() {
         return ledger.counters().report();
     }

@@ -24,7 +24,7 @@ final class RowCells {
         return text(BigDecimal.valueOf(units, decimals).stripTrailingZeros().toPlainString());
     }
 
-    /** The price and the size of one side of a book. The highest long is the price of a side without orders. */
+    /** The price and the size of one side of a book. A price of {@code Long.MAX_VALUE} means no orders. */
     RowCells level(long price, int decimals, long size) {
         return price == Long.MAX_VALUE
                 ? whole(0).whole(0)

@@ -245,7 +245,7 @@ public final class SourceFile {
      * Returns the unpacked size of a compressed file, or 0 for other files. DuckDB does not limit it, so it is measured
      * before DuckDB gets the file.
      *
-     * @throws BoundedInput.TooLargeException if they are too many
+     * @throws BoundedInput.TooLargeException if the size exceeds the limit
      */
     private long unpackedBytes() throws BoundedInput.TooLargeException {
         if (unpackedBytes < 0) {

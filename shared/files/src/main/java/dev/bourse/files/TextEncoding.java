@@ -17,7 +17,9 @@ final class TextEncoding {
 
     private TextEncoding() {}
 
-    /** A text that is no Unicode has the code page in which most of its first cells are known names of columns. */
+    /**
+     * Detects the encoding. If the text is not Unicode, picks the code page that yields the most known column names.
+     */
     static Charset of(byte[] head) {
         if (head.length > 1 && ((head[0] == -1 && head[1] == -2) || (head[0] == -2 && head[1] == -1))) {
             return StandardCharsets.UTF_16;

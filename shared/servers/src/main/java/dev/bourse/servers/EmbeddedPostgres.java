@@ -67,7 +67,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return Files.exists(folder.resolve("data").resolve("PG_VERSION"));
     }
 
-    /** The server that another process runs in a folder. Only its addresses are of use. */
+    /** The server that another process runs in a folder. Use the result only to get its addresses. */
     public static Optional<EmbeddedPostgres> running(Path folder) {
         try (Socket socket = new Socket()) {
             // PostgreSQL notes its process in the first line, and its port in the fourth.
@@ -202,7 +202,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
                         "max_connections=100",
                         "shared_buffers=64MB",
                         "wal_buffers=8MB",
-                        // Only some builds have a compiler for queries, and an unpacked one may not find it.
+                        // Only some builds include the JIT compiler, and an unpacked build may not find it.
                         "jit=off",
                         "fsync=on",
                         "synchronous_commit=on")
@@ -247,7 +247,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return "ALTER ROLE " + role + " PASSWORD '" + secret.replace("'", "''") + "';\n";
     }
 
-    /** Runs statements without a server. A message of PostgreSQL does not repeat them, since they have passwords. */
+    /** Runs statements in single-user mode. PostgreSQL's messages do not quote them, because they contain passwords. */
     private void runAlone(String database, String statements, boolean strict) throws IOException {
         run(
                 statements,

@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A server of Redis or Valkey on loopback, with its data in a folder. It appends each change to a file, which is forced
- * to the disk once a second. Blocks. Safe for all threads.
+ * to the disk before the server answers. Blocks. Safe for all threads.
  */
 public final class EmbeddedRedis implements AutoCloseable {
     /** The user of the groups that only read the configuration. */
@@ -147,7 +147,7 @@ public final class EmbeddedRedis implements AutoCloseable {
                 "dir \"" + ServerUser.pathOf(data) + "\"",
                 "appendonly yes",
                 "appendfsync always",
-                // The next start reads the whole file.
+                // Keeps the append-only file small, because the next start reads all of it.
                 "auto-aof-rewrite-min-size 4mb",
                 "save \"\"",
                 // By default, a master waits 5 s for further replicas.

@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
 final class ServerPrograms {
     private static final String VARIABLE = "BOURSE_POSTGRES";
     private static final Pattern MAJOR_VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
-    /** The servers start before logging is configured, when only warnings reach the terminal. */
+    /** Logs at warning level, because the servers start before logging is configured, when only warnings are shown. */
     private static final Installer INSTALLER = Installer.ofThisUser(LoggerFactory.getLogger(Installer.class)::warn);
 
     private static final ExternalProgram POSTGRES = Programs.POSTGRES.onlyIf(ServerUser.POSTGRES::canRun);

@@ -11,8 +11,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The user who runs a server. It is the user of this JVM, unless that is root. Root gives each kind of server a user of
- * its own without any capability, so that a broken server can write its data and nothing else. Blocks.
+ * The user who runs a server. It is the user of this JVM, unless that is root. Under root, each kind of server gets its
+ * own user without any capability, so that a compromised server can write its data and nothing else. Blocks.
  */
 enum ServerUser {
     /** The user nobody, since {@code initdb} needs a user with a name. */
@@ -90,7 +90,7 @@ enum ServerUser {
         words.addAll(setprivOptions());
         words.addAll(command);
         ProcessBuilder builder = new ProcessBuilder(words);
-        // The settings of this process have secrets.
+        // The server must not inherit this process's settings, which contain secrets.
         builder.environment().keySet().removeIf(name -> name.startsWith("BOURSE_"));
         // Both servers refuse to start with a locale that is not installed.
         builder.environment().put("LC_ALL", "C");

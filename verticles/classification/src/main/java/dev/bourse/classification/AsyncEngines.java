@@ -29,7 +29,7 @@ import java.util.stream.IntStream;
  * processes. The results are handled in the order of the batches. Used on the partition's context.
  */
 final class AsyncEngines {
-    /** The number of offers after a bar's close whose states of other instruments may still be from before it. */
+    /** For this many offers after a bar closes, the offered states of other instruments may still predate the close. */
     private static final int STALE_OFFERS = 4;
 
     private final Node node;
@@ -252,7 +252,7 @@ final class AsyncEngines {
         engines.metrics().compared(version.engine(), candidates.size(), different);
     }
 
-    /** Passes the classes after all batches that were given to {@link #classify}. */
+    /** Passes the classes to the consumer once all batches that were given to {@link #classify} are evaluated. */
     void classes(BiConsumer<Map<Integer, int[]>, RegistryClasses.Checkpoint> consumer) {
         if (isEmpty()) {
             consumer.accept(Map.of(), registry.checkpoint());

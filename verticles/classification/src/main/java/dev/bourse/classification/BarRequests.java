@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Tells a partition of the state group which indicators and windows of bars the engines need. An engine starts only
- * when the states bring them. Used on the partition's context.
+ * when the batches of states contain them. Used on the partition's context.
  */
 final class BarRequests {
     private static final Logger LOG = LoggerFactory.getLogger(BarRequests.class);

@@ -198,7 +198,7 @@ final class ClassificationVerticle extends VerticleBase {
         return receiver.close().eventually(() -> Future.join(queries.close(), checkpointer.stop()));
     }
 
-    /** An instrument was added, for which states may wait. Safe for all threads. */
+    /** An instrument was added, so states that wait for it may proceed. Safe for all threads. */
     void instrumentAdded() {
         context.runOnContext(ignored -> drain());
     }
@@ -305,8 +305,8 @@ final class ClassificationVerticle extends VerticleBase {
     }
 
     /**
-     * Passes the classes after the last classified batch to the consumer. The later engines first evaluate the batches
-     * that wait for them.
+     * Passes the classes after the last classified batch to the consumer. The asynchronous engines first evaluate their
+     * pending batches.
      */
     private void passClasses(ClassificationCheckpointer.ClassesConsumer consumer) {
         Map<Integer, int[]> own = classifiers.cheap().classes();

@@ -51,7 +51,7 @@ final class EngineRollout {
     private boolean serving;
 
     /**
-     * What the partitions must know.
+     * The data that is sent to the partitions each second.
      *
      * @param offers the engines of the registry
      * @param market the newest states of the other instruments that they need, by symbol

@@ -41,7 +41,7 @@ final class MarketStates {
         byPartition(node, symbols).forEach(this::read);
     }
 
-    /** The instruments with these symbols, as far as they exist. */
+    /** The instruments with these symbols, grouped by partition. Unknown symbols are left out. */
     static Map<Integer, List<Instrument>> byPartition(Node node, Collection<String> symbols) {
         return symbols.stream()
                 .map(symbol -> node.instruments().universe().bySymbol(symbol))

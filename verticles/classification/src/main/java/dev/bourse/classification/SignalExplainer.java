@@ -57,7 +57,7 @@ final class SignalExplainer {
                 .orElseGet(() -> Future.succeededFuture(document.engineChanged()));
     }
 
-    /** Empty for an earlier version, because a request would load its payload again. */
+    /** Empty if the version is no longer in use, because a request would load its payload again. */
     private Optional<Future<List<Signal>>> evaluateInRegistry(EngineVersion version, SignalStates.Seen seen) {
         EvaluationRequest request = EvaluationRequest.of(version.market(), seen.market(), seen.state(), id -> true);
         return later.registry()

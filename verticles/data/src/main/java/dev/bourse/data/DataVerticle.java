@@ -144,7 +144,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
                 .transform(seeded ->
                         feeds.replace(ended, added, context, instruments, Objects.requireNonNull(rejectionFile)))
                 .compose(replaced -> {
-                    // The feeds and all batchers get the new numbers together, since some feeds are running.
+                    // Renumber the feeds and update all batchers in one step, because some feeds are still running.
                     int[] earlier = feeds.number();
                     return Future.join(pipelines.values().stream()
                             .map(pipeline -> pipeline.continueWith(feeds.all(), earlier))

@@ -18,7 +18,10 @@ import org.jspecify.annotations.Nullable;
  * are in the log. The state group repeats a request until then. Runs on the context of the data verticle.
  */
 final class DerivedTickReceiver {
-    /** Name of its position among those of the feeds. It has the time of the last tick of each topic. */
+    /**
+     * The name under which this receiver's position is stored with those of the feeds. The position has the time of
+     * each topic's last tick.
+     */
     static final String NAME = "derived";
 
     private static final int UNAVAILABLE = 503;

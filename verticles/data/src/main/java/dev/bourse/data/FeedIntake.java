@@ -12,13 +12,13 @@ import java.time.Duration;
  * verticle.
  */
 final class FeedIntake implements TickIntake {
-    /** Place of a feed that has sent nothing yet. */
+    /** The index of a feed that has not been numbered yet. */
     static final int NEW = -1;
 
     /** Number of ticks that share one reading of the clock, since reading it costs more than accepting a tick. */
     private static final int CLOCK_EVERY = 64;
 
-    /** Place among the feeds of the process, whose watermarks the batchers compare. */
+    /** The index of this feed among the feeds of the process. The batchers keep a watermark for each index. */
     private int place = NEW;
 
     private final OverflowPolicy policy;

@@ -37,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class LoggedSender implements TickSender {
     /**
-     * Interval of repetitions. If acknowledgements are lost while the window is full, the receiver gets no other
-     * message.
+     * The interval between resends. Without them, the receiver would get no further message if its acknowledgements are
+     * lost while the window is full.
      */
     private static final long RESEND_MILLIS = 1_000;
 

@@ -132,7 +132,7 @@ final class PartitionPipeline implements LoggedSender.Owner {
     }
 
     /**
-     * Starts the new ones of these feeds, each after its own last position. The others are running.
+     * Starts the feeds in the list that are not running yet, each after its own last position.
      *
      * @param earlier as for {@link PartitionBatcher#feeds}
      */

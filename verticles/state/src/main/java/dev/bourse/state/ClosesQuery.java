@@ -9,7 +9,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 
-/** Both ends of the query {@code closes}, see {@code docs/reference/protocol/batches.md}. */
+/** The client and the server side of the query {@code closes}, see {@code docs/reference/protocol/batches.md}. */
 final class ClosesQuery {
     private ClosesQuery() {}
 

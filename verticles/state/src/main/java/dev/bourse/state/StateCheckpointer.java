@@ -33,7 +33,7 @@ final class StateCheckpointer {
 
     private static final long TIMEOUT_MILLIS = 10_000;
 
-    /** Data sends a batch each second, so a longer silence can mean that the log is full. */
+    /** The data group sends a batch each second, so a longer silence can mean that the log is full. */
     private static final long SILENCE_MILLIS = 2_000;
 
     private final Backoff pauses = new Backoff(Duration.ofMillis(500), Duration.ofSeconds(1), Jitter.random());

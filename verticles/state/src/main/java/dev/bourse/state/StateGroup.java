@@ -132,7 +132,7 @@ public final class StateGroup implements Group {
                     .deployVerticle(verticle)
                     .onSuccess(deployed -> {
                         verticles.put(partition, verticle);
-                        // Instruments that were added while the verticle started.
+                        // Catch up with instruments that were added while the verticle was starting.
                         verticle.run(() ->
                                 verticle.addAll(node.instruments().universe().instruments()));
                     })

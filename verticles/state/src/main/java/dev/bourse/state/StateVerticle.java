@@ -166,7 +166,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         }
     }
 
-    /** Checkpoints of version 2 have no room for the inputs. */
+    /** The requested inputs, or none under version 2, whose checkpoints cannot store them. */
     private List<BarInput> storable() {
         return DataVersion.ofCluster() < 3 ? List.of() : requested;
     }
@@ -282,7 +282,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         return stopped || (checkpointer != null && checkpointer.writing());
     }
 
-    /** A batch of states has the number of its batch of ticks. */
+    /** Applies a batch of ticks. With a log, the resulting batch of states gets the same sequence number. */
     private void apply(TickBatch ticks, long began) {
         BatchHeader header = ticks.header();
         if (checkpointer != null && header.sequence() > sender.nextSequence()) {

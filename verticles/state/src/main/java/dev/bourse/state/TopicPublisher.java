@@ -26,8 +26,9 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Publishes the derived topics, if the index belongs to this partition. A round reads the closes of all partitions,
- * calculates the topics, and has data log their ticks. Only the next round lets the partitions forget these closes. So
- * a successor repeats at most one round, and data drops the ticks that it has. Used on the partition's context.
+ * calculates the topics, and sends their ticks to the data group for its log. Only the next round lets the partitions
+ * forget these closes. So a successor repeats at most one round, and the data group drops the ticks that it already
+ * has. Used on the partition's context.
  */
 final class TopicPublisher {
     private static final Logger LOG = LoggerFactory.getLogger(TopicPublisher.class);

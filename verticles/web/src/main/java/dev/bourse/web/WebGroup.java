@@ -111,7 +111,7 @@ public final class WebGroup implements Group {
         return address.isEmpty() ? Optional.empty() : Optional.of("Bourse is at " + address);
     }
 
-    /** Stops the storage too, because the end of the node would close its pool before its last write. */
+    /** Also stops the storage, because the node's shutdown would close the database pool before the last write. */
     @Override
     public Future<?> stop() {
         Vertx vertx = local;

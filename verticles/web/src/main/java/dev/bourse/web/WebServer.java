@@ -64,13 +64,13 @@ public final class WebServer extends VerticleBase {
     private static final long HEARTBEAT_MILLIS = 1_000;
     private static final long STALE_MILLIS = 5_000;
     private static final long CHART_CHECK_MILLIS = 50;
-    /** The number of charts that may query the history at a time. Its other places are left for API calls. */
+    /** The number of charts that may query the history at a time. The rest of its capacity is left for API calls. */
     private static final int MAX_WARM_UPS = 3;
 
     /** Charts of all browsers that differ in instrument, period or indicators. */
     private static final int MAX_CHARTS = 1_000;
 
-    /** Queries to other groups at a time for calls, and as many for charts. */
+    /** The limit of concurrent queries to other groups. API calls and charts each have this many. */
     private static final int MAX_QUERIES = 256;
 
     /** Shortest time between two frames to a client. */
@@ -154,7 +154,7 @@ public final class WebServer extends VerticleBase {
 
     @Override
     public Future<?> start() {
-        // Charts have queries of their own, so that they and the calls cannot crowd each other out.
+        // Charts and API calls have separate query limits, so that neither can crowd out the other.
         OwnerQueries owners = ownerQueries();
         OwnerQueries ofCharts = ownerQueries();
         measure();

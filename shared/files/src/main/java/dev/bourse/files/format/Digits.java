@@ -110,7 +110,7 @@ public final class Digits {
         return Math.multiplyHigh(value, power) != 0 || value * power < 0 ? TOO_LARGE : value * power;
     }
 
-    /** The slower way, for signs, exponents and many digits. */
+    /** The slow path, for numbers with a sign, an exponent or many digits. */
     private static long anyForm(byte[] bytes, int from, int to, int decimals) {
         int start = afterSign(bytes, from, to);
         int end = mantissaEnd(bytes, start, to);

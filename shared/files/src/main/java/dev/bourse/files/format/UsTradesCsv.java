@@ -66,7 +66,7 @@ final class UsTradesCsv implements LineFormat {
         return flags < 0 ? RecordVerdict.MALFORMED : trade(bytes, midnight + millis, price, size, flags, sink);
     }
 
-    /** The flags of a condition, or -1 if it is no mask. */
+    /** The flags of a sale condition, or -1 if the text is not a hexadecimal mask. */
     private int flags(byte[] bytes, int from, int to) {
         long head = ByteSearch.head(bytes, from, to);
         int place = ByteSearch.hash(head) & (known.length - 1);

@@ -63,7 +63,7 @@ public final class ColumnTranslations {
         return IntStream.range(0, plain.size())
                 .mapToObj(column -> {
                     String english = ENGLISH.get(key(first.names().get(column)));
-                    // In English, "data" is no date.
+                    // "data" means date in some languages, but not in English, so the value decides.
                     boolean kept = plain.contains(english)
                             || (plain.get(column).equals("data")
                                     && !first.text(column).matches("\\d+[-/. ]\\w+[-/. ]\\d.*|\\d{8}|"));

@@ -32,7 +32,9 @@ final class DecimalsChoice {
             .mapToLong(zeros -> Instrument.MAX_PRICE / Decimals.power(zeros))
             .toArray();
 
-    /** By the number of leading zero bits: how many decimal zeros can be appended to the smallest such value. */
+    /**
+     * Indexed by the number of leading zero bits: how many decimal zeros can be appended to the smallest such value.
+     */
     private static final int[] ROOM = IntStream.range(0, Long.SIZE)
             .map(bits -> (int) Arrays.stream(LIMITS)
                     .skip(1)
@@ -96,7 +98,7 @@ final class DecimalsChoice {
     }
 
     private static int roomForZeros(long magnitude) {
-        // Numbers with the same count of bits differ by one digit at most.
+        // Numbers with the same bit length differ in length by at most one decimal digit.
         int zeros = ROOM[Long.numberOfLeadingZeros(magnitude)];
         return Math.max(0, zeros + (int) ((LIMITS[zeros] - magnitude) >> 63));
     }

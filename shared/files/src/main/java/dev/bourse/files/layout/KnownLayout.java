@@ -48,7 +48,7 @@ record KnownLayout(String name, Pattern sign, String columns, ZoneId zone, Optio
             named("MetaTrader ticks", "bid ask last time_msc flags volume_real", "size=volume_real,change-mask=flags"),
             named("MetaTrader ticks", "bid ask last volume flags", "change-mask=flags"),
             named("MetaTrader ticks", "<BID> <ASK> <LAST> <FLAGS>", "change-mask=<FLAGS>"),
-            // A single trade has an open of 0, and its quote as high and low.
+            // In the row of a single trade, the open is 0, and high and low hold the quote.
             of("Sierra Chart trades", SIERRA + "[^,]*,[^,]*,0(\\.0+)?,.*", "price=6,size=7"),
             of("Sierra Chart bars", SIERRA + ".*", "close=6"),
             named("yfinance days", "Date Close Dividends", ""),

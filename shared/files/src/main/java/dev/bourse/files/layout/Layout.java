@@ -237,7 +237,7 @@ final class Layout {
             move(ColumnRole.PRICE, ColumnRole.CLOSE);
         }
         if (has(ColumnRole.PRICE) && has(ColumnRole.HIGH) && has(ColumnRole.LOW)) {
-            // A ticker. Its volume is that of the day, like its high and low.
+            // A ticker snapshot. Its volume covers the whole day, like its high and low.
             openOfTheDay = stated.contains(ColumnRole.PRICE) ? NONE : column(ColumnRole.OPEN);
             columns[ColumnRole.SIZE.ordinal()] = maySumSizes() ? NONE : column(ColumnRole.SIZE);
         }

@@ -87,7 +87,7 @@ public final class PlainTrades {
                 && !(layout.has(ColumnRole.CONDITIONS) && layout.has(ColumnRole.CONDITION_MASK));
     }
 
-    /** A role without a column is always 0, or an empty word. */
+    /** Creates the cell of a role. If the role has no column, the cell always reads as 0 or as an empty word. */
     private Cell use(ColumnRole role, Cell.Use use) {
         Cell cell = new Cell(use);
         cell.set(Cell.Type.NUMBER, 0, 0);
@@ -120,7 +120,7 @@ public final class PlainTrades {
         return true;
     }
 
-    /** Whether the row is a plain trade, if its symbol is valid. */
+    /** Whether the row is a plain trade. Its symbol is not checked. */
     boolean isPlain(Row row) {
         for (int column = 0; column < cells.length; column++) {
             cells[column].setText(row.bytes(), row.from(column), row.to(column));

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * all. One thread adds the ticks. After {@link #resolve}, any thread can convert them.
  */
 public final class RecordedSymbol {
-    /** Many venues begin their ids again each day. */
+    /** A cancel only matches a trade within this time, because many venues restart their ids each day. */
     private static final long CANCEL_WITHIN = Duration.ofDays(1).toNanos();
 
     private final String symbol;
@@ -54,7 +54,7 @@ public final class RecordedSymbol {
         this.symbol = symbol;
     }
 
-    /** Takes note of a tick. It can get an id for sorting. */
+    /** Records a tick, and may give it an id for sorting. */
     public void add(FileTick tick) {
         place(tick);
         hasTrades |= TickFlags.isTrade(tick.flags);
@@ -130,7 +130,7 @@ public final class RecordedSymbol {
         return List.copyOf(splits.values());
     }
 
-    /** False if the ids rise from row to row, or if there are none. */
+    /** Whether trades may be repeated. False if the ids rise from row to row, or if there are none. */
     public boolean mayRepeat() {
         return mayRepeat;
     }
@@ -145,7 +145,9 @@ public final class RecordedSymbol {
         return hasCancelTicks;
     }
 
-    /** Takes all ticks again in the order of time, so that each cancel finds the last trade with its id. */
+    /**
+     * Called for each tick in a second pass in time order, to match each cancel with the last trade that has its id.
+     */
     public void matchCancel(FileTick tick) {
         Map.Entry<Long, Long> cancel = nextCancel(tick);
         if (cancel != null && TickFlags.isTrade(tick.flags) && cancel.getKey() - tick.nanos <= CANCEL_WITHIN) {

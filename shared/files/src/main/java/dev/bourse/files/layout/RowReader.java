@@ -33,7 +33,7 @@ public final class RowReader {
     private @Nullable Shape last;
     private long venueNanos;
 
-    /** The readers for rows with the same names. */
+    /** The readers for rows that have the same column names. */
     private final class Shape {
         private final List<String> names;
         private final Layout layout;

@@ -129,7 +129,9 @@ final class RowTicks {
         return all || (any && !hadNegativeBar);
     }
 
-    /** Beside a quote, a price of 0 without a size means that there was no trade. */
+    /**
+     * Whether the row has a new trade. In a row with a quote, a price of 0 without a size means that there was none.
+     */
     private boolean hasNewTrade(Row row) {
         return has(row, ColumnRole.PRICE)
                 && !codes.repeatsTrade(row)

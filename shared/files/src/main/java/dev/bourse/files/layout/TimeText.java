@@ -88,7 +88,8 @@ final class TimeText {
     }
 
     /**
-     * Converts nanoseconds since 1970 on the clocks of the file's zone. Negative unless they have one valid reading.
+     * Converts a local time of the file's zone to UTC, both in nanoseconds since 1970. The result is negative if the
+     * local time is out of range, ambiguous or does not exist.
      */
     long ofLocal(long nanos) {
         if (ofInstant(nanos) < 0) {
@@ -107,7 +108,7 @@ final class TimeText {
     }
 
     /**
-     * Converts a count since 1970 with 10, 13, 16 or 19 digits, which can be neither a date nor a time of day. Negative
+     * Converts a Unix timestamp with 10, 13, 16 or 19 digits, which can be neither a date nor a time of day. Negative
      * for any other number.
      */
     long ofCount(long count) {
@@ -179,7 +180,7 @@ final class TimeText {
     private long number(Row row, int digits) {
         if (digits == 1 && rest().matches(".*[eE]\\+?\\d\\d?")) {
             BigDecimal value = new BigDecimal(rest());
-            // A spreadsheet keeps six digits of a large number.
+            // Spreadsheets round large numbers to six significant digits.
             if (value.precision() <= 6) {
                 throw invalid(row, RecordVerdict.TIME, "has lost its seconds");
             }
@@ -291,7 +292,7 @@ final class TimeText {
                 Map.of("EST", "-05:00", "EDT", "-04:00", "ET", "America/New_York", "CEST", "+02:00"));
     }
 
-    /** Reads the decimals of a unit, if there are any. */
+    /** Reads the fractional digits of a time unit, if there are any, and returns them as nanoseconds. */
     private long fraction(long nanosOfUnit) {
         if (!skip('.')) {
             skip(',');

@@ -29,7 +29,7 @@ final class BitstampEvents {
     private static final int DECIMALS = 8;
     private static final long ONE = 100_000_000;
 
-    /** The price of a market order to buy. One to sell has 0. */
+    /** The price that marks a market buy order. A market sell order has price 0. */
     private static final long ANY_PRICE = 999_999_999 * ONE;
 
     private static final long TOLERANCE = 1_000_000;
@@ -111,7 +111,7 @@ final class BitstampEvents {
         if (rows.size() > 1
                 && rows.size() >= book.orderCount()
                 && rows.stream().allMatch(row -> row.action == 'd' && row.size > 0)) {
-            // The recorder adds these deletions when it stops. The book stays until another file begins with its own.
+            // The recorder adds these deletions when it stops. Keep the book until the next file brings its own.
             rows.forEach(_ -> market.omit(Omission.CLOSING_DELETION));
             rows.clear();
             ended = true;

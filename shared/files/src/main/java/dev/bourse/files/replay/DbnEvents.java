@@ -32,7 +32,7 @@ final class DbnEvents {
          */
         private final Map<Long, Long> filled = new HashMap<>();
 
-        /** The orders that the snapshot which is being read has not repeated yet. */
+        /** The orders in the book that the current snapshot has not repeated yet. */
         private final SequencedSet<Long> unconfirmed = new TreeSet<>();
 
         private char aggressor = 'N';

@@ -57,8 +57,8 @@ public final class ReplayFiles {
      * Reads files, folders and zip archives. The files of one instrument must come in the order of their times.
      *
      * @param symbols the instruments to keep, or none for all
-     * @param options of which the symbol, the date, the zone and the ratio of compression count
-     * @throws IOException with the file, the line or record, and the reason, if a file is damaged or no recording
+     * @param options only the symbol, the date, the zone and the compression ratio are used
+     * @throws IOException with the file, the line or record, and the reason, if a file is damaged or is not a recording
      */
     public static MarketRecording open(List<Path> paths, Set<String> symbols, FileOptions options) throws IOException {
         SpooledRecording recording = new SpooledRecording();
@@ -114,7 +114,7 @@ public final class ReplayFiles {
         }
     }
 
-    /** Returns what the file is. */
+    /** Reads a file, and returns a description of its format. */
     private String readContent(SourceFile file, InputStream content) throws IOException {
         String head = file.headText();
         if (DbnReader.begins(file.head())) {

@@ -32,7 +32,7 @@ final class ShadowBook {
     private final Side bids = new Side(true);
     private final Side asks = new Side(false);
 
-    /** The sizes that levels had before the trades since the last update by level. */
+    /** The size of each level before the trades that have arrived since the last level update. */
     private final Map<Quote, Long> beforeTrades = new LinkedHashMap<>();
 
     private long lastTime;
@@ -225,7 +225,7 @@ final class ShadowBook {
         execute(order, size);
     }
 
-    /** The first order of a level that has no name and at least this size. */
+    /** The first order of a level that has no venue id and at least this size. */
     private @Nullable Order unnamed(Quote quote, long size) {
         Level level = side(quote.buy).at(quote.price);
         return level == null
@@ -236,15 +236,16 @@ final class ShadowBook {
                         .orElse(null);
     }
 
-    /** The last order of a level, if it has no name. */
+    /** The last order of a level, or null if there is none or it has a venue id. */
     private @Nullable Order growing(Quote quote) {
         Level level = side(quote.buy).at(quote.price);
         return level == null || level.orders.getLast().name != null ? null : level.orders.getLast();
     }
 
     /**
-     * A trade in a recording by level, which is newer than the levels. It proves that no better level is left, and that
-     * its own level has at least its size. The next {@link #update} undoes any change that it does not confirm.
+     * Applies a trade of a recording by level. The trade is newer than the known levels, so it proves that no better
+     * level is left, and that its own level has at least its size. The next {@link #update} undoes any change that it
+     * does not confirm.
      */
     void trade(boolean takerBuys, long price, long size) {
         Map<Quote, Long> proven = new LinkedHashMap<>();

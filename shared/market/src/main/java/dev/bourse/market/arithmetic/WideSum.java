@@ -109,7 +109,7 @@ public final class WideSum {
         return BigInteger.valueOf(carries).shiftLeft(Long.SIZE).add(BigInteger.valueOf(value));
     }
 
-    /** The carries that {@link #join} needs beside the lowest 64 bits of a number. */
+    /** The carry count from which {@link #join} restores a number, given the number's lowest 64 bits. */
     public static long carries(BigInteger number) {
         return number.shiftRight(Long.SIZE).longValue() + (number.longValue() >>> 63);
     }
@@ -138,7 +138,7 @@ public final class WideSum {
         addWords(upper >> Integer.SIZE, (upper << Integer.SIZE) | ((distanceLow * weight) >>> Integer.SIZE));
     }
 
-    /** Takes the value of a 128-bit number, for sums that their owner keeps in an array. */
+    /** Sets the sum to a 128-bit number, for callers that store their sums in an array. */
     public void set(long upperHalf, long lowerHalf) {
         low = lowerHalf;
         high = upperHalf;

@@ -40,7 +40,7 @@ public final class BarJoin {
         }
     }
 
-    /** False if a part crossed the bound of a longer bar. The result is then of no use. */
+    /** False if an added bar crossed the boundary of a longer bar. The result must not be used then. */
     public boolean isExact() {
         return exact;
     }

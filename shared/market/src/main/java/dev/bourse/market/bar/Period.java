@@ -29,7 +29,7 @@ public enum Period {
     private final String word;
     private final int seconds;
 
-    @SuppressWarnings("ImmutableEnumChecker") // A record of immutable values.
+    @SuppressWarnings("ImmutableEnumChecker") // BarSize is a record of immutable values.
     private final BarSize size;
 
     Period(String word, int seconds) {

@@ -36,7 +36,10 @@ public final class BarValues {
         return inputs;
     }
 
-    /** The value of a state's input, which is an index into {@link #inputs} or -1. It must not be changed. */
+    /**
+     * The value of an input for one state. {@code input} is an index into {@link #inputs}, or -1 for an unknown value.
+     * The caller must not change the result.
+     */
     public long[] of(int row, int input) {
         return input < 0 ? UNKNOWN : values[row * inputs.size() + input];
     }

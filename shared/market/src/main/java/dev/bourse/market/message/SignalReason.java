@@ -101,7 +101,9 @@ public final class SignalReason {
                         .orElse(" of " + average);
     }
 
-    /** How far back the price is the highest, or for direction -1 the lowest. The time is rounded down. */
+    /**
+     * The period for which the price is the highest, or the lowest if the direction is -1. The period is rounded down.
+     */
     private Optional<String> span(int direction) {
         if (input(direction > 0 ? DAY_HIGH : DAY_LOW).isPresent()) {
             return Optional.of("the day");

@@ -70,7 +70,7 @@ public final class StateBatch implements Batch {
         return bars;
     }
 
-    /** This batch for a reader that is no engine. */
+    /** This batch without the bar values, which only engines need. */
     public StateBatch withoutBars() {
         return bars.inputs().isEmpty() ? this : new StateBatch(header, layout, instruments, records);
     }

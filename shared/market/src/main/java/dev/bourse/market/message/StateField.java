@@ -79,7 +79,7 @@ public enum StateField {
     /** The number of columns before those of the lookbacks. */
     public static final int COUNT = values().length;
 
-    /** The price from which the change of the day counts: the previous close, or in the first session the open. */
+    /** The base price of the daily change: the previous close, or the open in the first session. */
     public static long changeBase(long previousClose, long open) {
         return previousClose == ABSENT ? open : previousClose;
     }

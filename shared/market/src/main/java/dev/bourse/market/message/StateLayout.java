@@ -17,7 +17,7 @@ import java.util.TreeSet;
  * @param indicators the indicators over bars
  */
 public record StateLayout(List<Integer> lookbacks, List<BarIndicator> indicators) {
-    /** The place and the number of the columns that version 3 has added. */
+    /** The index of the first column that version 3 added. */
     private static final int FIRST_ADDED = StateField.PREVIOUS_CLOSE.ordinal();
 
     private static final int ADDED = StateField.DECIMALS.ordinal() - FIRST_ADDED;

@@ -106,7 +106,7 @@ public final class TickFlags {
         return (flags & BAR_CLOSE) != 0;
     }
 
-    /** Whether the tick is one of the prices with which a bar of a file ends. */
+    /** Whether the tick is part of a bar that was read from a file, including its close. */
     public static boolean isOfBar(int flags) {
         return (flags & (BAR_PART | BAR_CLOSE)) != 0;
     }

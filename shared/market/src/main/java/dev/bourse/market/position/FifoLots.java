@@ -38,7 +38,7 @@ public final class FifoLots {
     }
 
     /**
-     * A deposit or a withdrawal, as its corrections need it.
+     * A deposit or a withdrawal, with the data needed to correct it later.
      *
      * @param quantity negative for a withdrawal
      * @param cost what these shares have cost
@@ -61,7 +61,8 @@ public final class FifoLots {
      * The fractional share that a split removes from the oldest lots. The cash for it arrives as {@link #income}.
      *
      * @param time the time of the oldest lot
-     * @param parts its size in new shares times the old shares of the ratio, negative for a short position
+     * @param parts its size in new shares, multiplied by the split ratio's number of old shares, negative for a short
+     *     position
      * @param cost with the same sign
      */
     public record Fraction(long time, long parts, long cost) {}
@@ -264,7 +265,10 @@ public final class FifoLots {
         }
     }
 
-    /** Takes the cost of a fraction from the oldest lots, each of whose shares has {@code newShares} parts. */
+    /**
+     * Removes the cost of a fractional share from the oldest lots and returns it. An old share has {@code newShares}
+     * parts.
+     */
     private static long cutOff(LotQueue side, long parts, long newShares) {
         long cost = 0;
         BigInteger left = BigInteger.valueOf(parts);

@@ -33,7 +33,10 @@ final class Lot {
         this.amount = amount;
     }
 
-    /** The amount of a part. It does not depend on how the rest was divided, and all parts add up to the whole. */
+    /**
+     * The amount of a range of the lot's shares. It does not depend on how the rest is divided, and all ranges add up
+     * to the whole amount.
+     */
     long amount(long from, long to) {
         return share(amount, to, quantity) - share(amount, from, quantity);
     }

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
  * <p>A subclass only has to encode {@link #number}. Not thread-safe.
  */
 public abstract class Snapshot {
-    /** Protects the heap from the length of a text or an array that is damaged. */
+    /** Keeps a corrupt length of a text or an array from exhausting the heap. */
     private static final int MAX_LENGTH = 1 << 24;
 
     private final boolean loading;
@@ -58,7 +58,7 @@ public abstract class Snapshot {
         return useVersion(what, integer("version", written));
     }
 
-    /** Returns the version of what is being transferred. */
+    /** Returns the version of the data that is being saved or loaded. */
     public final int versionInUse() {
         return version;
     }

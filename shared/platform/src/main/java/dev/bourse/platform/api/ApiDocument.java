@@ -69,7 +69,7 @@ public abstract class ApiDocument {
         return decimal == null ? null : decimal.toPlainString();
     }
 
-    /** The types are those that a parser would choose, so that a document equals its stored copy. */
+    /** Uses the Java types that a JSON parser would choose, so that a document equals its stored copy. */
     private static Object encode(Object value) {
         return switch (value) {
             case Long number when number == number.intValue() -> Integer.valueOf(number.intValue());

@@ -15,7 +15,10 @@ import java.util.function.Consumer;
 public final class BatchFollower<B extends Batch> {
     private static final long HOLD_MILLIS = 2_000;
 
-    /** Rows after which the slot moves early, so that a burst does not fill the log with batches that were read. */
+    /**
+     * After this many rows the position is reported early, so that a burst does not fill the log with batches already
+     * read.
+     */
     private static final int HOLD_ROWS = 1_024;
 
     private static final long RELEASE_MILLIS = 1_000;
@@ -84,7 +87,7 @@ public final class BatchFollower<B extends Batch> {
         held = Long.MAX_VALUE;
         Future<Void> unobserved = observation.close();
         Future<Void> released = holding.transform(last -> log.hold(Long.MAX_VALUE));
-        // Without an answer, the slot ends like that of a dead reader.
+        // If the log does not answer, the slot expires as it does for a dead reader.
         return Future.any(released.otherwiseEmpty(), vertx.timer(RELEASE_MILLIS))
                 .transform(either -> unobserved);
     }

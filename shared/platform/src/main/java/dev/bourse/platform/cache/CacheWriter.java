@@ -25,7 +25,10 @@ public final class CacheWriter {
     private final long timer;
     /** The position in Redis. */
     private String stored = UNKNOWN;
-    /** The first batch after which this writer has written all values. Redis may lose later batches only. */
+    /**
+     * The batch at which this writer last wrote all values. Incremental writes can resume only from this batch or
+     * later.
+     */
     private long complete = Long.MAX_VALUE;
     /** Redis has the changes up to this batch. */
     private long written = CacheSource.BEGINNING;

@@ -81,8 +81,8 @@ public final class ClusterRegistry {
     }
 
     /**
-     * The owners and failovers, if this process is the oldest member that can own partitions. So one member collects
-     * them.
+     * The owners and failovers. Empty unless this process is the oldest member that can own partitions, so that only
+     * one member collects them.
      */
     public Future<Optional<ProcessReport.Analysis>> analysis() {
         boolean oldest = node.hazelcast().getCluster().getMembers().stream()

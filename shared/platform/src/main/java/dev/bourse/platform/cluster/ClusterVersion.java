@@ -86,7 +86,7 @@ final class ClusterVersion implements MembershipListener {
         try {
             VersionFile.raise(PrivateFiles.folder(folder), version);
         } catch (IOException | UncheckedIOException unwritable) {
-            // The logs report a full or missing disk themselves, and each of their records has its version.
+            // A warning is enough: the logs report a full or missing disk, and each log record has its own version.
             LOG.warn("cannot note version {} in {}: {}", version, folder, unwritable.toString());
         }
     }

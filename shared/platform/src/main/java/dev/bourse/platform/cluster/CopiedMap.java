@@ -28,7 +28,7 @@ final class CopiedMap {
     private final Path path;
     private @Nullable DiskMap file;
 
-    /** A time before the first change that the file lacks. */
+    /** While the file lacks changes, a time before the first missing one. Otherwise null. */
     private @Nullable FileTime completeUntil;
 
     private CopiedMap(Vertx vertx, IMap<Object, Object> map, Path path, Set<Path> behind) {

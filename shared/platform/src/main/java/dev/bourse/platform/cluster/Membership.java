@@ -199,7 +199,7 @@ public final class Membership {
     public Future<Void> end() {
         Promise<Void> ended = Promise.promise();
         ownership.stop();
-        // Vert.x would close the threads of the disk before the verticles store their last checkpoints.
+        // Undeploy first, or Vert.x would close the disk threads before the verticles store their last checkpoints.
         ((VertxInternal) node.vertx())
                 .deploymentManager()
                 .undeployAll()

@@ -39,9 +39,9 @@ public record CalendarOptions(TradingCalendar calendar) {
     }
 
     /**
-     * The calendar of a name, of a file, or of the lines of one.
+     * Loads a calendar. The text is a built-in name, a file name, or the content of a calendar file.
      *
-     * @param source the file that has the text, and beside which a calendar file lies. Empty for a setting
+     * @param source the file that contains the text. File names are relative to its folder. Empty for a setting
      */
     public static TradingCalendar of(String text, Path source, Consumer<String> faults) {
         try {

@@ -41,7 +41,7 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
     private static final int MAX_ALIASES = 200_000;
 
     private static final int MAX_CHARACTERS = 32 << 20;
-    /** Aliases may give a file this many values, and four more for each of its characters. */
+    /** With aliases expanded, a file may have this many values, plus four for each of its characters. */
     private static final int FREE_VALUES = 100_000;
 
     /**

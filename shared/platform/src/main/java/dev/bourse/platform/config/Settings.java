@@ -206,7 +206,7 @@ public final class Settings {
         }
     }
 
-    /** The fault of a new shared value for a key that {@link #refuse} has named. */
+    /** The fault to report if someone sets a shared value for a key that was passed to {@link #refuse}. */
     Optional<String> refusal(String key) {
         return Optional.ofNullable(refused.get(key)).map(reason -> key + ": is not allowed, " + reason);
     }

@@ -17,8 +17,8 @@ public final class AtomicFiles {
     private AtomicFiles() {}
 
     /**
-     * Renames a file in place of an old one, or a folder. The result survives the end of the process but not a loss of
-     * power, so use this for what can be made again or has a checksum.
+     * Renames a file, replacing any old one, or a folder. The result survives the end of the process but not a loss of
+     * power, so use this only for data that can be recreated or has a checksum.
      *
      * @return the target
      */
@@ -40,8 +40,8 @@ public final class AtomicFiles {
     }
 
     /**
-     * Creates a folder and its missing parents so that they survive a loss of power. A file that is on the disk is lost
-     * all the same if the name of one of its folders is not.
+     * Creates a folder and its missing parents so that they survive a loss of power. Even a synced file is lost if the
+     * directory entry of one of its folders has not reached the disk.
      *
      * @return the folder
      */
@@ -57,7 +57,7 @@ public final class AtomicFiles {
         return folder;
     }
 
-    /** Writes the name of a file to the disk. It is part of the folder, not of the file. */
+    /** Syncs the parent folder, because a file's name is stored there and not in the file. */
     static void forceName(Path file) throws IOException {
         force(Objects.requireNonNull(file.toAbsolutePath().getParent()));
     }

@@ -20,7 +20,7 @@ public final class BoundedInput extends InputStream {
     private final String message;
     private long count;
 
-    /** The content is larger than allowed, which is no damage of the file. */
+    /** Thrown if the content is larger than allowed. This does not mean that the file is damaged. */
     public static final class TooLargeException extends IOException {
         private static final long serialVersionUID = 1;
 

@@ -13,8 +13,8 @@ import java.util.Map;
 
 /**
  * Ensures that only one owner uses a folder. The lock belongs to the operating system, which releases it even if the
- * process is killed. Its file has the number of the process, for the message to the next one. Methods block. Safe for
- * all threads.
+ * process is killed. The lock file contains the process id, so that an error message can name the owner. Methods block.
+ * Safe for all threads.
  */
 public final class FolderLock implements Closeable {
     /** The name of the file in the folder. */

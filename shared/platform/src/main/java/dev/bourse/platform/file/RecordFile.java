@@ -123,7 +123,7 @@ public final class RecordFile implements Closeable {
         }
     }
 
-    /** The checksum starts with a constant, so that an area of zeros is no record. */
+    /** The checksum starts with a constant, so that a run of zeros is not taken for a valid record. */
     private static int checksum(ByteBuffer written) {
         CRC32C crc = new CRC32C();
         crc.update(0xB0);

@@ -37,7 +37,7 @@ public final class VersionFile {
         }
     }
 
-    /** Notes that an existing folder has data of a version. A higher one stays. */
+    /** Records that an existing folder contains data of this version, unless a higher version is recorded already. */
     public static void raise(Path folder, int version) {
         try {
             if (require(folder) < version) {

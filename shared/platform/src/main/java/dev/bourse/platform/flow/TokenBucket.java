@@ -20,7 +20,10 @@ public final class TokenBucket {
         atNanos = nowNanos;
     }
 
-    /** Takes more tokens for an expensive request that was admitted. Later requests wait until a debt is paid. */
+    /**
+     * Takes extra tokens for an expensive request that was admitted. If too few are left, later requests wait for the
+     * refill.
+     */
     public void charge(long extra) {
         tokens -= extra;
     }
@@ -34,7 +37,7 @@ public final class TokenBucket {
         return wait;
     }
 
-    /** Takes the next token even if it is still to come, and returns the nanoseconds until it may be used. */
+    /** Takes the next token even if it is not available yet, and returns the nanoseconds until it may be used. */
     public long reserve(long nowNanos) {
         long wait = waitNanos(nowNanos);
         tokens -= 1;

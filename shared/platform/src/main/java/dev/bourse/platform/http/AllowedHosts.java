@@ -13,7 +13,7 @@ import java.util.Locale;
 /**
  * The names by which a server may be called. A foreign page can point its own name at a server that only its visitor
  * can reach (DNS rebinding), and the browser then treats the server as part of that page. Nobody can do that with an IP
- * address or with {@code localhost}, so these are always allowed. Probes and scrapes call that way.
+ * address or with {@code localhost}, so these are always allowed. Health probes and metric scrapers use such addresses.
  *
  * @param names {@code http.allowed-hosts}: further names without ports, or {@code *} for any
  */

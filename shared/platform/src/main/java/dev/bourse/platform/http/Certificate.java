@@ -115,7 +115,7 @@ public final class Certificate {
         });
     }
 
-    /** A missing file counts as empty, because it may just be replaced. */
+    /** A missing file counts as empty, because it may be in the middle of being replaced. */
     private Pair read() throws IOException {
         return new Pair(content(certificate), content(key));
     }

@@ -49,7 +49,7 @@ public final class CommonHeaders {
             String id = request.getHeader(REQUEST_ID);
             if (id == null || !ID.matcher(id).matches()) {
                 id = HexFormat.of().toHexDigits(ThreadLocalRandom.current().nextLong());
-                // A proxy forwards the headers of the request.
+                // Set on the request too, so that a proxy forwards the id.
                 request.headers().set(REQUEST_ID, id);
             }
             request.response().putHeader(HttpHeaders.DATE, date()).putHeader(REQUEST_ID, id);

@@ -71,9 +71,9 @@ public final class ConnectionGuard {
             int share,
             Duration headTimeout,
             Duration requestTimeout) {
-        /** The default of the connections of a server. */
+        /** The default limit of connections for a server. */
         public static final int CONNECTIONS = 20_000;
-        /** The default of the connections of a party. */
+        /** The default limit of connections for one party. */
         public static final int SHARE = 1_000;
 
         /** Limits for a server that any address may use, with one timeout for each step of a request. */

@@ -36,7 +36,7 @@ public final class Contract {
     private static final String JSON = "application/json";
     private static final Pattern SEGMENT = Pattern.compile("(?:[\\w.~-]|%\\p{XDigit}{2})+");
 
-    /** The groups of a process share it, because YAML is slow to read. */
+    /** The parsed contract. The groups of a process share it, because YAML is slow to read. */
     private static @Nullable JsonObject parsed;
 
     private static @Nullable AsyncApi sockets;

@@ -44,9 +44,9 @@ public final class ContractRouter {
     }
 
     /**
-     * A service whose calls each take a place in a pool until they are answered.
+     * Wraps a service so that each call holds a place in the pool until it is answered.
      *
-     * @param party whose share a call uses
+     * @param party returns the party to which a call is charged
      */
     public static Service sharing(FairPool pool, Function<RoutingContext, Party> party, Service service) {
         return (operation, context) ->
@@ -58,7 +58,7 @@ public final class ContractRouter {
         Router router = Router.router(vertx);
         router.route(CALLS).handler(ContractRouter::rejectAmbiguousPath);
         addTo(router, contract, service);
-        // Last, because a contract that lists this path has roles and limits for it.
+        // Added last, so that a contract that lists this path can apply its own roles and limits to it.
         router.get("/openapi.json").handler(Responses.constant(contract.document()));
         return router;
     }

@@ -10,7 +10,7 @@ import java.util.function.Supplier;
  *
  * @param sessions the sessions that have ended
  * @param origin its address, empty until it has started
- * @param reads creates the way into its audit log
+ * @param reads creates the client that records reads in its audit log
  */
 public record LocalGateway(SessionSource sessions, Supplier<Optional<Origin>> origin, Function<Vertx, ReadLog> reads) {
     /** A gateway that records reads at its address. */

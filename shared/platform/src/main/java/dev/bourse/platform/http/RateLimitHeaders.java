@@ -16,7 +16,7 @@ public final class RateLimitHeaders {
 
     private RateLimitHeaders() {}
 
-    /** Sets the headers of a response, unless it has those of a limit with fewer calls left. */
+    /** Sets the rate limit headers of a response, unless they already show a limit with fewer calls left. */
     public static void report(Quota quota, HttpServerResponse response) {
         MultiMap headers = response.headers();
         String other = headers.get(REMAINING);
@@ -28,8 +28,8 @@ public final class RateLimitHeaders {
     }
 
     /**
-     * Corrects the headers of a response with status 429. If the limit of a single call has refused it, such as that of
-     * logins, they would otherwise show the calls that the general limits have left.
+     * Corrects the headers of a response with status 429. If a limit for one operation, such as logins, refused the
+     * request, the headers would otherwise show the calls left under the general limits.
      */
     static void reportRefusal(HttpServerResponse response, long retryAfterSeconds) {
         MultiMap headers = response.headers();

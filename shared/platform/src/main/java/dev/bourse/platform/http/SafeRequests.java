@@ -20,7 +20,9 @@ public final class SafeRequests {
 
     private SafeRequests() {}
 
-    /** Whether requests with this method change nothing. A second PUT or DELETE could undo what came in between. */
+    /**
+     * Whether requests with this method change nothing. A repeated PUT or DELETE could undo a change made in between.
+     */
     public static boolean isSafe(HttpMethod method) {
         return method.equals(HttpMethod.GET) || method.equals(HttpMethod.HEAD) || method.equals(HttpMethod.OPTIONS);
     }

@@ -28,9 +28,9 @@ import org.jspecify.annotations.Nullable;
  * with an unsupported keyword cannot be read, so no restriction is ever ignored. Values are exact numbers, texts,
  * booleans, maps and lists. Thread-safe.
  *
- * <p>Two rules go beyond JSON Schema. An object that lists its properties allows no others, also if the contract leaves
- * it open for the readers of answers. And {@code x-also} names a second form of a value: a JSON {@code number} in place
- * of a text, or a {@code string} of digits or a {@code date-time} in place of an integer.
+ * <p>Two rules go beyond JSON Schema. An object that lists its properties allows no others, even if the contract leaves
+ * it open for clients that read responses. And {@code x-also} names a second form of a value: a JSON {@code number} in
+ * place of a text, or a {@code string} of digits or a {@code date-time} in place of an integer.
  */
 public final class Schema {
     private static final Set<String> KEYWORDS = Set.of(
@@ -170,7 +170,8 @@ public final class Schema {
     }
 
     /**
-     * A time with its offset or a date in UTC. A query turns the plus of an offset into a space. Nothing is rounded.
+     * Converts a time with an offset, or a date in UTC, to microseconds. A space is read as a plus, because query
+     * strings decode it that way. Returns the text unchanged if it is invalid or would need rounding.
      */
     private static Object micros(String text) {
         try {

@@ -23,7 +23,7 @@ public enum FlowHop {
     SIGNAL("tick.signal", Flow.TICK, Kind.TOTAL, "From the oldest tick of a batch until its signals are sent"),
     FRAME("web.frame", Flow.TICK, Kind.TOTAL, "From the oldest tick of an update until it is sent to a browser");
 
-    /** What passes a hop. */
+    /** The kind of message that passes a hop. */
     public enum Flow {
         ORDER,
         TICK

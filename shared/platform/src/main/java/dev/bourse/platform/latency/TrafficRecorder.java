@@ -74,7 +74,7 @@ public final class TrafficRecorder {
         }
     }
 
-    /** Completes a breach if its time is over. Call it regularly. */
+    /** Stores the pending breach once the time for recording later messages is over. Call it regularly. */
     public synchronized void collect(long nowNanos) {
         long number = trigger.get();
         if (number == NONE) {

@@ -145,7 +145,7 @@ public final class Application {
         SettingSources sources = SettingSources.read(given, environment);
         Path clusterXml = root().resolve("cluster.xml");
         if (System.getProperty(ROOT) != null && Files.exists(clusterXml)) {
-            // The file beside the script replaces the one in the jar, so that a change needs no build.
+            // The cluster.xml next to the start script overrides the one in the jar, so that a change needs no rebuild.
             Settings.of(sources).provide("cluster.config", clusterXml.toString());
         }
         Optional<ProcessConfiguration> configuration;
@@ -175,7 +175,7 @@ public final class Application {
             group.prepare(settings);
         }
         ConfigurationOptions options = ConfigurationOptions.from(settings);
-        // The settings of the log are not known yet.
+        // Logging is not configured yet, so mute the connection's messages until it is.
         options.redis().ifPresent(redis -> Logging.muteConnections());
         return options.redis().map(redis -> ProcessConfiguration.open(redis, options.copy()));
     }

@@ -80,7 +80,7 @@ final class RunningProcess {
         return starting.stream().flatMap(group -> group.startStep().stream()).findFirst();
     }
 
-    /** What the start waits for. Thread-safe. */
+    /** Describes what the startup is waiting for. Thread-safe. */
     String awaited() {
         return starting.isEmpty()
                 ? "the other members of the cluster"

@@ -33,7 +33,7 @@ final class Watchdog {
         Runtime.getRuntime().addShutdownHook(new Thread(thread::shutdown));
     }
 
-    /** Puts the death of any thread into the log. */
+    /** Logs every thread that dies of an uncaught exception. */
     static void watchThreads(Health health) {
         Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> onDeath(health, thread.getName(), failure));
     }

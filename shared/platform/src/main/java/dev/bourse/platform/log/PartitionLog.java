@@ -102,8 +102,8 @@ public final class PartitionLog {
     }
 
     /**
-     * Keeps the entries after a sequence for a reader, as far as there is room, and in place of what was kept for it
-     * before. {@link Long#MAX_VALUE} frees its slot.
+     * Keeps the entries after a sequence for a reader, as far as there is room. This replaces the reader's previous
+     * position. {@link Long#MAX_VALUE} frees its slot.
      */
     public void hold(String reader, long after) {
         if (after == Long.MAX_VALUE) {
@@ -114,7 +114,9 @@ public final class PartitionLog {
         dropTrimmed();
     }
 
-    /** Tells the log the monotonic time of a writer, by which it measures the silence of its readers. */
+    /**
+     * Passes the writer's monotonic time to the log, which uses it to measure how long its readers have been silent.
+     */
     public void elapse(long ofEpoch, long nowMillis) {
         if (ofEpoch >= epoch) {
             readers.elapse(nowMillis, last);

@@ -8,7 +8,7 @@ import io.vertx.core.shareddata.LocalMap;
 import io.vertx.core.shareddata.Shareable;
 import java.util.List;
 
-/** How the FIX group of this process, which the platform does not know, answers the console. Thread-safe. */
+/** Lets the console query the FIX group of this process, on which the platform does not depend. Thread-safe. */
 @FunctionalInterface
 public interface FixSurvey extends Shareable {
     /** Returns the sessions that the query selects. */

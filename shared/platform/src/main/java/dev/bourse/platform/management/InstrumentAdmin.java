@@ -73,7 +73,7 @@ final class InstrumentAdmin {
         return Problem.of(code, String.valueOf(failure.getMessage())).field("symbol");
     }
 
-    /** The decimals of the steps become those of the instrument. */
+    /** The instrument gets as many decimals as its tick size and lot size are written with. */
     private static InstrumentDraft draft(Map<String, @Nullable Object> body) {
         BigDecimal tick = decimal(body, "tickSize", "0.01");
         BigDecimal lot = decimal(body, "lotSize", "1");

@@ -23,7 +23,7 @@ import java.util.UUID;
  * the context that created it.
  */
 public final class ProcessSurvey {
-    /** Longer than a member waits for a silent member of the cluster. */
+    /** Longer than the time for which a cluster member waits for another member that does not answer. */
     private static final long TIMEOUT_MILLIS = 3_000;
 
     private final String client = UUID.randomUUID().toString();

@@ -25,7 +25,9 @@ public final class FreePorts {
 
     private static final List<Socket> RESERVATIONS = new ArrayList<>();
 
-    /** The port that {@link #tcp} has returned last, at first the end of a block. */
+    /**
+     * The last port that {@link #tcp} returned. It starts at the end of a block, so the first call reserves a new one.
+     */
     private static int lastTcp = FIRST - 1;
 
     private FreePorts() {}
@@ -84,7 +86,10 @@ public final class FreePorts {
         }
     }
 
-    /** Other programs, and servers that have outlived their reservation, can be anywhere in a block. */
+    /**
+     * Checks every port, because other programs, or servers that outlived their reservation, may use any port of a
+     * block.
+     */
     private static boolean areFree(int first, int count) {
         try {
             for (int port = first + 1; port < first + BLOCK; port++) {

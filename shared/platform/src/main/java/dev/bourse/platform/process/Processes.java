@@ -14,11 +14,11 @@ public final class Processes {
      * @return false if it could not be sent, for example because the process has ended
      */
     public static boolean signal(long pid, String name) {
-        // The shell sends it, since a minimal Debian has no program kill.
+        // Uses the shell's built-in kill, because a minimal Debian has no kill program.
         return Program.run("/bin/sh", "-c", "kill -" + name + " " + pid).code() == 0;
     }
 
-    /** A process and then all its present descendants. They cannot be found any more once it has ended. */
+    /** A process followed by all its current descendants, which cannot be found any more once it has ended. */
     public static List<ProcessHandle> tree(ProcessHandle root) {
         return Stream.concat(Stream.of(root), root.descendants()).toList();
     }

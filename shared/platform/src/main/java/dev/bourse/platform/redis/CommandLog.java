@@ -10,9 +10,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * The changes that commands such as {@code bourse config} make in Redis, on their way to the audit log. The script that
- * makes a change also adds its entry to a stream, so there is no change without one. It waits there, however long,
- * until a gateway has stored it.
+ * Queues the changes that commands such as {@code bourse config} make in Redis for the audit log. The script that makes
+ * a change also adds its entry to a stream, so there is no change without one. The entry stays there until a gateway
+ * has stored it.
  */
 public final class CommandLog {
     /** The stream. Each of its items has the field {@code entry}. */

@@ -32,9 +32,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What Redis keeps for good, in a folder: the configuration with its history, the engines, and audit entries on their
- * way to PostgreSQL. A file has the commands that create its keys, in the protocol of Redis, so it suits any version
- * and Valkey. Methods block, and are for the main thread of a command.
+ * A dump of the permanent data of Redis in a folder: the configuration with its history, the engines, and audit entries
+ * on their way to PostgreSQL. A file has the commands that create its keys, in the protocol of Redis, so it suits any
+ * version and Valkey. Methods block, and are for the main thread of a command.
  */
 public final class RedisDump implements AutoCloseable {
     /** Keys that are not dumped, because the processes write them again by themselves. */

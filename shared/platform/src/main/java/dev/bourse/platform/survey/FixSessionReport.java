@@ -10,7 +10,7 @@ import java.util.List;
  * @param state {@code catching-up}, {@code active} or {@code slow}
  * @param nextSent MsgSeqNum of the next message to the client
  * @param nextReceived MsgSeqNum of the next message from the client
- * @param unreadBytes what waits for the client to read it
+ * @param unreadBytes bytes that the client has not read yet
  */
 public record FixSessionReport(
         int id,

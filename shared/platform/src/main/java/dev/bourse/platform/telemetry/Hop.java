@@ -15,7 +15,7 @@ public interface Hop {
     void record(long nanos);
 
     /**
-     * Records the latency of a message, with what identifies it in the traffic around a breach.
+     * Records the latency of a message, with the values that identify it in the traffic around a breach.
      *
      * @param items its number of ticks, states, commands or outputs
      * @param partition its partition, or {@link #NO_PARTITION}

@@ -21,7 +21,7 @@ public final class LatencyMonitor {
     private final TrafficRecorder traffic = new TrafficRecorder();
     private LatencyThresholds thresholds = LatencyThresholds.DEFAULT;
 
-    /** From {@link #nanoTime} to the time of day, whose clock may allocate. */
+    /** The offset from {@link #nanoTime} to the time of day. Cached, because reading the time of day may allocate. */
     private volatile long offsetNanos;
 
     LatencyMonitor(Telemetry telemetry, HopSummaries summaries, LongSupplier nanoTime) {
@@ -50,7 +50,7 @@ public final class LatencyMonitor {
         traffic.collect(now);
     }
 
-    /** The latencies of up to a minute. */
+    /** The latencies of each hop in the given recent period, which is at most a minute. */
     public List<LatencyReport.HopLatency> latencies(Duration recent) {
         return hops.values().stream()
                 .map(watched -> new LatencyReport.HopLatency(

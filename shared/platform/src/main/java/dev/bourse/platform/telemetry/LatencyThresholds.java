@@ -24,7 +24,7 @@ public record LatencyThresholds(Duration general, Map<FlowHop, Duration> own) {
 
     private static final Pattern ENTRY = Pattern.compile("(.+):([1-9]\\d{0,6})(us|ms)");
 
-    /** Reads the settings. Invalid values become their faults. */
+    /** Reads the settings. An invalid value becomes a fault of the settings. */
     public static LatencyThresholds from(Settings settings) {
         Map<FlowHop, Duration> own = new EnumMap<>(DEFAULT.own);
         for (String entry : settings.list("latency.thresholds", List.of())) {

@@ -122,7 +122,7 @@ public final class Logging {
             }
             case JSON -> {
                 JsonEncoder encoder = new JsonEncoder();
-                // By default, a message and its values are apart, so a search for a whole sentence would not find it.
+                // By default, a message and its arguments are separate fields, so a search for the full text fails.
                 encoder.setWithFormattedMessage(true);
                 encoder.setWithMessage(false);
                 encoder.setWithArguments(false);

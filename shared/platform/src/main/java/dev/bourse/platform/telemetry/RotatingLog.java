@@ -14,7 +14,7 @@ import java.util.concurrent.atomic.LongAdder;
 public final class RotatingLog implements AutoCloseable {
     private final RotatingFile file;
     private final AsyncAppenderBase<Line> writer = new AsyncAppenderBase<>();
-    /** Lines that wait, and the one that is being written. */
+    /** The maximum number of waiting lines, plus one for the line that is being written. */
     private final int capacity;
 
     private final Semaphore room;

@@ -15,7 +15,10 @@ import java.util.stream.Stream;
  * of a package runs. Blocks. The caller holds the lock of the cache.
  */
 final class DebianPackages {
-    /** A newer C library does not work with the machine's loader. Within a release of Debian, the older one will do. */
+    /**
+     * Packages that are never unpacked, because a newer C library does not work with the machine's loader. Within a
+     * release of Debian, the machine's older library will do.
+     */
     private static final Set<String> OF_THE_MACHINE = Set.of("libc6", "libc-bin");
 
     private static final Duration LISTS_LAST = Duration.ofMinutes(10);
@@ -34,7 +37,7 @@ final class DebianPackages {
         this.state = state;
     }
 
-    /** Unpacks packages and those that they need and the machine lacks. Returns each one's name and version. */
+    /** Unpacks packages and any of their dependencies that the machine lacks. Returns each one's name and version. */
     List<String> unpackMissing(List<String> packages, Path root) throws IOException {
         return unpack(packages, root, List.of("--reinstall"), OF_THE_MACHINE);
     }
@@ -80,7 +83,8 @@ final class DebianPackages {
             updated = true;
             updatedNanos = System.nanoTime();
         } catch (IOException ignored) {
-            // One broken source of a third party fails the update. If Debian's lists are missing, the download says so.
+            // One broken third-party source fails the whole update. If Debian's lists are missing, the download reports
+            // it.
         }
     }
 

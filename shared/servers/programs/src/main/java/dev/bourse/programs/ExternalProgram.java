@@ -38,7 +38,9 @@ public record ExternalProgram(
         return new ExternalProgram(id, title, names, List.of(others), check, debian, conda, homebrew);
     }
 
-    /** The same program, which must succeed with these arguments and print a text in which the expression occurs. */
+    /**
+     * The same program, whose executable must succeed with these arguments and print a match of the regular expression.
+     */
     public ExternalProgram answering(String expression, String... arguments) {
         Pattern expected = Pattern.compile(expression);
         Predicate<Path> answers = file -> Subprocess.answer(file, arguments)

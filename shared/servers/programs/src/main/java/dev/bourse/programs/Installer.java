@@ -66,7 +66,7 @@ public final class Installer {
         return "root".equals(System.getProperty("user.name"));
     }
 
-    /** The best executable of a program that is there already. */
+    /** The best executable of a program, if the program is installed already. */
     public Optional<Path> find(ExternalProgram program) {
         return findAll(program).findFirst();
     }

@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 
 /**
  * Debian's programs expect their libraries, headers and fonts below {@code /usr}. A launcher is a script that points a
- * program to those in an unpacked tree and then becomes that program, so callers need no special environment.
+ * program to those in an unpacked tree and then executes the program, so callers need no special environment.
  */
 final class Launchers {
     private Launchers() {}

@@ -71,7 +71,7 @@ public final class Programs {
     /** Docker Compose, which validates a compose file without an engine. */
     public static final ExternalProgram COMPOSE = ExternalProgram.named("compose", "Docker Compose", "docker-compose")
             .alsoIn("/usr/libexec/docker/cli-plugins")
-            // The first version, in Python, spells its name with a hyphen.
+            // Version 1, written in Python, prints "docker-compose" and so does not match.
             .answering("Docker Compose", "version")
             .fromConda("docker-compose")
             .fromHomebrew("docker-compose");

@@ -14,7 +14,7 @@ final class ReasonContext {
 
     private ReasonContext() {}
 
-    /** Adds for how many minutes the price is the highest or the lowest. Less than two minutes are left out. */
+    /** Adds the number of minutes for which the price is the highest or the lowest, if it is at least two. */
     static void ofPrice(StateView state, Scale scale, Rule.Inputs inputs) {
         long minutes = state.value(StateField.BREAKOUT_MINUTES);
         if (minutes == StateField.ABSENT || Math.abs(minutes) < 2) {

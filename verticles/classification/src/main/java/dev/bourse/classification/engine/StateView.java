@@ -45,7 +45,7 @@ public final class StateView {
         return StateDecimals.scale(instrument, value(StateField.DECIMALS));
     }
 
-    /** Shows this part of the market in addition to the record. */
+    /** Sets the market context that this view shows in addition to the record. */
     public StateView with(MarketContext newMarket) {
         market = newMarket;
         return this;

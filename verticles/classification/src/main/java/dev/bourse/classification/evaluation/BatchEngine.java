@@ -22,7 +22,7 @@ public interface BatchEngine extends AutoCloseable {
     /** The symbols of the other instruments whose states it needs. */
     List<String> market();
 
-    /** The columns that it names, of any instrument. */
+    /** The names of the columns that the engine reads, from any instrument. */
     default List<String> columns() {
         return List.of();
     }

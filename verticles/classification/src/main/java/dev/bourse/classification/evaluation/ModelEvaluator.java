@@ -21,10 +21,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Evaluates batches with a model. The names of its inputs are those of the states' columns. */
 public final class ModelEvaluator implements BatchEngine {
-    /** A signal names this many inputs. */
+    /** The maximum number of inputs that a signal lists. */
     private static final int MAX_INPUTS = 16;
 
-    /** Begins the property with the reason of a class. */
+    /** The prefix of the model property that holds the reason for a class. */
     private static final String REASON = "reason.";
 
     private final String id;

@@ -100,8 +100,8 @@ public final class ReplayedEngines {
     }
 
     /**
-     * Adds the states of bars that have closed at the same time. Each of them is evaluated with all of them in the
-     * market, so their order has no effect.
+     * Adds the states of bars that have closed at the same time. All of them are added to the market context before any
+     * is evaluated, so their order has no effect.
      */
     public void addTogether(List<ClosedState> states) {
         int time = StateField.TIME.ordinal();

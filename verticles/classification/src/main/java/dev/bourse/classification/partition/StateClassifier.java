@@ -24,7 +24,7 @@ public final class StateClassifier {
     private @Nullable ClassificationPartition partition;
     private long[] buffer = new long[0];
     private long unknown;
-    /** Earlier classes of instruments that have had no state since, by id. */
+    /** The restored classes of instruments that have not received a state yet, by id. */
     private Map<Integer, int[]> earlier = new TreeMap<>();
 
     /**

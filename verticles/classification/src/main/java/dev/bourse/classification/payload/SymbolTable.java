@@ -15,7 +15,9 @@ public final class SymbolTable {
     /** The result for a symbol without an entry. */
     public static final int ABSENT = -1;
 
-    /** Far below a region of the G1 collector. An array of a megabyte would take two whole regions. */
+    /**
+     * Chunks are much smaller than a region of the G1 collector. An array of a megabyte would take two whole regions.
+     */
     private static final int CHUNK_BITS = 15;
 
     private static final int CHUNK = 1 << CHUNK_BITS;
@@ -106,7 +108,7 @@ public final class SymbolTable {
     private static int hash(byte[] bytes, int from, int length) {
         int hash = 0;
         for (int i = from; i < from + length; i++) {
-            // With a small factor, numbered symbols would have the same hashes.
+            // With a small multiplier, symbols that differ only in a number would collide.
             hash = 0x01000193 * hash + bytes[i];
         }
         hash *= 0x9e3779b9;

@@ -38,7 +38,7 @@ final class PythonProcess implements AutoCloseable {
     private static final Pattern INHERITED =
             Pattern.compile("PATH|HOME|TMPDIR|LANG|LC_.*|LD_LIBRARY_PATH|VIRTUAL_ENV|CONDA_PREFIX|PYENV_.*|PYTHON.*");
 
-    /** The time that a process gets to print its stack, and that this process gets to read it. */
+    /** The time allowed for a Python process to print its stack trace, and for this process to read it. */
     private static final Duration LAST_WORDS = Duration.ofSeconds(2);
 
     private static final int MAX_STACK_LINES = 200;

@@ -46,7 +46,7 @@ public final class EngineRegistry {
 
     private static final String REFUSED = " refused: ";
     private static final long PARTIAL_SECONDS = 86_400;
-    /** Bridges a failover of Redis. */
+    /** Retries long enough to outlast a failover of Redis. */
     private static final Retry RETRY = new Retry(Duration.ofMillis(100), Duration.ofSeconds(2), 12);
 
     private final Vertx vertx;
@@ -145,7 +145,7 @@ public final class EngineRegistry {
         return Stream.concat(Stream.of(entry.current()), entry.previous().stream());
     }
 
-    /** The digits of the checksum that people see. */
+    /** The first digits of the checksum, which are shown to users. */
     private static String digits(EngineVersion version) {
         return version.sha256().substring(0, 8);
     }

@@ -63,7 +63,7 @@ final class EngineAddress {
                 List.of());
     }
 
-    /** The answer to a request without states names what the engine needs from the bars. */
+    /** The headers of the answer to a request without states. They list the bar inputs that the engine needs. */
     static DeliveryOptions answer(List<BarInput> inputs) {
         DeliveryOptions options = new DeliveryOptions();
         inputs.forEach(input -> options.addHeader(BAR_INPUTS, input.name()));

@@ -38,8 +38,8 @@ public final class EngineServer implements PartitionOwner {
     private static final long REFUSED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     /**
-     * A request that has waited longer is rejected. Otherwise, an overloaded engine would only work for callers whose
-     * time is up.
+     * A request that has waited longer is rejected. Otherwise, an overloaded engine would spend all its time on
+     * requests that have timed out.
      */
     private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(EngineCalls.TIMEOUT_MILLIS / 2);
 

@@ -102,7 +102,7 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
         return 0;
     }
 
-    /** Makes a new object expect the output after this one. */
+    /** Makes a newly created converter continue after this output. */
     public void continueAfter(long output) {
         number = output;
     }
@@ -198,8 +198,8 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
     }
 
     /**
-     * A split becomes a tick, with which the analysis converts all that it knows of the instrument. A dividend becomes
-     * one that lowers the previous close.
+     * A split becomes a tick that makes the analysis convert all its data of the instrument. A dividend becomes a tick
+     * that lowers the previous close.
      */
     @Override
     public void onInstrumentAdjusted(InstrumentAdjustedDecoder event) {
@@ -244,7 +244,7 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
         }
     }
 
-    /** Ticks follow the version of the cluster, and not that of the journal. */
+    /** Ignored, because the format of ticks depends on the cluster's version and not on the journal's. */
     @Override
     public void onVersionSwitched(VersionSwitchedDecoder event) {}
 

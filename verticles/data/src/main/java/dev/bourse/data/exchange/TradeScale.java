@@ -12,7 +12,7 @@ import java.util.Optional;
  * lots by {@code sizeFactor}.
  *
  * @param instrument id of the instrument in the analysis
- * @param extraDecimals what prices have beyond the decimals of that instrument, because the ticks have become finer
+ * @param extraDecimals decimals that prices have beyond those of that instrument, because the tick size was reduced
  * @param verdict {@link RecordVerdict#ACCEPTED}, or the reason to reject all trades
  */
 record TradeScale(int instrument, long priceFactor, long sizeFactor, int extraDecimals, RecordVerdict verdict) {

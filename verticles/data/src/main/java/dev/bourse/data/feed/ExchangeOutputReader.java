@@ -28,7 +28,10 @@ import org.jspecify.annotations.Nullable;
  */
 final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     private static final int MAX_BLOCKS = 8;
-    /** A block has fewer ticks if no other one is waiting, and slightly more after a large batch of outputs. */
+    /**
+     * The usual size of a block. It is smaller if no other block is waiting, and slightly larger after a large batch of
+     * outputs.
+     */
     private static final int BLOCK_TICKS = 4_096;
 
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -123,7 +126,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
             throw new IllegalStateException(both);
         }
         exchange = ofExchange;
-        // The feed learns of a restore from the next block, even if the market is quiet.
+        // Send a block even if the market is quiet, so that the feed learns of a restore.
         pending = true;
         return after.on(ofExchange).output();
     }

@@ -79,7 +79,7 @@ public final class FileFeed implements Feed {
     @Override
     public Future<Void> start(FeedContext feedContext) {
         context = feedContext;
-        // Not a worker of Vert.x, which may block for a minute only.
+        // Use a separate thread, because a Vert.x worker may block for only a minute.
         CompletableFuture<Void> read = CompletableFuture.runAsync(
                 () -> read(feedContext), Thread.ofPlatform().daemon().name("file-feed")::start);
         return Future.fromCompletionStage(read, feedContext.context())

@@ -35,7 +35,7 @@ public final class RegistryInstruments implements InstrumentDirectory {
 
     /**
      * @param adding whether unknown symbols are added
-     * @param max number of instruments from which no symbol is added
+     * @param max no symbol is added once there are this many instruments
      * @param failures counts symbols that could not be added
      */
     public RegistryInstruments(InstrumentRegistry registry, boolean adding, int max, Counter failures) {

@@ -84,7 +84,7 @@ final class VenueClient {
                         .setMaxMessageSize(MAX_BYTES));
     }
 
-    /** The message of a network failure can be a mere host name. */
+    /** Describes a failure. Network failures include their class, because their message can be just a host name. */
     static String reason(Throwable failure) {
         return failure instanceof IOException || failure.getMessage() == null
                 ? failure.toString()

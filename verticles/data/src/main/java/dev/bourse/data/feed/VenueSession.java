@@ -130,7 +130,7 @@ final class VenueSession implements VenueConnection.Listener {
         vertx.runOnContext(acquired -> proceed());
     }
 
-    /** Stands by. */
+    /** Stops passing on ticks and answering queries, and stands by. */
     Future<Void> release() {
         MessageConsumer<Integer> former = queries;
         queries = null;
@@ -187,7 +187,7 @@ final class VenueSession implements VenueConnection.Listener {
         firstBook.tryComplete();
     }
 
-    /** Offers the ticks that are due, and requests what is missing. */
+    /** Offers the ticks that are due, and requests missing trades or a missing book. */
     void proceed() {
         if (!connection.isOpen()) {
             return;

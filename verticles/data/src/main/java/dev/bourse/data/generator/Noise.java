@@ -12,7 +12,7 @@ final class Noise {
     private static final double SUM_OF_FOUR_DEVIATION = 37_837;
     private static final double WILD = 3;
 
-    /** Keeps the standard deviation of the mixture of calm and wild values at 1. */
+    /** Scales the mixture of ordinary values and outliers back to a standard deviation of 1. */
     private static final double MIXTURE_DEVIATION = 1.224_744_871;
 
     private Noise() {}
@@ -40,8 +40,8 @@ final class Noise {
     }
 
     /**
-     * A random value with mean 0 and standard deviation 1. One in sixteen is three times as wild, so the tails are
-     * fatter than those of the normal distribution.
+     * A random value with mean 0 and standard deviation 1. One value in sixteen is multiplied by three, so the tails
+     * are fatter than those of the normal distribution.
      */
     static double shock(long bits) {
         long sum = (bits & 0xffff) + (bits >>> 16 & 0xffff) + (bits >>> 32 & 0xffff) + (bits >>> 48);

@@ -103,7 +103,10 @@ final class Coinbase implements Venue {
         return pairs.items().map(pair -> level(pair.get(0), pair.get(1))).toList();
     }
 
-    /** Coinbase has sent negative sizes such as {@code 0.-10000}. A new connection could get the same level again. */
+    /**
+     * Coinbase has sent negative sizes such as {@code 0.-10000}. They count as 0, because a reconnect could get the
+     * same level again.
+     */
     private static Level level(JsonValue price, JsonValue size) {
         return new Level(price.decimal(), size.text().contains(".-") ? BigDecimal.ZERO : size.decimal());
     }

@@ -114,7 +114,7 @@ final class Kraken implements Venue {
     private static Levels levels(Listing listing, boolean snapshot, JsonValue data) {
         JsonValue time = data.get("timestamp");
         long expected = data.get("checksum").whole();
-        // Numbers normally come with all decimals of the pair, even if those have changed since it was described.
+        // Numbers normally come with the pair's current decimals, which may differ from those of its listing.
         Predicate<VenueBook> matches = book -> checksum(book, 0, 0) == expected
                 || checksum(book, listing.priceDecimals(), listing.sizeDecimals()) == expected;
         return new Levels(

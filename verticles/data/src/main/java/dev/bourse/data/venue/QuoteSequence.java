@@ -23,7 +23,7 @@ public final class QuoteSequence {
     private Place dropped = Place.START;
 
     /**
-     * Names a quote in the same way for all connections to the venue.
+     * Identifies a quote in the same way on all connections to the venue.
      *
      * @param number counts the quotes with this time, from 1
      * @param levels a hash of the quote's prices and sizes, 0 if it is unknown
@@ -92,7 +92,7 @@ public final class QuoteSequence {
         return place.isAfter(last) && place.levels() != last.levels();
     }
 
-    /** Whether the venue has sent the result of {@link #next} before a trade. If that is unknown, the times decide. */
+    /** Whether the venue sent the quote from {@link #next} before this trade. If that is unknown, the times decide. */
     boolean isNextBefore(VenueEvent.Trade trade) {
         Kept next = waiting.element();
         return next.afterTrade().isPresent()

@@ -10,7 +10,7 @@ import java.math.RoundingMode;
  * are not divided. They count in the order of their arrival, so a late one gets the time of the newest.
  */
 final class ActivityBars extends BarSeries {
-    /** A further product can be added to a sum below this without an overflow of 128 bits. */
+    /** While a sum is below this limit, adding one more product cannot overflow 128 bits. */
     private static final BigInteger LARGEST_THRESHOLD = BigInteger.ONE.shiftLeft(126);
 
     private final MarketCalendar.Intervals days;

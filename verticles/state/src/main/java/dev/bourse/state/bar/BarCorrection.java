@@ -15,9 +15,9 @@ public final class BarCorrection implements KnownPrices {
     private final List<BarSeries> requested;
     private final KnownPrices keptTrades;
     private final ScaledTrade trade;
-    /** The series of time that no longer have the trade and are exact. */
+    /** The series of time bars from which the trade was removed with an exact result. */
     private final List<BarSeries> corrected = new ArrayList<>();
-    /** Those whose prices are an estimate. */
+    /** The series of time bars whose prices are only an estimate after the removal. */
     private final List<BarSeries> estimated = new ArrayList<>();
 
     /**

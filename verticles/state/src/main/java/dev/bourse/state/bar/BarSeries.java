@@ -28,7 +28,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     private @Nullable Consumer<Bar> evictions;
     /** The bar that closed last. The next bar reuses its memory. */
     private @Nullable MutableBar spare;
-    /** The microsecond after the start of the last evicted bar. */
+    /** The start of the last evicted bar plus one, in microseconds. */
     private long keptFrom = Long.MIN_VALUE;
 
     private long revision;
@@ -126,7 +126,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         return revision;
     }
 
-    /** The kept bars that the indicators of a state have seen, oldest first. */
+    /** The kept bars that are complete, and so included in the state's indicators, oldest first. */
     final List<Bar> completed(long closedUntil) {
         List<MutableBar> bars = unpack();
         return bars.subList(0, bars.size() - forming(closedUntil)).stream()
@@ -156,7 +156,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     /**
      * Writes the indicators of the newest completed bar into a state record. Returns the index after them.
      *
-     * @param closedUntil a bar of time is complete if it ends up to then, even if no later one has begun
+     * @param closedUntil a time bar is complete if it ends at or before this time, even if no later one has begun
      */
     final int writeIndicators(long[] record, int at, long closedUntil) {
         SeriesIndicators present = Objects.requireNonNull(indicators);

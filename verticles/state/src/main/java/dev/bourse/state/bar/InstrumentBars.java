@@ -40,7 +40,7 @@ public final class InstrumentBars {
      */
     private final MutableBar pending = new MutableBar();
 
-    /** The bars of time that end up to this millisecond are complete. */
+    /** Time bars that end at or before this millisecond are complete. */
     private long closedUntil;
 
     /** @param latenessMillis how much older than the newest tick a tick may be */
@@ -73,8 +73,8 @@ public final class InstrumentBars {
     }
 
     /**
-     * From now on, computes these inputs of engines and no others. A new one over time begins with the kept bars that
-     * reach back furthest and fit its size.
+     * From now on, computes only these engine inputs. A new input over time bars is filled from the kept bars that fit
+     * its size and reach back furthest.
      *
      * @param scale the current decimals of the instrument
      */
@@ -169,7 +169,7 @@ public final class InstrumentBars {
         }
     }
 
-    /** Afterwards, the pending bar has no trades and an empty interval. */
+    /** Merges the pending bar into the series. Afterwards, it has no trades and an empty interval. */
     private void flush() {
         if (pending.ticks > 0) {
             for (TimeBars series : ofTime) {

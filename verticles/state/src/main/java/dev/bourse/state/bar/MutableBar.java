@@ -149,7 +149,7 @@ final class MutableBar extends Ohlc {
         return new BigDecimal(units, decimals);
     }
 
-    /** Whether the bar can have this trade. */
+    /** Whether the bar's prices and totals allow that it contains this trade. */
     boolean mayContain(ScaledTrade trade) {
         int flags = trade.flags();
         boolean hasSize = volumeUpper > 0 || Long.compareUnsigned(volume, trade.size()) >= 0;
@@ -179,8 +179,8 @@ final class MutableBar extends Ohlc {
     }
 
     /**
-     * Multiplies all prices and sizes. The turnover follows the rounding of the volume, so that it does not move the
-     * VWAP.
+     * Multiplies all prices and sizes. The turnover is scaled with the rounded volume, so that rounding does not change
+     * the VWAP.
      */
     void adjust(Ratio prices, Ratio sizes) {
         Bar.Totals own = toBar(0, UNITS).totals();

@@ -96,7 +96,7 @@ public sealed class Ohlc permits MutableBar {
                 || ((TickFlags.setsLast(trade.flags()) || hasStandIn()) && (price == open || price == close));
     }
 
-    /** Replaces a price by the nearest of the other three. */
+    /** Removes a price from open, high, low and close, and puts the nearest remaining price in its place. */
     public final void withdraw(long price) {
         long[] others = LongStream.of(open, high(), low(), close)
                 .filter(each -> each != price && each != NO_PRICE)

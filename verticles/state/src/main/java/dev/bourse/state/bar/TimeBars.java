@@ -79,7 +79,10 @@ final class TimeBars extends BarSeries {
         return time >= start && time < intervals.end() ? start : Long.MIN_VALUE;
     }
 
-    /** Cuts the interval of another bar to that of the newest open bar. It is empty if there is none. */
+    /**
+     * Narrows the interval of another bar to its overlap with the newest open bar. Without an open bar, it becomes
+     * empty.
+     */
     void narrowToNewest(MutableBar other) {
         MutableBar bar = newest;
         other.start = Math.max(other.start, bar == null ? Long.MAX_VALUE : bar.start);

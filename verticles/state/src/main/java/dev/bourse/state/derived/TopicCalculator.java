@@ -21,7 +21,7 @@ import java.util.function.BiConsumer;
 
 /**
  * Calculates the derived topics from the closes of all partitions. A topic has a value for each interval in which one
- * of its instruments has a close. A new calculator continues where the partitions stand. Used by one thread.
+ * of its instruments has a close. A new calculator continues from the partitions' current position. Used by one thread.
  */
 public final class TopicCalculator {
     private static final int MAX_DECIMALS = 8;
@@ -96,7 +96,7 @@ public final class TopicCalculator {
             this.end = end;
         }
 
-        /** Also leaves the value among the closes, for later topics. */
+        /** Evaluates a topic, and stores its value as a close so that later topics can use it. */
         Optional<DerivedTick> tick(String symbol, Formula formula) {
             Optional<BigDecimal> value = formula.value(this);
             if (value.isEmpty() || value.get().abs().compareTo(MAX_VALUE) > 0) {

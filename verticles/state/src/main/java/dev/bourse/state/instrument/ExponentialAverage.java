@@ -32,7 +32,7 @@ final class ExponentialAverage {
         hasValue = true;
     }
 
-    /** Takes the price of the oldest tick, which leaves the ring. */
+    /** Folds the price of the oldest tick, which is leaving the ring, into the base average. */
     void forget(long price) {
         base.approach(price, UNITS, hasBase ? weight : FULL_WEIGHT);
         hasBase = true;

@@ -18,15 +18,15 @@ final class Highs {
     /** All prices after this minute are known. */
     private long knownAfter;
 
-    /** Forgets all prices. The next one has this minute. */
+    /** Forgets all prices. The next price belongs to this minute. */
     void begin(long minute) {
         length = 0;
         knownAfter = minute;
     }
 
     /**
-     * Adds a price of the newest minute. Returns the whole minutes before it in which all prices were lower, or 0
-     * unless it passes the newest high.
+     * Adds a price of the newest minute. Returns the number of whole minutes before it in which all prices were lower,
+     * or 0 if the price does not exceed the most recent high.
      */
     long add(long minute, long price) {
         if (length > 0 && pairs[length - 2] == minute && pairs[length - 1] >= price) {

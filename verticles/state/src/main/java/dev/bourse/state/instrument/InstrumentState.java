@@ -99,7 +99,7 @@ public final class InstrumentState {
         barsOnly = true;
     }
 
-    /** Takes the same instrument with another symbol. */
+    /** Updates the instrument after its symbol has changed. */
     public void rename(Instrument renamed) {
         instrument = renamed;
     }
@@ -187,7 +187,7 @@ public final class InstrumentState {
     }
 
     /**
-     * Completes the bars that end up to a time which the market has reached, without a tick of this instrument.
+     * Completes the bars that end at or before a time that the market has reached without a tick of this instrument.
      *
      * @return whether an indicator has a new bar. The record then has the last millisecond before that time, and the
      *     sequence of the last tick

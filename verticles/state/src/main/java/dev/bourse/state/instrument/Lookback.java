@@ -20,7 +20,7 @@ final class Lookback {
     /** For each suffix of the last whole block, the positions of its maximum and its minimum in the block. */
     private char[] places = {};
 
-    /** The number of prices since the last whole block, and their extremes. */
+    /** The number of prices since the last whole block. The next fields hold their extremes. */
     private int started;
 
     private long startHigh;

@@ -170,7 +170,7 @@ final class PackedRing {
         return -1L << half << half;
     }
 
-    /** 0 if the column can hold the number. */
+    /** The bits of a number that do not fit the column, so 0 if the column can hold it. */
     private long excess(long value, int column) {
         return (value - base(column)) & upperBits(column);
     }
@@ -208,7 +208,7 @@ final class PackedRing {
         mask = 2 * mask + 1;
     }
 
-    /** Copies the rows into an array in which a column has further bytes. */
+    /** Copies the rows into a new array in which a column is wider by this many bytes. */
     private void widen(int column, int further) {
         int start = offset(offsets, column);
         int end = start + width(column);

@@ -25,7 +25,9 @@ final class Precision {
         return largest;
     }
 
-    /** Whether a value with these extra decimals is in the current units and not larger than all before. */
+    /**
+     * Whether a value with these extra decimals is already in the current units, and no larger than the largest so far.
+     */
     boolean covers(long value, int valueExtra) {
         return valueExtra == extra && Math.abs(value) <= largest;
     }

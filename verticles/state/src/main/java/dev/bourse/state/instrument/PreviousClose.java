@@ -9,8 +9,8 @@ import dev.bourse.state.bar.Ohlc;
 import dev.bourse.state.bar.ScaledTrade;
 
 /**
- * The last price of the newest earlier session that had one, less the dividends since then. It follows the late and the
- * cancelled trades of that session. Used by one thread.
+ * The last price of the most recent earlier session that had one, minus the dividends since then. Late and cancelled
+ * trades of that session update it. Used by one thread.
  */
 final class PreviousClose {
     private final Ohlc prices = new Ohlc();
@@ -52,7 +52,7 @@ final class PreviousClose {
         newDividends = Math.min(Instrument.MAX_PRICE, newDividends + amount);
     }
 
-    /** The present session has a new last price. */
+    /** Called when the current session has a new last price, which makes pending dividends take effect. */
     void priced() {
         if (newDividends != 0) {
             dividends = Math.min(Instrument.MAX_PRICE, dividends + newDividends);

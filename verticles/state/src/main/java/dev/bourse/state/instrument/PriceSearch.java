@@ -40,7 +40,7 @@ public final class PriceSearch {
      * than {@code start}.
      *
      * @param start earlier prices do not count
-     * @param from earlier prices were searched before
+     * @param from prices before this time have been searched already
      */
     public Optional<Found> first(BigDecimal level, boolean rises, long start, long from) {
         Predicate<BigDecimal> reaches = price -> rises ? price.compareTo(level) >= 0 : price.compareTo(level) <= 0;
@@ -70,7 +70,7 @@ public final class PriceSearch {
         return found(trades.time(position), BigDecimal.valueOf(trades.price(position), decimals));
     }
 
-    /** A split gives all prices further decimals, which most of them do not need. */
+    /** Strips trailing zeros, because a split adds decimals to all prices and most do not need them. */
     private Found found(long time, BigDecimal price) {
         return new Found(
                 time,

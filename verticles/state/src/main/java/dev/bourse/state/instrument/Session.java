@@ -93,7 +93,7 @@ final class Session {
         BigInteger before = volume.value();
         volume.multiply(ofSizes);
         if (before.signum() > 0) {
-            // Follows the rounding of the volume, so that it does not move the VWAP.
+            // Scale with the rounded volume, so that rounding does not change the VWAP.
             notional.multiply(ofPrices.times(new Ratio(volume.value(), before)));
         }
     }

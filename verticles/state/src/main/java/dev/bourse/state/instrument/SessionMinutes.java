@@ -88,7 +88,7 @@ final class SessionMinutes {
         }
     }
 
-    /** A sum beyond a long stays at the largest one, and then gives no relative volume. */
+    /** Saturates at {@code Long.MAX_VALUE}. A saturated sum gives no relative volume. */
     private static long sum(long total, long size) {
         return total == Long.MAX_VALUE || size > Long.MAX_VALUE - total ? Long.MAX_VALUE : Math.max(0, total + size);
     }

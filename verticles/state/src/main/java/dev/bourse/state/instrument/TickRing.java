@@ -23,7 +23,7 @@ final class TickRing {
     private final int capacity;
     private final PackedRing ring = new PackedRing(COLUMNS);
     /**
-     * The prices of the dropped ticks in the minute of the newest dropped one, to recompute that minute after a cancel.
+     * The prices of the dropped ticks in the last minute that has any, kept to recompute that minute after a cancel.
      */
     private final Ohlc dropped = new Ohlc();
 

@@ -110,7 +110,7 @@ final class TradeStatistics implements KnownPrices {
         return conditional;
     }
 
-    /** The kept trade with the time, price and size of a cancel. It has its own flags. */
+    /** The kept trade with the time, price and size of a cancel. Its flags can differ from those of the cancel. */
     Optional<ScaledTrade> find(ScaledTrade cancel) {
         for (TickRing ring : List.of(ringOf(cancel.flags()), ringOf(cancel.flags() ^ TickFlags.NO_LAST))) {
             int position = ring.find(cancel);

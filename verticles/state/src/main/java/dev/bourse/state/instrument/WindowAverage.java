@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * the ring of the others, because nearly all ticks belong to it. Used by one thread.
  */
 final class WindowAverage {
-    /** Most ticks in one place of the ring. A bucket with more ticks takes several places. */
+    /** The maximum number of ticks in one entry of the ring. A bucket with more ticks takes several entries. */
     private static final int MAX_COUNT = (1 << 20) - 1;
 
     private final long width;
@@ -151,7 +151,7 @@ final class WindowAverage {
         if (age >= buckets) {
             return;
         }
-        // The position after the last place of a bucket that is not newer.
+        // Find the position after the last entry whose bucket is not newer than the tick's.
         int position = next;
         while (position != first && age(position - 1) < age) {
             position--;
@@ -205,7 +205,7 @@ final class WindowAverage {
         return ((int) bucket << 20) | count;
     }
 
-    /** How many buckets before the newest one a place is. Correct for up to 4,095 buckets. */
+    /** The distance in buckets from an entry to the newest bucket. Correct for up to 4,095 buckets. */
     private int age(int position) {
         return ((int) newestBucket - (heads[position & mask] >>> 20)) & 0xfff;
     }

@@ -27,7 +27,9 @@ import org.jspecify.annotations.Nullable;
 
 /** The states of one partition's instruments. Used by one thread, except for {@link #counts()}. */
 public final class StatePartition {
-    /** The wait for a derived topic, counted in the empty batches that data sends after each idle second. */
+    /**
+     * How long to wait for a derived topic, counted in the empty batches that the data group sends each idle second.
+     */
     private static final int TOPIC_HEARTBEATS = (int) (InstrumentState.TOPIC_MILLIS / 1_000);
 
     private final int partition;
@@ -40,11 +42,11 @@ public final class StatePartition {
     private final BarCloses barCloses = new BarCloses();
     private final TickCounts counts = new TickCounts();
     private @Nullable InstrumentState[] slots = new InstrumentState[16];
-    /** The number of the batch of states with the last change of each slot. */
+    /** For each slot, the number of the batch of states that last changed it. */
     private long[] changedBy = new long[16];
 
     private List<BarInput> requested = List.of();
-    /** The highest watermark while there were bars that engines see. */
+    /** The highest watermark so far. It only advances while there are bars that engines read. */
     private long watermark;
 
     /** The batches in a row that had neither ticks nor a higher watermark, up to {@link #TOPIC_HEARTBEATS}. */
@@ -86,12 +88,12 @@ public final class StatePartition {
         return counts;
     }
 
-    /** What the batches of states bring for engines, beside the records. */
+    /** The bar inputs that batches of states carry for engines, in addition to the records. */
     public List<BarInput> requested() {
         return requested;
     }
 
-    /** From now on, the batches of states bring these inputs, and a record at each close of their bars. */
+    /** From now on, the batches of states carry these inputs, and a record at each close of their bars. */
     public void request(List<BarInput> inputs) {
         if (!inputs.equals(requested)) {
             requested = List.copyOf(inputs);
@@ -106,7 +108,7 @@ public final class StatePartition {
     }
 
     /**
-     * Adds an instrument without ticks. If the partition already has it, it only takes a new symbol.
+     * Adds an instrument without ticks. If the partition already has it, only its symbol is updated.
      *
      * @throws IllegalArgumentException if the instrument belongs to another partition
      */
@@ -243,7 +245,7 @@ public final class StatePartition {
         return idleBatches == TOPIC_HEARTBEATS;
     }
 
-    /** Saves or loads what the partition has beside its instruments. */
+    /** Saves or loads the partition's own fields, without its instruments. */
     public void transfer(Snapshot snapshot) {
         if (snapshot.since(3)) {
             watermark = snapshot.number("watermark of the bars", watermark);
@@ -323,8 +325,8 @@ public final class StatePartition {
     }
 
     /**
-     * The records of instruments as they were before a time at which bars have closed. An instrument whose close is no
-     * longer kept has its newest record, and one without ticks has none.
+     * The records of instruments as they were just before the bar close at {@code end}. If that record is no longer
+     * kept, the newest one is returned. Instruments without ticks are left out.
      */
     public Applied before(long end, List<Integer> wanted) {
         List<InstrumentState> found = wanted.stream()

@@ -108,7 +108,10 @@ public final class Bridge {
         });
     }
 
-    /** Handles the messages of one browser. The timeout for its first view runs before it has registered. */
+    /**
+     * Handles the messages of one browser. The timeout for its first view starts when it connects, even before it
+     * registers.
+     */
     private final class BrowserConnection {
         private final BridgeSocket socket;
         private final BrowserClient client;

@@ -40,7 +40,10 @@ final class WebMetrics {
         written = telemetry.hop("web.frame");
     }
 
-    /** Records the latency of a frame. With many sockets it takes samples, which stand for the frames between them. */
+    /**
+     * Records the latency of a frame. With many sockets, it only samples, and each sample also counts for the skipped
+     * frames.
+     */
     void written(Clock clock, long ingestedNanos) {
         if (++unsampled > sockets.getAsInt() / SOCKETS_PER_SAMPLE) {
             written.record(clock.nanos() - ingestedNanos, unsampled, Hop.NO_PARTITION, 0);

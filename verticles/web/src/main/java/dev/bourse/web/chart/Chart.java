@@ -21,7 +21,7 @@ public final class Chart {
     private final BarSize period;
     private final List<Indicator> indicators;
     private final List<Entry> entries = new ArrayList<>();
-    /** Has seen the bars before the oldest entry. */
+    /** The state of the indicators after the bars before the oldest entry. */
     private IndicatorCalculator earlier;
 
     private Optional<String> rejection = Optional.empty();
@@ -111,7 +111,7 @@ public final class Chart {
         warmUp.forEach(earlier::add);
     }
 
-    /** Replaces the known bars from the first of these on. */
+    /** Merges new bars, replacing the known bars that start at or after the first new one. */
     void merge(List<Bar> newest) {
         int at = entries.size();
         while (at > 0

@@ -62,7 +62,7 @@ public final class ChatService {
     private final FairPool calls =
             new FairPool("calls of the chat", new FairPool.Shares(MAX_CALLS, CALLS_OF_USER, CALLS_OF_USER));
 
-    /** Anybody can register many users, so the unverified ones together have a pool, and one rate of messages. */
+    /** Anybody can register many users, so all unverified users share one pool and one message rate limit. */
     private final FairPool callsOfUnverified =
             new FairPool("calls of the chat", new FairPool.Shares(MAX_CALLS, CALLS_OF_USER, CALLS_OF_USER));
 

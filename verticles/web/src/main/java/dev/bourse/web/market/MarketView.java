@@ -53,7 +53,7 @@ public final class MarketView {
         return rows[slot * RowColumn.STRIDE + column.ordinal()];
     }
 
-    /** The price from which a row's change of the day counts, or {@link StateField#ABSENT}. */
+    /** The base price of a row's daily change, or {@link StateField#ABSENT}. */
     public long changeBase(int slot) {
         return StateField.changeBase(value(slot, RowColumn.PREVIOUS_CLOSE), value(slot, RowColumn.OPEN));
     }
@@ -82,8 +82,8 @@ public final class MarketView {
     }
 
     /**
-     * The time at which this process last received ticks, in milliseconds since 1970. A time long ago before the first
-     * tick.
+     * The time at which this process last received ticks, in milliseconds since 1970. Before the first tick, it is far
+     * in the past.
      */
     public long lastTickMillis() {
         return lastTickMillis;
@@ -122,7 +122,7 @@ public final class MarketView {
         return states[slot];
     }
 
-    /** Sets the state of the row that was just changed. Returns the object of the one before, for reuse. */
+    /** Sets the state of the row that was just changed. Returns the previous state object for reuse. */
     @Nullable
     NewestState exchange(int slot, NewestState state) {
         NewestState before = states[slot];

@@ -23,7 +23,7 @@ public final class NewestState {
         return record;
     }
 
-    /** The version of the market view that this state has caused. */
+    /** The version of the market view at which this state was stored. */
     public long version() {
         return version;
     }

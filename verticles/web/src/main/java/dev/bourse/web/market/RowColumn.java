@@ -33,7 +33,7 @@ public enum RowColumn {
      */
     static final int STRIDE = values().length + 1;
 
-    /** Index of that time. */
+    /** The index in a row of the time at which the tick entered the system. */
     static final int INGESTED = values().length;
 
     private static final StateField[] FIELDS = fields();

@@ -95,8 +95,8 @@ public final class SignalLog extends SignalRing {
     }
 
     /**
-     * The sequence and the time of a repeated signal are not above the last ones. A restarted feed has low sequences
-     * too, but later times.
+     * A signal is a repeat if neither its sequence nor its time is above those of the last signal. A restarted feed
+     * also has low sequences, but later times.
      */
     private boolean isNew(Signal signal, int slot, int size) {
         Seen last = seen.get(signal.source().engine());

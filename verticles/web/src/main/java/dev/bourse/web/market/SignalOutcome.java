@@ -13,9 +13,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What the price did in some minutes after earlier signals. A case begins with the close of its signal's minute, since
- * nobody can trade at the price that caused a signal. Cases do not overlap, because they would count one move many
- * times.
+ * How the price changed within some minutes after earlier signals. Each measurement, called a case, begins at the close
+ * of its signal's minute, since nobody can trade at the price that caused a signal. Cases do not overlap, because they
+ * would count one move many times.
  *
  * @param changes the relative change of each case, ascending. 0.01 is 1 %
  */
@@ -24,7 +24,7 @@ public record SignalOutcome(int minutes, List<BigDecimal> changes) {
     public static final long MINUTE = 60_000;
 
     /**
-     * Finds the cases that had ended at a time, so that nothing later is used.
+     * Finds the cases that had ended by {@code until}, so that no later price is used.
      *
      * @param signals the times of the signals. All times are milliseconds since 1970
      * @param candles candles of a minute

@@ -52,7 +52,7 @@ public enum Sort {
         return known ? (long) (((double) last - base) * CHANGE_STEPS / Math.abs(base)) : 0;
     }
 
-    /** A key in the order of the first 15 digits. The bits of positive doubles have the order of their values. */
+    /** A sort key that is exact to 15 digits. It works because the bits of positive doubles sort like their values. */
     private static long ordered(@Nullable BigDecimal value) {
         return value == null ? 0 : value.signum() * Double.doubleToLongBits(Math.abs(value.doubleValue()));
     }

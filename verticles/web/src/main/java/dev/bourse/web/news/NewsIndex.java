@@ -51,7 +51,7 @@ final class NewsIndex {
                 .toList();
     }
 
-    /** The items that are older than the newest ones of their vendor. */
+    /** The items beyond the newest {@code kept} of each vendor. */
     List<NewsItem> beyond(int kept) {
         return byVendor.values().stream()
                 .flatMap(items -> items.reversed().stream().limit(Math.max(0, items.size() - kept)))

@@ -54,12 +54,12 @@ public record NewsItem(
                 .simulated(simulated);
     }
 
-    /** Stores this item unless its vendor has used the id. Returns the item that has the id. */
+    /** Stores this item unless its vendor has already used the id. Returns the item that is stored under the id. */
     public Future<NewsItem> storeIn(SharedTexts news) {
         return news.putIfAbsent(key(), toJson().json().encode()).map(stored -> of(new JsonObject(stored)));
     }
 
-    /** The name of a vendor has no comma. */
+    /** The key is unambiguous, because a vendor's name cannot contain a comma. */
     String key() {
         return vendor + ',' + id;
     }

@@ -48,7 +48,7 @@ public final class ApiProxy {
 
     /**
      * Bodies up to this size are read completely before they are forwarded. It is the gateway's default limit: the
-     * gateway refuses a longer body at once, or limits such calls by a share.
+     * gateway refuses a longer body at once, or limits how many such calls a client may have.
      */
     private static final int COLLECTED_BYTES = 16_384;
 
@@ -228,7 +228,7 @@ public final class ApiProxy {
         @Override
         public Future<Void> handleProxyResponse(ProxyContext context) {
             ProxyResponse response = context.response();
-            // The response to the client has the id already.
+            // The response to the client already has the request id.
             response.headers().remove(CommonHeaders.REQUEST_ID);
             String user = response.headers().get(ConnectionGuard.USER);
             if (user != null) {
@@ -264,7 +264,7 @@ public final class ApiProxy {
                     .addAll(context.response().headers());
             return request.toNetSocket()
                     .onSuccess(client -> {
-                        // The group knows whose WebSocket this is, and limits it.
+                        // The upstream group knows the user of this WebSocket, and applies its own limits.
                         connection.upgraded();
                         client.pipeTo(server);
                         server.pipeTo(client);

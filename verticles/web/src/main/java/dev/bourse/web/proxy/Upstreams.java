@@ -31,7 +31,7 @@ public interface Upstreams {
         return Optional.empty();
     }
 
-    /** The step of the start, while the market of this process is being set up. */
+    /** The current startup step, while the market of this process is being set up. */
     default Optional<StartStep> starting() {
         return Optional.empty();
     }

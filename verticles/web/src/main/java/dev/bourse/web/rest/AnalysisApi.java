@@ -76,10 +76,13 @@ public final class AnalysisApi {
     /** Explanations share the engines with the live market, so only a few run at a time. */
     private static final FairPool.Shares EXPLANATIONS = FairPool.Shares.inParts(8, PARTS);
 
-    /** The history answers eight requests of a kind at a time, and charts need the others. */
+    /** The history answers eight requests of a kind at a time. API calls get five of them, and charts the rest. */
     private static final FairPool.Shares HISTORY = new FairPool.Shares(5, 2, 2);
 
-    /** A check asks many owners at once. A gateway makes one at a time, and one for each alert that is being set. */
+    /**
+     * Each check of conditions queries many owners at once. A gateway runs one check at a time, plus one for each alert
+     * that is being set.
+     */
     private static final FairPool.Shares CHECKS = FairPool.Shares.inParts(32, PARTS);
 
     private static final int MAX_WAITING = 512;

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
  * @param simulation empty if no bars may be invented
  */
 public record BarLookup(Vertx vertx, OwnerQueries owners, HistoryQueries history, Optional<Simulation> simulation) {
-    /** The end that selects the newest bars. */
+    /** The end time that selects the newest bars. */
     public static final long NOW = Long.MAX_VALUE;
 
     /** With an end time, this many of the newest bars of the analysis are searched. */

@@ -29,7 +29,7 @@ record SignalOutcomes(Vertx vertx, OwnerQueries owners, HistoryQueries history) 
 
     Future<JsonObject> before(Instrument instrument, ApiRequest call) {
         long time = Long.parseLong(call.required("time")) / 1_000;
-        // All signals of a minute have the same cases, so the history can use its answers again.
+        // Round down to the minute, so that the history can reuse its answer for all signals of that minute.
         long until = time - time % SignalOutcome.MINUTE;
         Optional<String> engine = Optional.of(call.required("engine"));
         SignalRequest request = new SignalRequest(Optional.of(instrument.symbol()), engine, MAX_SIGNALS)

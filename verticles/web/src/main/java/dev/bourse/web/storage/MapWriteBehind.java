@@ -17,8 +17,8 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the changes of one shared map to PostgreSQL, and puts back what the map lacks. Every process copies every
- * change, so none is lost with a process. Used by the one thread on which the map answers.
+ * Copies the changes of one shared map to PostgreSQL, and restores entries that the map lacks. Every process copies
+ * every change, so no change is lost if a process dies. Used by the one thread on which the map answers.
  */
 final class MapWriteBehind {
     private static final int BATCH = 500;
@@ -35,7 +35,10 @@ final class MapWriteBehind {
     private final SharedTexts map;
     private final Pool pool;
     private final Set<String> present = new HashSet<>();
-    /** The keys that may have a row. Others need no deletion, so a long outage leaves no more keys than the map has. */
+    /**
+     * The keys that may have a row in the database. Other keys need no deletion, so even a long outage cannot queue
+     * more keys than the map has.
+     */
     private final Set<String> stored = new HashSet<>();
 
     private final Set<String> changed = new LinkedHashSet<>();

@@ -32,7 +32,7 @@ public final class StorageVerticle extends VerticleBase {
     }
 
     /**
-     * Completes when the maps have what the database has, or after some seconds without an answer.
+     * Completes when the stored texts are loaded into the maps, or after some seconds without an answer.
      *
      * @return fails with a {@link StartFailure} if the database refuses the login or the table
      */

@@ -36,7 +36,7 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
     private static final SubscriptionLimit SUBSCRIPTIONS = new SubscriptionLimit(200);
     private static final int MAX_UNREAD = 1 << 19;
     private static final int STATES_OF_A_CLIENT = 1_000;
-    /** Limits the work of a round, so that programs cannot stop the page. */
+    /** Limits the work of a round, so that API clients cannot stall the web page. */
     private static final int STATES_OF_ALL_CLIENTS = 10_000;
 
     private final MarketView market;

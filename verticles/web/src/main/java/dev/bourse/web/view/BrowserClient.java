@@ -22,7 +22,7 @@ public final class BrowserClient {
     @Nullable
     PageView waitingView;
 
-    /** The cost of recent views. Time pays it off. */
+    /** The accumulated cost of recent views in milliseconds. It decreases as time passes. */
     long debtMillis;
 
     ShownWindow[] windows = {};

@@ -43,7 +43,8 @@ public final class BrowserClients {
     private static final long MAX_DEBT_MILLIS = 4_000;
 
     /**
-     * Different sorted lists of all clients. Each is sorted again and again, on the thread that also forwards orders.
+     * The limit of distinct sorted lists for all clients. Each is sorted repeatedly, on the thread that also forwards
+     * orders.
      */
     private static final int MAX_SORTS = 2_000;
     /** One address may use at most a tenth of the sorted lists. */

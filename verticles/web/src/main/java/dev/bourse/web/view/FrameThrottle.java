@@ -5,7 +5,7 @@ package dev.bourse.web.view;
  * counted, and the next frame contains their number. Times are milliseconds of a clock that may be set back.
  */
 final class FrameThrottle {
-    /** Pages acknowledge every tenth frame. The other five cover the round trip. */
+    /** Pages acknowledge every tenth frame. Five more frames of credit cover the round trip. */
     static final int CREDIT = 15;
 
     private long sent;

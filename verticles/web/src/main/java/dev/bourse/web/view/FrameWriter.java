@@ -13,7 +13,7 @@ final class FrameWriter {
     /** Maximum number of signals in a frame for the client's list, and again for its charts. */
     static final int MAX_SIGNALS = 50;
 
-    /** Charts wait for the next frame if a frame has this size. */
+    /** Once a frame has reached this size, further charts wait for the next frame. */
     private static final int FULL_BYTES = 64 * 1024;
 
     private final MarketView market;
@@ -80,7 +80,7 @@ final class FrameWriter {
         client.sink.frame(out.bytes(), out.length(), ingestedNanos);
     }
 
-    /** Writes the windows that moved, and each row once that changed or entered a window. */
+    /** Writes the windows that moved. Each row that changed or entered a window is written once. */
     private void windows(BrowserClient client) {
         rows.clear();
         entering.clear();
@@ -184,7 +184,7 @@ final class FrameWriter {
         client.signalAllowance -= (int) (next - newest);
     }
 
-    /** Begins a list with its first item, so that frames have no empty lists. */
+    /** Opens the list when its first item is written, so that frames have no empty lists. */
     private JsonWriter item(String list) {
         if (!listOpen) {
             listOpen = true;

@@ -76,7 +76,7 @@ public record PageView(
     /** The bars of an instrument. */
     public record Bars(int id, String symbol, BarSize period, List<Indicator> indicators) implements ChartView {}
 
-    /** A chart with a wrong period or indicator. Users type those, so the other panels are served nevertheless. */
+    /** A chart with an invalid period or indicator. Users type these, so a mistake must not affect the other panels. */
     public record InvalidChart(int id, String reason) implements ChartView {}
 
     private static void requireDistinct(String field, IntStream ids) {

@@ -23,7 +23,7 @@ final class ShownWindow {
         this.sorted = sorted;
     }
 
-    /** Continues a window of the view before, so that rows that stay in it are not sent again. */
+    /** Takes over a window of the previous view, so that rows that stay in it are not sent again. */
     void continueFrom(ShownWindow before) {
         slots = before.slots;
         offset = before.view.equals(view) ? before.offset : -1;

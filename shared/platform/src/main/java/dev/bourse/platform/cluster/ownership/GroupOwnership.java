@@ -57,7 +57,7 @@ public final class GroupOwnership {
     /** Busy partitions whose lease has changed. They are checked again after the step. */
     private final Set<Integer> changedWhileBusy = new HashSet<>();
 
-    /** Logs or checkpoints have refused the epochs below this one, by partition. */
+    /** By partition, the lowest epoch that its log and checkpoints may still accept. */
     private final Map<Integer, Long> fences = new HashMap<>();
 
     private @Nullable Promise<Void> leaving;
@@ -118,7 +118,7 @@ public final class GroupOwnership {
         });
     }
 
-    /** Ends the term with this epoch, if it still lasts. Safe for all threads. */
+    /** Gives up the partition if it is still held with this epoch. Safe for all threads. */
     void fenced(int partition, long epoch) {
         context.runOnContext(now -> {
             fences.merge(partition, epoch + 1, Math::max);
@@ -126,7 +126,7 @@ public final class GroupOwnership {
         });
     }
 
-    /** Reads the lease of each held partition, in case the event of a loss was lost. */
+    /** Reads the lease of each held partition, in case the event that reported its loss never arrived. */
     void verify() {
         context.runOnContext(now -> held.forEach(this::verify));
     }
@@ -245,7 +245,7 @@ public final class GroupOwnership {
         Lease lease = knownLeases.get(key(group, partition));
         long known = Math.max(lease == null ? 0 : lease.epoch(), fences.getOrDefault(partition, 0L));
         long now = clock.millis();
-        // If epochs are far ahead of the clock, a random step avoids the epoch of an owner whose change was lost.
+        // If epochs are far ahead of the clock, a random step avoids reusing the epoch of a lost lease update.
         return Math.max(
                 now, known + 1 + (known > now + EPOCH_STEP ? Jitter.random().nextInt(EPOCH_STEP) : 0));
     }

@@ -40,7 +40,7 @@ public final class DiskMap implements MapStore<Object, Object> {
     private static final ObjectInputFilter VALUES =
             ObjectInputFilter.Config.createFilter("java.lang.*;java.util.*;dev.bourse.**;!*");
 
-    /** The file is rewritten if it has this number of records more than twice the map. */
+    /** The file is rewritten when it has more than twice as many records as the map, plus this number. */
     private static final int SPARE_RECORDS = 1_000;
 
     private final Map<Object, Object> entries = new LinkedHashMap<>();

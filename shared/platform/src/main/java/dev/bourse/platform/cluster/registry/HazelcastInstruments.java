@@ -43,7 +43,8 @@ import org.slf4j.LoggerFactory;
  * {@code bourse.symbols} has the ids by symbol, and {@code bourse.counters} has the next id. Changes are rare. They run
  * on a worker thread under one lock for the whole cluster. A symbol is stored before its instrument. If a process dies
  * in between, the symbol has no instrument and counts as free. A new cluster loads each map from a file of its own, and
- * after a full disk one of them can be older. So the known instruments count beside the other two maps.
+ * after a full disk one of them can be older. So changes also check the known instruments, and not just the other two
+ * maps.
  */
 public final class HazelcastInstruments implements InstrumentRegistry {
     private static final Logger LOG = LoggerFactory.getLogger(HazelcastInstruments.class);

@@ -23,7 +23,7 @@ public final class DiskLog implements Closeable {
     private static final byte WHOLE = 0;
     private static final byte ENTRY = 1;
     private static final byte MARK = 2;
-    /** The file is rewritten if it has this number of bytes more than twice the log. */
+    /** The file is rewritten when it exceeds twice the size of the log plus this number of bytes. */
     private static final long SPARE_BYTES = 1 << 18;
 
     private final RecordFile file;
@@ -89,7 +89,7 @@ public final class DiskLog implements Closeable {
             throws IOException {
         AppendResult result = log.append(epoch, entries, maxBytes, overflow);
         if (written < log.head().first() - 1) {
-            // The log continues at another sequence.
+            // The log now starts after the end of the file, so appending would leave a gap.
             rewrite();
         }
         for (LogEntry entry : entries) {

@@ -20,7 +20,7 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Stores the logs of a stage in a folder, with one file for each partition. For a process without a cluster. */
 final class DiskReplayLog implements ReplayLog {
     private static final long SLICE_BYTES = 1 << 20;
-    /** Entries that the analysis no longer needs, for the history: some minutes of a partition with few ticks. */
+    /** Room for entries that only the history still needs. It holds some minutes of a partition with few ticks. */
     private static final long SPARE_BYTES = 1 << 16;
 
     private final WorkerExecutor disk;

@@ -86,7 +86,10 @@ public final class ConfigurationService {
         return change(changes, new Author(author, Optional.empty()), expected);
     }
 
-    /** The same for a command, whose change no gateway sees. It gets an entry in the {@link CommandLog}. */
+    /**
+     * The same for a change from the command line, which bypasses the gateways and so is recorded in the
+     * {@link CommandLog}.
+     */
     public Future<ChangeResult> change(
             Map<String, Optional<String>> changes, CommandLog.Author author, OptionalLong expected) {
         return change(changes, new Author(author.user(), Optional.of(author)), expected);

@@ -124,7 +124,7 @@ public final class ProcessConfiguration {
 
     /** Closes the connections. */
     public Future<Void> close() {
-        // A promise of its own, because a future of a closed event loop never completes.
+        // Use a separate promise, because a future that belongs to a closed event loop never completes.
         return Future.future(closed -> messages.map(RedisLink::close)
                 .orElse(Future.succeededFuture())
                 .eventually(redis::close)

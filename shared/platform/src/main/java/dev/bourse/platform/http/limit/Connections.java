@@ -18,7 +18,7 @@ import java.util.function.BiConsumer;
  * @param <C> type of the connections, with {@code equals} and {@code hashCode}
  */
 public final class Connections<C> {
-    /** Users keep their connections as long as anonymous callers hold more than 1/8 of the table. */
+    /** Anonymous connections are evicted before those of users as long as they fill more than 1/8 of the table. */
     private static final int PART_OF_STRANGERS = 8;
 
     private final int capacity;
@@ -28,7 +28,7 @@ public final class Connections<C> {
     private final Ranking anonymous = new Ranking();
     private final Ranking named = new Ranking();
 
-    /** The limit because of which a connection is evicted. */
+    /** The limit that caused an eviction. */
     public enum Limit {
         CAPACITY,
         SHARE

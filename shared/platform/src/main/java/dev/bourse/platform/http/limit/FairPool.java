@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A bounded pool with a share for each user and for each address, so that nobody can take all of it. Work that cannot
- * run at once may wait. Addresses then take turns, and so do the users of an address: new users cost an attacker
- * nothing, but bring no more turns either. Safe for all threads.
+ * run at once may wait. Addresses then take turns, and so do the users of an address, so an attacker gains no turns by
+ * registering more users. Safe for all threads.
  */
 public final class FairPool {
     private static final Comparator<Place> TURNS = Comparator.<Place>comparingInt(place -> place.address.running)
@@ -29,7 +29,7 @@ public final class FairPool {
     private final List<Place> waiting = new ArrayList<>();
     private long turns;
 
-    /** Numbers of places, each 1 or more: in all, for one address, and for one user. */
+    /** The number of places in total, for one address, and for one user. Each is 1 or more. */
     public record Shares(int total, int ofAddress, int ofUser) {
         public Shares {
             if (total < 1 || ofAddress < 1 || ofUser < 1) {

@@ -65,7 +65,7 @@ public final class TokenBuckets<K> {
         }
     }
 
-    /** As {@link #admit(Object, long)}, and shows what is left of the key's limit, also if the request is rejected. */
+    /** As {@link #admit(Object, long)}, and reports the key's remaining quota, even if the request is rejected. */
     public void admit(K key, long nowNanos, Consumer<Quota> left) {
         try {
             admit(key, nowNanos);

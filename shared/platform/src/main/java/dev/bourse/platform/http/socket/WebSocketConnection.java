@@ -51,7 +51,9 @@ public final class WebSocketConnection implements ClientConnection {
         onUse = action;
     }
 
-    /** An evicted connection no longer counts, so it must not stay open until the client answers. */
+    /**
+     * Closes at once without waiting for the client, because an evicted connection no longer counts towards the limits.
+     */
     void evict(String reason) {
         close(EVICTED, reason);
         sink.abort();
