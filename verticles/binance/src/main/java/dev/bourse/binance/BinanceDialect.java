@@ -60,7 +60,7 @@ public final class BinanceDialect implements Dialect {
                 new RequestAdmission(
                         venue, WindowLimit.ofWeight(options.weightLimit()), WindowLimit.ofOrders(options.orderLimit())),
                 venue.clock());
-        MarketBroadcast broadcast = venue.broadcast(name -> MarketStreams.of(name, venue.model(), options.depth()));
+        MarketBroadcast broadcast = venue.broadcast(name -> MarketStreams.of(name, venue, options.depth()));
         BinanceRoutes routes = new BinanceRoutes(readers, broadcast, directory, options.sockets(), venue.telemetry());
         venue.everySecond(routes::check);
         return routes.router(venue.vertx());

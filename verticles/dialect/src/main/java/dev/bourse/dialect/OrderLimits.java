@@ -5,6 +5,7 @@ import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.order.OrderOptions;
 import dev.bourse.gateway.model.ListedInstrument;
 import java.math.BigDecimal;
+import java.util.Optional;
 
 /** The limits of an order in an instrument as decimals, for a dialect that publishes them. */
 public record OrderLimits(ListedInstrument instrument) {
@@ -21,6 +22,21 @@ public record OrderLimits(ListedInstrument instrument) {
 
     public BigDecimal maxValue() {
         return instrument.quote().step().times(limit(instrument.rules().maxOrderValue(), Money.MAX));
+    }
+
+    /** The largest quantity that an account may own, empty if there is no limit. */
+    public Optional<BigDecimal> maxPosition() {
+        long lots = instrument.rules().maxPosition();
+        return lots == 0 ? Optional.empty() : Optional.of(instrument.lot().times(Math.max(0, lots)));
+    }
+
+    /** The largest distance of an order's price from the market in basis points, 0 if there is no limit. */
+    public int collarBps() {
+        return instrument.rules().collarBps();
+    }
+
+    public int maxIcebergParts() {
+        return instrument.bounds().maxIcebergParts();
     }
 
     /** A rule of 0 means no limit, and -1 allows nothing. */

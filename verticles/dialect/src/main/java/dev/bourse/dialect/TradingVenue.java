@@ -5,12 +5,11 @@ import dev.bourse.dialect.market.PublicMarket;
 import dev.bourse.dialect.market.PublicMarketHost;
 import dev.bourse.dialect.market.StreamDefinition;
 import dev.bourse.exchange.account.FeeSchedule;
-import dev.bourse.exchange.state.ExchangeTrade;
-import dev.bourse.exchange.state.TradeAmendment;
 import dev.bourse.gateway.GatewayParts;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
+import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.platform.http.limit.Address;
@@ -20,6 +19,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -28,7 +28,8 @@ import java.util.function.Function;
 /**
  * The exchange as a dialect sees it. Public data is read here. The data of an account is read through a {@link Caller}
  * and its {@link AccountTrader}, which check the rights. Failures are problems of Bourse's own API, which the dialect
- * translates. Use it on the gateway's context, where the dialect's routes run.
+ * translates. Use it on the gateway's context, where the dialect's routes run. Do not keep instruments from one
+ * request to the next, because a restore replaces them.
  */
 public final class TradingVenue {
     private static final long SECOND_MILLIS = 1_000;
@@ -83,9 +84,24 @@ public final class TradingVenue {
         gateway.exchange().requireCurrent();
     }
 
-    /** The instruments, assets and rules. Do not keep it, because a restore replaces it. */
-    public ReadModel model() {
-        return gateway.exchange().model();
+    /** The number of the exchange's last output that the gateway has applied. Later events have a higher one. */
+    public long sequence() {
+        return model().applied();
+    }
+
+    /** All assets, ordered by number. */
+    public Collection<Asset> assets() {
+        return model().assets();
+    }
+
+    /** All instruments, ordered by symbol. */
+    public Collection<ListedInstrument> instruments() {
+        return model().instruments();
+    }
+
+    /** The instrument with a current or former symbol. Fails if there is none, or if its prices are not decimals. */
+    public ListedInstrument instrument(String symbol) {
+        return model().tradable(symbol);
     }
 
     /** The fees that an account pays in an instrument. */
@@ -95,11 +111,12 @@ public final class TradingVenue {
                 .orElse(instrument.fees());
     }
 
-    /** The terms of a fill if an operator has corrected them. A cancelled trade has the quantity 0. */
-    public Optional<ExchangeTrade.Terms> correctedTerms(AccountEvent.Executed fill) {
+    /** A fill with the corrections of operators, if there are any. A cancelled trade has the quantity 0. */
+    public AccountEvent.Executed corrected(AccountEvent.Executed fill) {
         return model().amended()
                 .find(fill.match(), fill.order().placed().isBuy())
-                .map(TradeAmendment::terms);
+                .map(amendment -> fill.with(amendment.terms()))
+                .orElse(fill);
     }
 
     /**
@@ -147,5 +164,9 @@ public final class TradingVenue {
             });
         }
         return synchronising;
+    }
+
+    private ReadModel model() {
+        return gateway.exchange().model();
     }
 }

@@ -92,9 +92,30 @@ final class ArchitectureRules {
     private static final List<String> EXCHANGE_CLIENT =
             List.of("access", "book", "client", "follow", "journal", "output", "wake");
 
-    /** The types of the exchange that the gateway's read model exposes. */
-    private static final Set<String> DIALECT_VALUES = Set.of(
-            "Bounds", "ExchangeTrade", "FeeSchedule", "NewOrder", "OrderField", "OrderIds", "TickSizes", "TickTable");
+    /** The values that a dialect may read, with their nested types. No model or store belongs here. */
+    private static final String[] DIALECT_VALUES = {
+        "exchange.account.FeeSchedule",
+        "exchange.book.TickSizes",
+        "exchange.matching.TickTable",
+        "exchange.order.NewOrder",
+        "exchange.order.OrderIds",
+        "exchange.protocol.CancelReason",
+        "exchange.protocol.Liquidity",
+        "exchange.protocol.OrderType",
+        "exchange.protocol.Phase",
+        "exchange.protocol.SelfTradePrevention",
+        "exchange.protocol.Side",
+        "exchange.protocol.TimeInForce",
+        "gateway.model.Account",
+        "gateway.model.AccountEvent",
+        "gateway.model.Asset",
+        "gateway.model.Balance",
+        "gateway.model.BalanceEvent",
+        "gateway.model.ListedInstrument",
+        "gateway.model.Order",
+        "gateway.model.Step",
+        "marketdata.trade.Trade"
+    };
 
     /** The main libraries that {@code tools/crashtest/pom.xml} excludes. */
     private static final String[] NOT_IN_THE_SANDBOX = {
@@ -339,12 +360,10 @@ final class ArchitectureRules {
 
     /** Beside the interface, a dialect may only read the values that the interface hands out. */
     ArchRule dialectUsesOnlyItsInterface(String dialect) {
-        DescribedPredicate<JavaClass> values = DescribedPredicate.describe(
-                "values",
-                type -> DIALECT_VALUES.contains(outermost(type).replaceFirst(".*\\.", ""))
-                        || (type.isEnum() && type.getPackageName().equals(root + ".exchange.protocol")));
-        String[] allowed =
-                packages(dialect + "..", "dialect..", "market..", "platform..", "gateway.model", "marketdata.trade");
+        Set<String> names = Set.of(packages(DIALECT_VALUES));
+        DescribedPredicate<JavaClass> values =
+                DescribedPredicate.describe("values", type -> names.contains(outermost(type)));
+        String[] allowed = packages(dialect + "..", "dialect..", "market..", "platform..");
         return classes()
                 .that()
                 .resideInAnyPackage(packages(dialect + ".."))

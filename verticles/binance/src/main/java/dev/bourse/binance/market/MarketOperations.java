@@ -9,9 +9,8 @@ import dev.bourse.binance.protocol.HistoryRange;
 import dev.bourse.binance.protocol.SymbolFilters;
 import dev.bourse.binance.trading.PreventionMode;
 import dev.bourse.dialect.TradingVenue;
+import dev.bourse.dialect.market.SymbolData;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.marketdata.trade.TradeRing;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Set;
@@ -62,13 +61,12 @@ public final class MarketOperations {
     public Action trades(BinanceParameters parameters, boolean aggregate) {
         HistoryRange range = HistoryRange.read(parameters, "fromId");
         return ofOne(parameters, (symbol, now) -> {
-            TradeRing trades = symbol.trades();
-            LongStream included = LongStream.range(trades.oldest(), trades.count())
-                    .filter(index -> trades.stands(index)
-                            && range.includes(
-                                    symbol.tradeId(index), trades.get(index).time()));
+            SymbolData data = symbol.data();
+            LongStream included = LongStream.range(data.oldestTradeId(), data.nextTradeId())
+                    .filter(id -> !data.isCancelled(id)
+                            && range.includes(id, data.trade(id).time()));
             return range.page(included.boxed()).stream()
-                    .map(index -> aggregate ? symbol.shortTrade(index, true) : symbol.trade(index))
+                    .map(id -> aggregate ? symbol.shortTrade(id, true) : symbol.trade(id))
                     .toList();
         });
     }
@@ -164,11 +162,10 @@ public final class MarketOperations {
     }
 
     private List<ListedInstrument> named(BinanceParameters parameters) {
-        ReadModel model = venue.model();
         if (!parameters.has("symbols")) {
             return parameters.has("symbol")
-                    ? List.of(model.tradable(parameters.text("symbol")))
-                    : model.instruments().stream()
+                    ? List.of(venue.instrument(parameters.text("symbol")))
+                    : venue.instruments().stream()
                             .filter(ListedInstrument::hasDecimalPrices)
                             .toList();
         }
@@ -179,7 +176,7 @@ public final class MarketOperations {
         if (Set.copyOf(symbols).size() < symbols.size()) {
             throw BinanceError.of(-1151, "Symbol is present multiple times in the list.");
         }
-        return symbols.stream().map(model::tradable).toList();
+        return symbols.stream().map(venue::instrument).toList();
     }
 
     private static TickerForm form(BinanceParameters parameters, TickerForm full) {

@@ -3,13 +3,13 @@ package dev.bourse.binance.market;
 import dev.bourse.binance.market.SymbolMarket.TickerForm;
 import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.binance.protocol.HistoryRange;
+import dev.bourse.dialect.TradingVenue;
 import dev.bourse.dialect.market.BookChanges;
 import dev.bourse.dialect.market.PublicMarket;
 import dev.bourse.dialect.market.StreamDefinition;
 import dev.bourse.dialect.market.StreamSource;
-import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.dialect.market.SymbolData;
 import dev.bourse.marketdata.trade.Trade;
-import dev.bourse.marketdata.trade.TradeRing;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -59,8 +59,8 @@ public final class MarketStreams {
 
     private MarketStreams() {}
 
-    /** Reads a name such as {@code btcusdt@trade}, for a stream that begins at the model's present output. */
-    public static StreamDefinition of(String name, ReadModel model, PublishedDepth allowed) {
+    /** Reads a name such as {@code btcusdt@trade}, for a stream that begins at the venue's present output. */
+    public static StreamDefinition of(String name, TradingVenue venue, PublishedDepth allowed) {
         Matcher all = ALL_SYMBOLS.matcher(name);
         if (all.matches()) {
             return new StreamDefinition(SLOW, new ChangedTickers(ticker(all.group(1))));
@@ -69,7 +69,7 @@ public final class MarketStreams {
         if (parts.length == 1 || !parts[0].equals(parts[0].toLowerCase(Locale.ROOT))) {
             throw BinanceError.unsupported("The name of a stream is a symbol in lower case, @ and a kind");
         }
-        int id = model.tradable(parts[0].toUpperCase(Locale.ROOT)).id();
+        int id = venue.instrument(parts[0].toUpperCase(Locale.ROOT)).id();
         String kind = parts[1];
         Matcher depth = DEPTH.matcher(kind);
         if (depth.matches()) {
@@ -84,7 +84,7 @@ public final class MarketStreams {
                             id, KlineInterval.of(kline.group(1), Objects.requireNonNullElse(kline.group(2), "0"))));
         }
         return switch (kind) {
-            case "trade", "aggTrade" -> new StreamDefinition(AT_ONCE, new NewTrades(id, kind, model.applied()));
+            case "trade", "aggTrade" -> new StreamDefinition(AT_ONCE, new NewTrades(id, kind, venue.sequence()));
             case "bookTicker" -> new StreamDefinition(AT_ONCE, new BestPrices(id));
             case "avgPrice" -> new StreamDefinition(SLOW, repeated(id, MarketStreams::averagePrice));
             default -> new StreamDefinition(SLOW, repeated(id, ticker(kind)));
@@ -208,10 +208,11 @@ public final class MarketStreams {
         @Override
         public List<?> poll(PublicMarket market, long now) {
             SymbolMarket symbol = SymbolMarket.of(market, instrument);
-            TradeRing trades = symbol.trades();
+            SymbolData data = symbol.data();
             List<JsonObject> events = new ArrayList<>();
-            for (next = Math.max(next, trades.oldest()); next < trades.count() && events.size() < MAX_EVENTS; next++) {
-                Trade trade = trades.get(next);
+            next = Math.max(next, data.oldestTradeId());
+            for (; next < data.nextTradeId() && events.size() < MAX_EVENTS; next++) {
+                Trade trade = data.trade(next);
                 if (trade.number() > afterOutput) {
                     events.add(
                             symbol.event(type, trade.time()).mergeIn(symbol.shortTrade(next, type.equals("aggTrade"))));

@@ -14,7 +14,6 @@ import dev.bourse.gateway.model.Step;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.candle.Prices;
 import dev.bourse.marketdata.trade.Trade;
-import dev.bourse.marketdata.trade.TradeRing;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -54,12 +53,8 @@ final class SymbolMarket {
         return data.number();
     }
 
-    TradeRing trades() {
-        return data.trades();
-    }
-
-    long tradeId(long index) {
-        return data.tradeId(index);
+    SymbolData data() {
+        return data;
     }
 
     /** The beginning of an event in a stream. */
@@ -89,9 +84,9 @@ final class SymbolMarket {
                 .put("askQty", ask.getLast());
     }
 
-    JsonObject trade(long index) {
-        Trade trade = trades().get(index);
-        return JsonObject.of("id", tradeId(index))
+    JsonObject trade(long id) {
+        Trade trade = data.trade(id);
+        return JsonObject.of("id", id)
                 .put("price", decimal(tick, trade.price()))
                 .put("qty", decimal(lot, trade.quantity()))
                 .put("quoteQty", decimal(tick.times(trade.price()).multiply(lot.times(trade.quantity()))))
@@ -101,9 +96,8 @@ final class SymbolMarket {
     }
 
     /** A trade with the short names of the streams. Each trade is an aggregate of its own. */
-    JsonObject shortTrade(long index, boolean aggregate) {
-        Trade trade = trades().get(index);
-        long id = tradeId(index);
+    JsonObject shortTrade(long id, boolean aggregate) {
+        Trade trade = data.trade(id);
         JsonObject json = JsonObject.of(
                 aggregate ? "a" : "t", id, "p", decimal(tick, trade.price()), "q", decimal(lot, trade.quantity()));
         if (aggregate) {

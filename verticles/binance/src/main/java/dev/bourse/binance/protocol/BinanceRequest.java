@@ -32,6 +32,6 @@ public record BinanceRequest(Caller caller, BinanceParameters parameters) {
 
     /** The instrument that the parameter {@code symbol} names. */
     public ListedInstrument instrument(TradingVenue venue) {
-        return venue.model().tradable(parameters.text("symbol"));
+        return venue.instrument(parameters.text("symbol"));
     }
 }

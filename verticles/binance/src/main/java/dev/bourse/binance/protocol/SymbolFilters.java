@@ -5,7 +5,6 @@ import static dev.bourse.dialect.OrderLimits.MAX_TRAILING_BPS;
 
 import dev.bourse.dialect.OrderLimits;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.model.Rules;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -28,7 +27,7 @@ public record SymbolFilters(ListedInstrument instrument) {
                         .put("maxPrice", decimal(instrument.tick(), MAX_TICKS))
                         .put("tickSize", tick),
                 lotSize("LOT_SIZE"),
-                filter("ICEBERG_PARTS").put("limit", instrument.bounds().maxIcebergParts()),
+                filter("ICEBERG_PARTS").put("limit", limits().maxIcebergParts()),
                 lotSize("MARKET_LOT_SIZE"),
                 filter("TRAILING_DELTA")
                         .put("minTrailingAboveDelta", 1)
@@ -41,9 +40,8 @@ public record SymbolFilters(ListedInstrument instrument) {
                         .put("maxNotional", decimal(limits().maxValue()))
                         .put("applyMaxToMarket", true)
                         .put("avgPriceMins", 0)));
-        Rules rules = instrument.rules();
-        if (rules.collarBps() != 0) {
-            BigDecimal collar = BigDecimal.valueOf(rules.collarBps(), 4);
+        if (limits().collarBps() != 0) {
+            BigDecimal collar = BigDecimal.valueOf(limits().collarBps(), 4);
             filters.add(filter("PERCENT_PRICE_BY_SIDE")
                     .put("bidMultiplierUp", decimal(BigDecimal.ONE.add(collar)))
                     .put("bidMultiplierDown", "0")
@@ -51,10 +49,7 @@ public record SymbolFilters(ListedInstrument instrument) {
                     .put("askMultiplierDown", decimal(BigDecimal.ONE.subtract(collar)))
                     .put("avgPriceMins", 0));
         }
-        if (rules.maxPosition() != 0) {
-            filters.add(filter("MAX_POSITION")
-                    .put("maxPosition", decimal(instrument.lot(), Math.max(0, rules.maxPosition()))));
-        }
+        limits().maxPosition().ifPresent(max -> filters.add(filter("MAX_POSITION").put("maxPosition", decimal(max))));
         return filters;
     }
 

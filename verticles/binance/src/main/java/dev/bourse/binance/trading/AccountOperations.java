@@ -9,10 +9,8 @@ import dev.bourse.binance.protocol.BinanceRequest.Action;
 import dev.bourse.binance.protocol.HistoryRange;
 import dev.bourse.dialect.TradingVenue;
 import dev.bourse.exchange.account.FeeSchedule;
-import dev.bourse.exchange.state.ExchangeTrade;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
-import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import io.vertx.core.Future;
@@ -22,7 +20,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Answers the queries about an account from what the venue stores. */
@@ -39,11 +36,11 @@ public final class AccountOperations {
     public Action account(BinanceRequest request) {
         boolean omitsZeros = request.parameters().flag("omitZeroBalances", false);
         return read(request, account -> {
-            FeeSchedule fees = venue.model().instruments().stream()
+            FeeSchedule fees = venue.instruments().stream()
                     .map(instrument -> venue.fees(account, instrument))
                     .max(Comparator.comparingInt(FeeSchedule::highestPpm))
                     .orElse(FeeSchedule.FREE);
-            List<JsonObject> balances = venue.model().assets().stream()
+            List<JsonObject> balances = venue.assets().stream()
                     .filter(asset -> !omitsZeros || account.balance(asset).total() != 0)
                     .map(asset -> JsonObject.of("asset", asset.symbol())
                             .put("free", decimal(asset, account.balance(asset).available()))
@@ -80,7 +77,7 @@ public final class AccountOperations {
         Predicate<ListedInstrument> wanted = optionalSymbol(request);
         return read(
                 request,
-                account -> venue.model().instruments().stream()
+                account -> venue.instruments().stream()
                         .filter(wanted)
                         .map(instrument -> {
                             FeeSchedule fees = venue.fees(account, instrument);
@@ -154,25 +151,19 @@ public final class AccountOperations {
         long orderId = request.parameters().whole("orderId", -1);
         HistoryRange range = HistoryRange.read(request.parameters(), "fromId");
         return read(request, account -> {
-            EventRing<AccountEvent> events = account.events();
             OrderLegs legs = directory.legs(account);
-            Stream<AccountEvent.Executed> fills = IntStream.range(
-                            Math.max(0, events.size() - OrderLegs.MAX_READ), events.size())
-                    .mapToObj(events::get)
+            Stream<AccountEvent.Executed> fills = account.newestEvents(OrderLegs.MAX_READ).stream()
                     .filter(AccountEvent.Executed.class::isInstance)
                     .map(AccountEvent.Executed.class::cast)
                     .filter(fill -> wanted.test(fill.order().instrument())
                             && range.includes(fill.match(), fill.timeMicros())
-                            && (orderId < 0 || legs.executedBy(fill).id() == orderId)
-                            && terms(fill).quantity() > 0);
+                            && (orderId < 0 || legs.executedBy(fill).id() == orderId))
+                    .map(venue::corrected)
+                    .filter(fill -> fill.quantity() > 0);
             return range.page(fills).stream()
-                    .map(fill -> LegDocuments.trade(legs.executedBy(fill), fill, terms(fill)))
+                    .map(fill -> LegDocuments.trade(legs.executedBy(fill), fill))
                     .toList();
         });
-    }
-
-    private ExchangeTrade.Terms terms(AccountEvent.Executed fill) {
-        return venue.correctedTerms(fill).orElseGet(() -> LegDocuments.terms(fill));
     }
 
     private static Action read(BinanceRequest request, Function<Account, Object> query) {

@@ -4,9 +4,7 @@ import static dev.bourse.binance.protocol.BinanceNumbers.decimal;
 import static dev.bourse.binance.protocol.BinanceNumbers.millis;
 
 import dev.bourse.binance.protocol.BinanceNumbers;
-import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.Liquidity;
-import dev.bourse.exchange.state.ExchangeTrade;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
@@ -84,23 +82,18 @@ final class LegDocuments {
     }
 
     static JsonObject fill(AccountEvent.Executed fill) {
-        return withTerms(new JsonObject(), fill, terms(fill)).put("tradeId", fill.match());
+        return withTerms(new JsonObject(), fill).put("tradeId", fill.match());
     }
 
-    static ExchangeTrade.Terms terms(AccountEvent.Executed fill) {
-        return new ExchangeTrade.Terms(fill.price(), fill.quantity(), fill.value(), fill.fee());
-    }
-
-    /** @param terms the terms of the fill, or the corrected ones if an operator has changed them */
-    static JsonObject trade(OrderLeg leg, AccountEvent.Executed fill, ExchangeTrade.Terms terms) {
+    static JsonObject trade(OrderLeg leg, AccountEvent.Executed fill) {
         Order order = leg.order();
         JsonObject json = new JsonObject()
                 .put("symbol", order.instrument().symbol())
                 .put("id", fill.match())
                 .put("orderId", leg.id())
                 .put("orderListId", BinanceIds.listId(order));
-        return withTerms(json, fill, terms)
-                .put("quoteQty", decimal(order.instrument().quote(), terms.value()))
+        return withTerms(json, fill)
+                .put("quoteQty", decimal(order.instrument().quote(), fill.value()))
                 .put("time", millis(fill.timeMicros()))
                 .put("isBuyer", order.placed().isBuy())
                 .put("isMaker", fill.liquidity() == Liquidity.MAKER)
@@ -221,7 +214,7 @@ final class LegDocuments {
         if (leg.stopPrice() != 0) {
             json.put("stopPrice", decimal(order.tick(), leg.stopPrice()));
         }
-        if (order.terms().get(OrderField.DISPLAY_QUANTITY) != 0) {
+        if (order.terms().displayQuantity() != 0) {
             json.put("icebergQty", peak(order));
         }
         if (order.terms().trailingBps() != 0) {
@@ -230,11 +223,11 @@ final class LegDocuments {
         return json.put("selfTradePreventionMode", PreventionMode.nameOf(order));
     }
 
-    private static JsonObject withTerms(JsonObject json, AccountEvent.Executed fill, ExchangeTrade.Terms terms) {
+    private static JsonObject withTerms(JsonObject json, AccountEvent.Executed fill) {
         ListedInstrument instrument = fill.order().instrument();
-        return json.put("price", decimal(fill.tick(), terms.price()))
-                .put("qty", decimal(instrument.lot(), terms.quantity()))
-                .put("commission", decimal(instrument.quote(), terms.fee()))
+        return json.put("price", decimal(fill.tick(), fill.price()))
+                .put("qty", decimal(instrument.lot(), fill.quantity()))
+                .put("commission", decimal(instrument.quote(), fill.fee()))
                 .put("commissionAsset", instrument.quote().symbol());
     }
 
@@ -246,6 +239,6 @@ final class LegDocuments {
     }
 
     private static String peak(Order order) {
-        return decimal(order.instrument().lot(), order.terms().get(OrderField.DISPLAY_QUANTITY));
+        return decimal(order.instrument().lot(), order.terms().displayQuantity());
     }
 }

@@ -1,6 +1,5 @@
 package dev.bourse.binance.trading;
 
-import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.gateway.model.Order;
@@ -37,7 +36,7 @@ record OrderLeg(Order order, Part part, String clientId, long quantity, long fil
                     case MARKET -> "MARKET";
                     case STOP -> "STOP_LOSS";
                     case STOP_LIMIT -> "STOP_LOSS_LIMIT";
-                    default -> order.placed().get(OrderField.POST_ONLY) == 0 ? "LIMIT" : "LIMIT_MAKER";
+                    default -> order.placed().isPostOnly() ? "LIMIT_MAKER" : "LIMIT";
                 };
         };
     }

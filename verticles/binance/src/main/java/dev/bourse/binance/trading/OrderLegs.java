@@ -4,9 +4,9 @@ import dev.bourse.binance.protocol.BinanceNumbers;
 import dev.bourse.binance.trading.OrderLeg.Part;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
-import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.model.Order;
 import java.util.HashMap;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 
@@ -19,9 +19,8 @@ final class OrderLegs {
     static final int MAX_READ = 50_000;
 
     private final LegClientIds clientIds;
-    private final EventRing<AccountEvent> events;
+    private final Iterator<AccountEvent> unread;
     private final Map<Long, SinceTrigger> triggers = new HashMap<>();
-    private int read;
 
     private static final class SinceTrigger {
         /** 0 until the trigger is found. */
@@ -34,7 +33,7 @@ final class OrderLegs {
 
     OrderLegs(Account account, LegClientIds clientIds) {
         this.clientIds = clientIds;
-        events = account.events();
+        unread = account.newestEvents(MAX_READ).reversed().iterator();
     }
 
     /** The order, or its limit leg and its stop leg. */
@@ -86,8 +85,8 @@ final class OrderLegs {
 
     private SinceTrigger sinceTrigger(Order order) {
         SinceTrigger since = entry(order);
-        while (since.sequence == 0 && read < Math.min(events.size(), MAX_READ)) {
-            note(events.get(events.size() - ++read));
+        while (since.sequence == 0 && unread.hasNext()) {
+            note(unread.next());
         }
         if (since.sequence == 0) {
             // The trigger is no longer among the events. Assume that the list traded nothing before it, as most do.

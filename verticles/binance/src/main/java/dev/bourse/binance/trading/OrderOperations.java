@@ -154,7 +154,7 @@ public final class OrderOperations {
         String form = parameters.has("newOrderRespType")
                 ? parameters.choice("newOrderRespType", "ACK", "RESULT", "FULL")
                 : usualForm;
-        long before = venue.model().applied();
+        long before = venue.sequence();
         return () -> directory.place(request.trader(), account, order).map(placed -> {
             OrderLegs all = directory.legs(account);
             Function<OrderLeg, JsonObject> report = leg -> switch (form) {

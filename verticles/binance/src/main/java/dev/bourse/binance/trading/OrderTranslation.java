@@ -3,6 +3,7 @@ package dev.bourse.binance.trading;
 import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.binance.protocol.BinanceParameters;
 import dev.bourse.binance.protocol.SymbolFilters;
+import dev.bourse.dialect.OrderLimits;
 import dev.bourse.gateway.model.ListedInstrument;
 import java.math.BigDecimal;
 import java.util.LinkedHashMap;
@@ -196,7 +197,7 @@ final class OrderTranslation {
 
     /** Uses at most half of the price collar, in case the last price moves before a trailing stop arrives. */
     private BigDecimal highestPrice(BigDecimal stop) {
-        int collar = instrument.rules().collarBps();
+        int collar = new OrderLimits(instrument).collarBps();
         BigDecimal price = raised(stop, collar == 0 ? SLIPPAGE_BPS : Math.min(SLIPPAGE_BPS, collar / 2));
         long ticks = price.divideToIntegralValue(instrument.tick().size()).longValue();
         return instrument.tick().times(instrument.grid().floor(ticks));

@@ -1,6 +1,5 @@
 package dev.bourse.binance.trading;
 
-import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.gateway.model.Order;
 import java.util.List;
@@ -25,9 +24,8 @@ public enum PreventionMode {
     }
 
     static String nameOf(Order order) {
-        long code = order.placed().get(OrderField.SELF_TRADE_PREVENTION);
         return Stream.of(values())
-                .filter(mode -> OrderField.code(mode.rule) == code)
+                .filter(mode -> mode.rule == order.placed().selfTradePrevention())
                 .map(Enum::name)
                 .findFirst()
                 .orElse("NONE");

@@ -62,7 +62,7 @@ public final class PublicMarketHost {
                 result.onComplete(answer::tryComplete, answer::tryFail);
             });
         });
-        if (pending == MAX_QUERIES || !host.ask(market -> waiting, host.waiting::add, answer::tryFail)) {
+        if (pending == MAX_QUERIES || !host.ask(model -> waiting, host.waiting::add, answer::tryFail)) {
             return Future.failedFuture(Problem.of(ErrorCode.OVERLOADED).retryAfter(1));
         }
         pending++;
@@ -76,20 +76,21 @@ public final class PublicMarketHost {
                 .retryAfter(1);
     }
 
-    private static final class Host extends ModelHost<PublicMarket> {
+    private static final class Host extends ModelHost<PublicMarketModel> {
         private final Queue<WaitingQuery> waiting = new ArrayDeque<>();
 
         Host(String name, GatewayParts gateway, CandlePast past, Clock clock) {
             super(
                     gateway.outputs(),
                     new ModelSnapshots(name, gateway.snapshots()),
-                    () -> new PublicMarket(past),
+                    () -> new PublicMarketModel(past),
                     clock,
                     MAX_QUERIES);
         }
 
         @Override
-        protected void update(PublicMarket market, boolean history) {
+        protected void update(PublicMarketModel model, boolean history) {
+            PublicMarket market = model.market();
             while (!waiting.isEmpty() && waiting.element().output() <= market.number()) {
                 waiting.remove().query().accept(market);
             }

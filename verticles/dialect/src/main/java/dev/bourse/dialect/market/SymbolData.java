@@ -7,7 +7,6 @@ import dev.bourse.marketdata.candle.Candles;
 import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.InstrumentMarket;
 import dev.bourse.marketdata.trade.Trade;
-import dev.bourse.marketdata.trade.TradeRing;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
@@ -61,22 +60,37 @@ public final class SymbolData {
                 .toList();
     }
 
-    public TradeRing trades() {
-        return market.trades();
+    /**
+     * The id of the oldest stored trade. Clients find gaps by these ids, so they count the trades of one symbol, unlike
+     * the ids of matches.
+     */
+    public long oldestTradeId() {
+        return firstTradeId + market.trades().oldest();
     }
 
-    /** Clients find gaps by these ids, so they count the trades of one symbol, unlike the ids of matches. */
-    public long tradeId(long index) {
-        return firstTradeId + index;
+    /** The id that the next trade will get. */
+    public long nextTradeId() {
+        return firstTradeId + market.trades().count();
+    }
+
+    /** The trade with an id from {@link #oldestTradeId} to before {@link #nextTradeId}. */
+    public Trade trade(long id) {
+        return market.trades().get(id - firstTradeId);
+    }
+
+    /** Whether an operator has cancelled a stored trade. */
+    public boolean isCancelled(long tradeId) {
+        return !market.trades().stands(tradeId - firstTradeId);
     }
 
     public Optional<Trade> lastTrade() {
-        return trades().between(Long.MIN_VALUE, Long.MAX_VALUE, 1).stream().findFirst();
+        return market.trades().between(Long.MIN_VALUE, Long.MAX_VALUE, 1).stream()
+                .findFirst();
     }
 
     /** The stored candles of a second, a minute, five minutes, an hour or a day. */
     public CandleSums candles(Period period) {
-        return new CandleSums(market.candles().ring(period), tradeId(trades().count() - 1));
+        return new CandleSums(market.candles().ring(period), nextTradeId() - 1);
     }
 
     /** The same for only those trades in which the buyer was the taker. Empty if there were none. */

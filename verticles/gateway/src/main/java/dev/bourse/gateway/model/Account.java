@@ -6,6 +6,7 @@ import dev.bourse.exchange.state.ExchangeCollateral;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -200,6 +201,11 @@ public final class Account {
     /** The stored events, oldest first. */
     public EventRing<AccountEvent> events() {
         return events;
+    }
+
+    /** The newest stored events, oldest first. The list is a view, which is valid until the model changes. */
+    public List<AccountEvent> newestEvents(int count) {
+        return events.newest(count);
     }
 
     /** The number of the newest event that was deleted, 0 if all are stored. */

@@ -59,7 +59,23 @@ public sealed interface AccountEvent extends Sequenced {
             long fee,
             long remaining,
             Liquidity liquidity)
-            implements AccountEvent {}
+            implements AccountEvent {
+        /** Returns this execution with the terms of a correction. */
+        public Executed with(ExchangeTrade.Terms terms) {
+            return new Executed(
+                    id,
+                    sequence,
+                    timeMicros,
+                    order,
+                    match,
+                    terms.price(),
+                    terms.quantity(),
+                    terms.value(),
+                    terms.fee(),
+                    remaining,
+                    liquidity);
+        }
+    }
 
     /**
      * An operator has cancelled or corrected an execution. The order has not changed.

@@ -1,6 +1,8 @@
 package dev.bourse.gateway.model;
 
+import java.util.AbstractList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -40,6 +42,23 @@ public final class EventRing<T extends Sequenced> {
             }
         }
         return low;
+    }
+
+    /** A view of the newest events, oldest first. */
+    List<T> newest(int count) {
+        int length = Math.min(count, size);
+        int start = size - length;
+        return new AbstractList<>() {
+            @Override
+            public T get(int index) {
+                return EventRing.this.get(start + Objects.checkIndex(index, length));
+            }
+
+            @Override
+            public int size() {
+                return length;
+            }
+        };
     }
 
     long sequence(int position) {

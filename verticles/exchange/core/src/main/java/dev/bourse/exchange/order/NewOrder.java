@@ -9,6 +9,7 @@ import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.PlaceOrderDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderEncoder;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
+import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import java.util.Arrays;
@@ -203,6 +204,14 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
         return TimeInForce.get((short) get(OrderField.TIME_IN_FORCE));
     }
 
+    public SelfTradePrevention selfTradePrevention() {
+        return SelfTradePrevention.get((short) get(OrderField.SELF_TRADE_PREVENTION));
+    }
+
+    public boolean isPostOnly() {
+        return get(OrderField.POST_ONLY) != 0;
+    }
+
     /** Returns whether the order is for the open, the close or auctions only. */
     public boolean isForAuction() {
         return timeInForce().value() >= TimeInForce.OPG.value();
@@ -214,6 +223,11 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
 
     public long quantity() {
         return get(OrderField.QUANTITY);
+    }
+
+    /** The peak of an iceberg order in lots, 0 for any other order. */
+    public long displayQuantity() {
+        return get(OrderField.DISPLAY_QUANTITY);
     }
 
     public long stopPrice() {
