@@ -261,10 +261,9 @@ public final class Adjustments {
 
     private void cancelOrders(AdjustedOrder order) {
         CoreInstrument instrument = order.instrument;
-        settlement.begin(instrument, CancelReason.CORPORATE_ACTION);
         for (long orderId : openOrders(instrument, Side.BUY)) {
             if (!order.calculate(orderId)) {
-                instrument.book.cancel(orderId, order.image.accountId);
+                settlement.cancel(instrument, orders.find(orderId), CancelReason.CORPORATE_ACTION);
             }
         }
     }

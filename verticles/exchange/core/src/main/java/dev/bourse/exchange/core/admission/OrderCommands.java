@@ -14,6 +14,7 @@ import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.IncomingOrder;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.order.OrderIntent;
@@ -163,17 +164,17 @@ public final class OrderCommands {
     }
 
     private RejectReason enter(OrderIntent intent, CoreInstrument instrument, CommandSubject subject) {
-        settlement.begin(instrument);
+        OrderBook book = settlement.book(instrument);
         if (exits.areInTheWay(admission.account(), instrument, intent.buy, intent.quantity)
                 && !intent.suspended
-                && ProtocolReasons.of(instrument.book.preview().check(request)) == RejectReason.NULL_VAL) {
+                && ProtocolReasons.of(book.preview().check(request)) == RejectReason.NULL_VAL) {
             exits.makeRoom(admission.account(), instrument, intent.buy, intent.quantity, -1);
         }
         settlement
                 .incoming()
                 .place(intent, subject.clientId, admission.held(), admission.account(), admission.exposure());
         subject.matched = true;
-        return ProtocolReasons.of(instrument.book.place(request));
+        return ProtocolReasons.of(book.place(request));
     }
 
     /** Changes the limit, the quantity or the stop price of an order. */
@@ -225,20 +226,20 @@ public final class OrderCommands {
             return reason;
         }
         int account = orders.account(order);
-        settlement.begin(instrument);
+        OrderBook book = settlement.book(instrument);
         makeRoom(instrument, order, change.quantity() - terms.filled - terms.remaining);
         settlement.incoming().replace(terms.remaining, change.quantity(), change.stopPrice(), /* byCore= */ false);
         reason = ProtocolReasons.of(
                 termChanges.peak() == 0
-                        ? instrument.book.replace(
+                        ? book.replace(
                                 orderId, subject.accountId, change.price(), change.quantity(), change.stopPrice())
-                        : replaceWithPeak(instrument, orderId, subject.accountId));
+                        : replaceWithPeak(book, orderId, subject.accountId));
         if (reason == RejectReason.NULL_VAL) {
             accountLimits.countOrder(account, numbering.timestamp);
             subject.matched = true;
         } else if (reason == RejectReason.PHASE_REFUSES_ORDER_TYPE
                 && version.since(3)
-                && !instrument.book.phase().collects()) {
+                && !book.phase().collects()) {
             return RejectReason.PHASE_REFUSES_ORDERS;
         }
         return reason;
@@ -255,13 +256,12 @@ public final class OrderCommands {
         }
     }
 
-    private dev.bourse.exchange.matching.RejectReason replaceWithPeak(
-            CoreInstrument instrument, long orderId, int accountId) {
+    private dev.bourse.exchange.matching.RejectReason replaceWithPeak(OrderBook book, long orderId, int accountId) {
         terms.price = change.price();
         terms.remaining = change.quantity() - terms.filled;
         terms.stopPrice = change.stopPrice();
         terms.displayQuantity = termChanges.peak();
-        return instrument.book.replaceIceberg(orderId, accountId, terms);
+        return book.replaceIceberg(orderId, accountId, terms);
     }
 
     /** Cancels an order by its id or its client order id. */
@@ -274,8 +274,7 @@ public final class OrderCommands {
         }
         readAhead += orders.readAhead(order);
         CoreInstrument instrument = instruments.get(orders.instrumentId(order));
-        settlement.begin(instrument);
-        return ProtocolReasons.of(instrument.book.cancel(orders.orderId(order), subject.accountId));
+        return ProtocolReasons.of(settlement.book(instrument).cancel(orders.orderId(order), subject.accountId));
     }
 
     /** Returns the number of the order that a command identifies by order id or by client order id, or -1. */

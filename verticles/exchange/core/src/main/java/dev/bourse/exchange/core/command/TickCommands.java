@@ -64,10 +64,9 @@ public final class TickCommands {
             book.visitWaiting(
                     side, order -> (fits(instrument, order, factor, table) ? kept : unfit).addInt(order.user));
         }
-        settlement.begin(instrument, CancelReason.TICK_SIZE);
-        unfit.forEachInt(order -> book.cancel(orders.orderId(order), orders.accountId(order)));
+        unfit.forEachInt(order -> settlement.cancel(instrument, order, CancelReason.TICK_SIZE));
         TickTable before = book.grid();
-        book.setGrid(table, factor);
+        settlement.book(instrument).setGrid(table, factor);
         instrument.setTicks(instrument.tickHistory.with(
                 new TickHistory.Change(numbering.outputNumber + 1, numbering.timestamp, divisor)));
         refine(instrument, kept, factor);

@@ -442,7 +442,7 @@ public final class Exits {
         long by = read(exits, exit).remaining - lots;
         exits.instrument.book.budget().spend(by > 0 ? 1 : 0);
         if (lots == 0) {
-            settlement.cancel(exit.id, exit.accountId, CancelReason.POSITION_CLOSED);
+            settlement.cancel(exits.instrument, orders.find(exit.id), CancelReason.POSITION_CLOSED);
         } else if (by > 0) {
             announce(exit, by);
             exits.instrument.book.automatic().reduce(exit.id, by, terms.stopPrice);
@@ -511,7 +511,7 @@ public final class Exits {
                 freed += store.openInAll(order);
                 cancelled++;
                 budget.spend(1);
-                settlement.cancel(orders.orderId(order), orders.accountId(order), CancelReason.EXIT_REACHED);
+                settlement.cancel(exits.instrument, order, CancelReason.EXIT_REACHED);
             }
             order = older;
         }

@@ -216,9 +216,7 @@ public final class Margins {
     }
 
     private void cancel(int order, CancelReason reason) {
-        CoreInstrument instrument = instrument(order);
-        settlement.begin(instrument, reason);
-        instrument.book.cancel(orders.orderId(order), orders.accountId(order));
+        settlement.cancel(instrument(order), order, reason);
     }
 
     private CoreInstrument instrument(int order) {

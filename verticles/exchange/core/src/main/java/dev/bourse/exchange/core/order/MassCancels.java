@@ -11,6 +11,7 @@ import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.Expiries;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderStore;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.CancelAllOfAccountDecoder;
@@ -95,11 +96,9 @@ public final class MassCancels {
         if (instrument == null) {
             return RejectReason.UNKNOWN_INSTRUMENT;
         }
-        settlement.begin(instrument);
+        OrderBook book = settlement.book(instrument);
         Sides sides = command.sides();
-        int cancelled = sides == Sides.BOTH
-                ? instrument.book.cancelAll()
-                : instrument.book.cancelSide(sides == Sides.BUY ? Side.BUY : Side.SELL);
+        int cancelled = sides == Sides.BOTH ? book.cancelAll() : book.cancelSide(sides == Sides.BUY ? Side.BUY : Side.SELL);
         outputs.allCancelled(0, instrument.id, sides, cancelled, CancelReason.INSTRUMENT);
         return RejectReason.NULL_VAL;
     }
@@ -168,8 +167,7 @@ public final class MassCancels {
         for (int i = 0; i < instruments.count(); i++) {
             CoreInstrument instrument = instruments.at(i);
             if (instrument.marketId == marketId) {
-                settlement.begin(instrument);
-                ended += instrument.book.endDay();
+                ended += settlement.book(instrument).endDay();
                 instrument.book.guard().moveReferenceToMarket();
             }
         }
@@ -217,9 +215,7 @@ public final class MassCancels {
     }
 
     private void cancel(int order, CancelReason reason) {
-        CoreInstrument instrument = instruments.get(orders.instrumentId(order));
-        settlement.begin(instrument, reason);
-        instrument.book.cancel(orders.orderId(order), orders.accountId(order));
+        settlement.cancel(instruments.get(orders.instrumentId(order)), order, reason);
     }
 
     private long disconnect(int account, long connectionId) {

@@ -7,6 +7,7 @@ import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.ExitPositions;
 import dev.bourse.exchange.core.table.PriceTriggers;
+import dev.bourse.exchange.matching.OrderBook;
 
 /**
  * Runs the steps that follow after a book has matched orders and triggered its own stops: contingent stops, the exits
@@ -87,9 +88,9 @@ public final class Matching {
         while (exitPositions.hasChanges()) {
             CoreInstrument instrument = exitPositions.nextChanged();
             if (!instrument.triggers().changedExits.isEmpty()) {
-                settlement.begin(instrument);
-                instrument.book.automatic().renewBudget();
-                instrument.book.budget().spend(version.since(3) ? spent : 0);
+                OrderBook book = settlement.book(instrument);
+                book.automatic().renewBudget();
+                book.budget().spend(version.since(3) ? spent : 0);
                 exits.coverChanged(instrument, /* hasBudget= */ true);
                 afterMatching(instrument);
             }
@@ -102,12 +103,12 @@ public final class Matching {
         if (instrument == null) {
             return;
         }
-        settlement.begin(instrument);
+        OrderBook book = settlement.book(instrument);
         if (instrument.hasTriggers()) {
             exits.deferUncovered(instrument);
-            instrument.triggers().repeatLastTrade(instrument.book);
+            instrument.triggers().repeatLastTrade(book);
         }
-        instrument.book.resume();
+        book.resume();
         afterMatching(instrument);
     }
 

@@ -36,11 +36,12 @@ import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.risk.AccountLimits;
 import dev.bourse.exchange.risk.Exposures;
 import dev.bourse.market.snapshot.Snapshot;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Receives the events of the books, moves money and shares accordingly, and writes the outputs. {@link #begin} sets the
- * current book. The {@code user} value in a book is the number of the order in {@link OrderRecords}. Not thread-safe.
+ * Receives the events of the books, moves money and shares accordingly, and writes the outputs. The core changes a book
+ * through {@link #book}. The {@code user} value in a book is the number of the order in {@link OrderRecords}. Not thread-safe.
  */
 public final class Settlement implements MatchListener {
     private final VersionInForce version;
@@ -129,27 +130,21 @@ public final class Settlement implements MatchListener {
         return incoming;
     }
 
-    /** Sets the instrument whose book is called next. Cancelled orders get the book's own reason. */
-    public void begin(CoreInstrument instrument) {
+    /** Returns the book of an instrument for a change. The events that follow are settled for that instrument. */
+    public OrderBook book(CoreInstrument instrument) {
         current = instrument;
-        cancelReason = null;
         if (instrument.indexMember != null) {
             instrument.indexMember.beforeTrades(instrument.book.guard().market());
         }
+        return instrument.book;
     }
 
-    /** Sets the instrument whose book is called next, and the reason for orders that it cancels on request. */
-    public void begin(CoreInstrument instrument, dev.bourse.exchange.protocol.CancelReason reason) {
+    /** Cancels the order with this number for a reason of the core, which the output has in place of the book's. */
+    public void cancel(CoreInstrument instrument, int order, dev.bourse.exchange.protocol.CancelReason reason) {
         current = instrument;
         cancelReason = reason;
-    }
-
-    /** Cancels an order of the current book for a reason of the core. */
-    void cancel(long orderId, int accountId, dev.bourse.exchange.protocol.CancelReason reason) {
-        var before = cancelReason;
-        cancelReason = reason;
-        instrument().book.cancel(orderId, accountId);
-        cancelReason = before;
+        instrument.book.cancel(orders.orderId(order), orders.accountId(order));
+        cancelReason = null;
     }
 
     /** Returns the id of the last match, or 0. */
@@ -285,6 +280,7 @@ public final class Settlement implements MatchListener {
     @Override
     public void cancelled(OrderView order, CancelReason reason) {
         int number = order.user();
+        assert orders.instrumentId(number) == instrument().id : "a book is changed through its settlement";
         long quantity = order.remaining();
         money.release(number, quantity);
         changedPosition(number);
@@ -369,6 +365,7 @@ public final class Settlement implements MatchListener {
         assert lots > 0 && (buy ? -fee : fee) <= value : "a trade has a quantity, and no fee turns its payment round";
         assert orders.price(order) == 0 || (buy ? price <= orders.price(order) : price >= orders.price(order))
                 : "no order trades beyond its limit";
+        assert orders.instrumentId(order) == instrument.id : "a book is changed through its settlement";
         long baseUnits = lots * instrument.lotBaseUnits;
         if (buy) {
             money.buy(instrument, order, lots, baseUnits, value + fee, remaining);
@@ -424,10 +421,6 @@ public final class Settlement implements MatchListener {
     }
 
     private CoreInstrument instrument() {
-        CoreInstrument instrument = current;
-        if (instrument == null) {
-            throw new IllegalStateException("no instrument is set, begin() must be called before the book");
-        }
-        return instrument;
+        return Objects.requireNonNull(current, "a book was changed without its settlement");
     }
 }

@@ -134,11 +134,9 @@ public final class Phases {
 
     /** Changes the phase, or starts a volatility auction instead if the current auction needs an extension. */
     private void moveOrExtend(CoreInstrument instrument, Phase to) {
-        settlement.begin(instrument);
+        OrderBook book = settlement.book(instrument);
         exits.beforePhase(instrument, to);
-        if (!version.since(3)
-                || instrument.book.phase() == Phase.VOLATILITY_AUCTION
-                || !instrument.book.needsExtension(to)) {
+        if (!version.since(3) || book.phase() == Phase.VOLATILITY_AUCTION || !book.needsExtension(to)) {
             move(instrument, to);
             return;
         }
@@ -211,8 +209,7 @@ public final class Phases {
 
     /** Cancels the orders of an instrument and closes it permanently. Returns the number of orders. */
     public int delist(CoreInstrument instrument) {
-        settlement.begin(instrument);
-        int orders = instrument.book.cancelAll();
+        int orders = settlement.book(instrument).cancelAll();
         instrument.phaseAfterHalt = null;
         phaseTimers.set(instrument, PhaseTimers.NEVER);
         if (instrument.book.phase() != Phase.CLOSED) {
@@ -238,8 +235,7 @@ public final class Phases {
             return;
         }
         phaseTimers.set(instrument, PhaseTimers.NEVER);
-        settlement.begin(instrument);
-        book.endCalm();
+        settlement.book(instrument).endCalm();
         if (instrument.awaitsRandomEnd || book.phase() == Phase.REOPENING_AUCTION) {
             moveOrExtend(instrument, next);
         } else {
@@ -248,23 +244,23 @@ public final class Phases {
     }
 
     private void endVolatilityAuction(CoreInstrument instrument, Phase next, long now) {
-        settlement.begin(instrument);
+        OrderBook book = settlement.book(instrument);
         exits.beforePhase(instrument, next);
         boolean mayExtend = version.since(3) && !instrument.extended && !instrument.awaitsRandomEnd;
-        if (mayExtend && instrument.book.needsExtension(next)) {
+        if (mayExtend && book.needsExtension(next)) {
             extend(instrument);
             return;
         }
         phaseTimers.set(instrument, now + TimeUnit.SECONDS.toMicros(instrument.durations.calmSeconds()));
-        instrument.book.changePhase(next);
+        book.changePhase(next);
         follow(instrument);
     }
 
     private void move(CoreInstrument instrument, Phase to) {
-        settlement.begin(instrument);
+        OrderBook book = settlement.book(instrument);
         exits.beforePhase(instrument, to);
         settlement.incoming().changePhase();
-        instrument.book.changePhase(to);
+        book.changePhase(to);
         follow(instrument);
     }
 
