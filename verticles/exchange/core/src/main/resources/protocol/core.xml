@@ -127,78 +127,78 @@
             <validValue name="ACCOUNT_NOT_EMPTY" description="An account with a balance cannot be closed">10</validValue>
             <validValue name="ACCOUNT_HAS_ORDERS" description="The account has open orders">11</validValue>
             <validValue name="UNKNOWN_ASSET" description="The asset does not exist">12</validValue>
-            <validValue name="ASSET_EXISTS" description="The asset number or symbol is already used">13</validValue>
+            <validValue name="ASSET_EXISTS" bourse:field="symbol" description="The asset number or symbol is already used">13</validValue>
             <validValue name="ASSET_ID_OUT_OF_RANGE" description="Asset numbers are 1 to 65,535">14</validValue>
-            <validValue name="INVALID_DECIMALS" description="Decimals are 0 to 18">15</validValue>
-            <validValue name="INVALID_SYMBOL" description="A symbol is 1 to 16 printable ASCII characters without spaces, and does not begin with =, +, - or @">16</validValue>
-            <validValue name="INVALID_AMOUNT" description="An amount is 1 or more">17</validValue>
-            <validValue name="AMOUNT_OVERFLOW" description="The total of the asset over all accounts would exceed 2^62">18</validValue>
+            <validValue name="INVALID_DECIMALS" bourse:field="decimals" description="Decimals are 0 to 18">15</validValue>
+            <validValue name="INVALID_SYMBOL" bourse:field="symbol" description="A symbol is 1 to 16 printable ASCII characters without spaces, and does not begin with =, +, - or @">16</validValue>
+            <validValue name="INVALID_AMOUNT" bourse:field="amount" description="An amount is 1 or more">17</validValue>
+            <validValue name="AMOUNT_OVERFLOW" bourse:field="amount" description="The total of the asset over all accounts would exceed 2^62">18</validValue>
             <validValue name="INSUFFICIENT_FUNDS" description="The available balance does not cover the buy order with its fee, or the withdrawal">19</validValue>
-            <validValue name="INSUFFICIENT_SHARES" description="The available balance does not cover the sell order">20</validValue>
-            <validValue name="DUPLICATE_REFERENCE" description="One of the account's latest transfers has the same reference, but another asset, amount, direction or destination">21</validValue>
-            <validValue name="UNKNOWN_INSTRUMENT" description="The instrument does not exist">22</validValue>
-            <validValue name="INSTRUMENT_EXISTS" description="The instrument number or symbol is already used, maybe by a delisted instrument">23</validValue>
+            <validValue name="INSUFFICIENT_SHARES" bourse:field="quantity" description="The available balance does not cover the sell order">20</validValue>
+            <validValue name="DUPLICATE_REFERENCE" bourse:field="reference" description="One of the account's latest transfers has the same reference, but another asset, amount, direction or destination">21</validValue>
+            <validValue name="UNKNOWN_INSTRUMENT" bourse:field="symbol" description="The instrument does not exist">22</validValue>
+            <validValue name="INSTRUMENT_EXISTS" bourse:field="symbol" description="The instrument number or symbol is already used, maybe by a delisted instrument">23</validValue>
             <validValue name="INSTRUMENT_ID_OUT_OF_RANGE" description="Instrument numbers are 1 to 65,535">24</validValue>
             <validValue name="INVALID_INSTRUMENT" description="Base and quote asset must differ, and the units of a lot and of a tick must be 1 or more">25</validValue>
             <validValue name="INVALID_FEE" description="A fee is at most 10,000 basis points, only a maker has a rebate, of at most 100, and a minimum is 0 to 2^62">26</validValue>
             <validValue name="INVALID_LIMIT" description="A limit is below -1, or a capacity is out of range">27</validValue>
             <validValue name="INVALID_BAND" description="A band or collar must be 0 to 10,000 basis points, and a reference price 1 to 2^62 ticks">28</validValue>
-            <validValue name="INVALID_PHASE" description="The instrument is already in this phase">29</validValue>
-            <validValue name="PHASE_REFUSES_ORDERS" description="The instrument is halted or closed">30</validValue>
-            <validValue name="PHASE_REFUSES_ORDER_TYPE" description="Outside continuous trading, only orders that can wait for an auction are accepted">31</validValue>
-            <validValue name="INVALID_PRICE" description="A limit price must be 1 or more ticks. Orders without a limit must not have a price">32</validValue>
-            <validValue name="INVALID_QUANTITY" description="A quantity must be 1 to 2^40 lots">33</validValue>
-            <validValue name="INVALID_STOP_PRICE" description="Stop orders need a stop price of 1 or more ticks. Other orders must not have one">34</validValue>
-            <validValue name="INVALID_DISPLAY_QUANTITY" description="A displayed quantity must be 1 to the quantity of the order. Only orders that can rest can have one">35</validValue>
-            <validValue name="INVALID_MINIMUM_QUANTITY" description="A minimum quantity must be 1 to the quantity of the order. Stop orders, budget orders and market orders for an amount cannot have one">36</validValue>
-            <validValue name="INVALID_TIME_IN_FORCE" description="The order type does not allow the time in force">37</validValue>
-            <validValue name="INVALID_EXPIRE_TIME" description="GTD orders need an expiry time after the time of the command. IOC orders without a stop price can have one, and other orders must not">38</validValue>
-            <validValue name="INVALID_POST_ONLY" description="Only limit orders that can rest and have no minimum quantity can be post-only">39</validValue>
-            <validValue name="INVALID_FUNDS" description="Funds must be 1 or more. FOK_BUDGET needs them, a market buy can have them, and other orders must not have them">40</validValue>
-            <validValue name="INVALID_CLIENT_ORDER_ID" description="A client order id is 1 to 36 printable ASCII characters">41</validValue>
+            <validValue name="INVALID_PHASE" bourse:field="phase" description="The instrument is already in this phase">29</validValue>
+            <validValue name="PHASE_REFUSES_ORDERS" bourse:field="symbol" description="The instrument is halted or closed">30</validValue>
+            <validValue name="PHASE_REFUSES_ORDER_TYPE" bourse:field="orderType" description="Outside continuous trading, only orders that can wait for an auction are accepted">31</validValue>
+            <validValue name="INVALID_PRICE" bourse:field="price" description="A limit price must be 1 or more ticks. Orders without a limit must not have a price">32</validValue>
+            <validValue name="INVALID_QUANTITY" bourse:field="quantity" description="A quantity must be 1 to 2^40 lots">33</validValue>
+            <validValue name="INVALID_STOP_PRICE" bourse:field="stopPrice" description="Stop orders need a stop price of 1 or more ticks. Other orders must not have one">34</validValue>
+            <validValue name="INVALID_DISPLAY_QUANTITY" bourse:field="displayQuantity" description="A displayed quantity must be 1 to the quantity of the order. Only orders that can rest can have one">35</validValue>
+            <validValue name="INVALID_MINIMUM_QUANTITY" bourse:field="minimumQuantity" description="A minimum quantity must be 1 to the quantity of the order. Stop orders, budget orders and market orders for an amount cannot have one">36</validValue>
+            <validValue name="INVALID_TIME_IN_FORCE" bourse:field="timeInForce" description="The order type does not allow the time in force">37</validValue>
+            <validValue name="INVALID_EXPIRE_TIME" bourse:field="expireTime" description="GTD orders need an expiry time after the time of the command. IOC orders without a stop price can have one, and other orders must not">38</validValue>
+            <validValue name="INVALID_POST_ONLY" bourse:field="postOnly" description="Only limit orders that can rest and have no minimum quantity can be post-only">39</validValue>
+            <validValue name="INVALID_FUNDS" bourse:field="funds" description="Funds must be 1 or more. FOK_BUDGET needs them, a market buy can have them, and other orders must not have them">40</validValue>
+            <validValue name="INVALID_CLIENT_ORDER_ID" bourse:field="clientOrderId" description="A client order id is 1 to 36 printable ASCII characters">41</validValue>
             <validValue name="VALUE_OVERFLOW" description="The value of the order with its fee exceeds 2^62">42</validValue>
-            <validValue name="DUPLICATE_CLIENT_ORDER_ID" description="An open order of the account, or one of its latest accepted orders, has the same client order id">43</validValue>
-            <validValue name="UNKNOWN_ORDER" description="No open order has the id">45</validValue>
-            <validValue name="NOT_THE_OWNER" description="The order belongs to another account">46</validValue>
+            <validValue name="DUPLICATE_CLIENT_ORDER_ID" bourse:field="clientOrderId" description="An open order of the account, or one of its latest accepted orders, has the same client order id">43</validValue>
+            <validValue name="UNKNOWN_ORDER" bourse:field="id" description="No open order has the id">45</validValue>
+            <validValue name="NOT_THE_OWNER" bourse:field="id" description="The order belongs to another account">46</validValue>
             <validValue name="NOTHING_TO_REPLACE" description="The command has no value to change">47</validValue>
-            <validValue name="WOULD_TRADE" description="A post-only order would trade at once">48</validValue>
-            <validValue name="CANNOT_FILL" description="A fill-or-kill or budget order cannot be filled completely">49</validValue>
-            <validValue name="BELOW_MINIMUM_QUANTITY" description="Less than the order's minimum quantity can trade at once">50</validValue>
-            <validValue name="MAX_ORDER_QUANTITY" description="Risk limit: the quantity of the order is too high">51</validValue>
+            <validValue name="WOULD_TRADE" bourse:field="price" description="A post-only order would trade at once">48</validValue>
+            <validValue name="CANNOT_FILL" bourse:field="quantity" description="A fill-or-kill or budget order cannot be filled completely">49</validValue>
+            <validValue name="BELOW_MINIMUM_QUANTITY" bourse:field="minimumQuantity" description="Less than the order's minimum quantity can trade at once">50</validValue>
+            <validValue name="MAX_ORDER_QUANTITY" bourse:field="quantity" description="Risk limit: the quantity of the order is too high">51</validValue>
             <validValue name="MAX_ORDER_VALUE" description="Risk limit: the value of the order is too high">52</validValue>
-            <validValue name="MAX_POSITION" description="Risk limit: the owned lots and open buy orders would exceed the maximum position">53</validValue>
+            <validValue name="MAX_POSITION" bourse:field="quantity" description="Risk limit: the owned lots and open buy orders would exceed the maximum position">53</validValue>
             <validValue name="MAX_OPEN_ORDERS" description="Risk limit: the account has reached its maximum number of open orders">54</validValue>
-            <validValue name="MAX_DAY_VOLUME" description="Risk limit: the traded and open lots of the account in the instrument would exceed the maximum of the day">55</validValue>
-            <validValue name="PRICE_COLLAR" description="Risk limit: the price of a buy is too far above the market price, or that of a sell too far below it">56</validValue>
+            <validValue name="MAX_DAY_VOLUME" bourse:field="quantity" description="Risk limit: the traded and open lots of the account in the instrument would exceed the maximum of the day">55</validValue>
+            <validValue name="PRICE_COLLAR" bourse:field="price" description="Risk limit: the price of a buy is too far above the market price, or that of a sell too far below it">56</validValue>
             <validValue name="ORDER_RATE" description="Risk limit: the account has reached its maximum number of orders in this second">57</validValue>
             <validValue name="CAPACITY" description="The exchange or this side of the book is full, see SetCapacities">58</validValue>
-            <validValue name="INVALID_REFERENCE" description="A transfer's reference is 1 to 36 printable ASCII characters">60</validValue>
-            <validValue name="TRANSFER_REPEATED" description="The same transfer was already made, or is already in this state. Nothing is done again">61</validValue>
+            <validValue name="INVALID_REFERENCE" bourse:field="reference" description="A transfer's reference is 1 to 36 printable ASCII characters">60</validValue>
+            <validValue name="TRANSFER_REPEATED" bourse:field="reference" description="The same transfer was already made, or is already in this state. Nothing is done again">61</validValue>
             <validValue name="UNKNOWN_TRANSFER" description="The account has no open or remembered transfer with this reference and id">62</validValue>
-            <validValue name="INVALID_TRANSFER_STATE" description="The state of the transfer does not allow the change">63</validValue>
+            <validValue name="INVALID_TRANSFER_STATE" bourse:field="status" description="The state of the transfer does not allow the change">63</validValue>
             <validValue name="MAX_OPEN_TRANSFERS" description="The account has 100 open deposits, withdrawals or give-ups">64</validValue>
             <validValue name="ACCOUNT_HAS_TRANSFERS" description="The account has open transfers">65</validValue>
             <validValue name="CHECK_NOT_PENDING" description="The identity check was answered, or replaced by a later one">66</validValue>
             <validValue name="WITHDRAWALS_FROZEN" description="The withdrawals of the account, of its firm or of the whole market are frozen">140</validValue>
             <validValue name="WITHDRAWALS_HALTED" description="No withdrawal is sent while the whole market is halted">141</validValue>
-            <validValue name="TRANSFER_SENT" description="The payment was sent, so it can no longer be refused or cancelled">142</validValue>
-            <validValue name="INVALID_ORDER_AMOUNT" description="An amount replaces the quantity and must pay for at least one lot. A market order with an amount cannot be fill-or-kill">67</validValue>
-            <validValue name="INVALID_OCO" description="A one-cancels-other order must be able to rest and cannot be an iceberg. Its stop price must be below its price and the last price for a sell, and above them for a buy">68</validValue>
-            <validValue name="INVALID_STOP_LIMIT_PRICE" description="The limit of a stop leg must be inside the collar. A one-cancels-other buy needs it">69</validValue>
+            <validValue name="TRANSFER_SENT" bourse:field="status" description="The payment was sent, so it can no longer be refused or cancelled">142</validValue>
+            <validValue name="INVALID_ORDER_AMOUNT" bourse:field="amount" description="An amount replaces the quantity and must pay for at least one lot. A market order with an amount cannot be fill-or-kill">67</validValue>
+            <validValue name="INVALID_OCO" bourse:field="stopPrice" description="A one-cancels-other order must be able to rest and cannot be an iceberg. Its stop price must be below its price and the last price for a sell, and above them for a buy">68</validValue>
+            <validValue name="INVALID_STOP_LIMIT_PRICE" bourse:field="stopLimitPrice" description="The limit of a stop leg must be inside the collar. A one-cancels-other buy needs it">69</validValue>
             <validValue name="INVALID_TRAIL" description="Only stop orders can trail, either by a distance of 1 or more ticks or by 1 to 5,000 basis points">70</validValue>
             <validValue name="INVALID_BRACKET" description="Only a buy or a short sale can have a bracket. Its price must lie between the take-profit price and the stop-loss price">71</validValue>
-            <validValue name="STOP_WOULD_TRIGGER" description="The last price, which is in allowed, has reached the stop price, and triggerAtOnce is not set">232</validValue>
-            <validValue name="INVALID_TRIGGER_AT_ONCE" description="Only a stop order that waits for its stop price can have triggerAtOnce">233</validValue>
-            <validValue name="INVALID_SELF_TRADE_SCOPE" description="The scope FIRM needs an account of a firm, and an order with self-trade prevention">234</validValue>
+            <validValue name="STOP_WOULD_TRIGGER" bourse:field="stopPrice" description="The last price, which is in allowed, has reached the stop price, and triggerAtOnce is not set">232</validValue>
+            <validValue name="INVALID_TRIGGER_AT_ONCE" bourse:field="triggerAtOnce" description="Only a stop order that waits for its stop price can have triggerAtOnce">233</validValue>
+            <validValue name="INVALID_SELF_TRADE_SCOPE" bourse:field="selfTradeScope" description="The scope FIRM needs an account of a firm, and an order with self-trade prevention">234</validValue>
             <validValue name="BRACKET_HAS_EXIT" description="The prices of a bracket cannot change while its exit order is open">235</validValue>
-            <validValue name="EXCEEDS_ORDER_AMOUNT" description="After the change, a buy for an amount could cost more than that amount">236</validValue>
+            <validValue name="EXCEEDS_ORDER_AMOUNT" bourse:field="quantity" description="After the change, a buy for an amount could cost more than that amount">236</validValue>
             <validValue name="INVALID_TIMEOUT" description="A timeout is at most one day">72</validValue>
             <validValue name="MAX_CANCEL_TIMERS" description="The account has 64 connections that cancel on disconnect">73</validValue>
             <validValue name="CONNECTION_EXPIRED" description="The cancel timer of the connection has expired">74</validValue>
-            <validValue name="MIN_ORDER_VALUE" description="The open quantity is worth less than the smallest value of an order">120</validValue>
-            <validValue name="MIN_DISPLAY_QUANTITY" description="The peak of the iceberg order is too small for its quantity, or worth less than the smallest value of an order">121</validValue>
+            <validValue name="MIN_ORDER_VALUE" bourse:field="quantity" description="The open quantity is worth less than the smallest value of an order">120</validValue>
+            <validValue name="MIN_DISPLAY_QUANTITY" bourse:field="displayQuantity" description="The peak of the iceberg order is too small for its quantity, or worth less than the smallest value of an order">121</validValue>
             <validValue name="MAX_TRAILING_STOPS" description="The account has reached its maximum number of trailing stops in the instrument">122</validValue>
-            <validValue name="MAX_TRADES" description="The quantity that must trade at once may need more trades than the budget of a command">123</validValue>
+            <validValue name="MAX_TRADES" bourse:field="quantity" description="The quantity that must trade at once may need more trades than the budget of a command">123</validValue>
             <validValue name="INVALID_BOUND" description="A bound is outside its range">124</validValue>
             <validValue name="OFF_TICK" description="A price is not a multiple of the step that the tick table has for it. The step is in allowed">184</validValue>
             <validValue name="INVALID_TICKS" description="The ranges of a tick table ascend from 0, and each begins at a multiple of its step and of the step before. The tick divisor is a multiple of the present one, and at most 1,000,000,000">185</validValue>
@@ -207,33 +207,33 @@
             <validValue name="CALENDAR_IN_USE" description="The market already has this calendar">81</validValue>
             <validValue name="TRANSITION_NOT_LATER" description="A transition must be later than all that were scheduled for the market before">82</validValue>
             <validValue name="SCHEDULE_FULL" description="A market can have at most 1,024 scheduled transitions">83</validValue>
-            <validValue name="DATE_NOT_SCHEDULED" description="The date is over or not scheduled yet">84</validValue>
-            <validValue name="INVALID_OVERRIDE" description="The market is already in this phase, has already started the day, or cannot close that late">85</validValue>
+            <validValue name="DATE_NOT_SCHEDULED" bourse:field="date" description="The date is over or not scheduled yet">84</validValue>
+            <validValue name="INVALID_OVERRIDE" bourse:field="action" description="The market is already in this phase, has already started the day, or cannot close that late">85</validValue>
             <validValue name="MARKET_HALTED" description="The whole market is halted, and phases only change when it is resumed">90</validValue>
-            <validValue name="INSTRUMENT_DELISTED" description="The instrument is permanently delisted">91</validValue>
-            <validValue name="INVALID_SPLIT" sinceVersion="3" description="A split needs two different numbers from 1 to 10,000, and cannot split a quote asset">192</validValue>
-            <validValue name="INVALID_DIVIDEND" sinceVersion="3" description="A dividend is above 0 and below the market price">193</validValue>
-            <validValue name="INVALID_EX_DATE" sinceVersion="3" description="The ex-date must be after the present trading date">194</validValue>
-            <validValue name="ACTION_NEEDS_PRICE" sinceVersion="3" description="A split that can leave fractions needs a last price or a reference price, to pay for them">195</validValue>
-            <validValue name="ACTION_REPEATED" sinceVersion="3" description="The instrument has the same corporate action on this date already">196</validValue>
-            <validValue name="UNKNOWN_ACTION" sinceVersion="3" description="The corporate action does not exist">197</validValue>
-            <validValue name="ACTION_ENDED" sinceVersion="3" description="The corporate action is no longer scheduled">198</validValue>
+            <validValue name="INSTRUMENT_DELISTED" bourse:field="symbol" description="The instrument is permanently delisted">91</validValue>
+            <validValue name="INVALID_SPLIT" bourse:field="newShares" sinceVersion="3" description="A split needs two different numbers from 1 to 10,000, and cannot split a quote asset">192</validValue>
+            <validValue name="INVALID_DIVIDEND" bourse:field="amount" sinceVersion="3" description="A dividend is above 0 and below the market price">193</validValue>
+            <validValue name="INVALID_EX_DATE" bourse:field="exDate" sinceVersion="3" description="The ex-date must be after the present trading date">194</validValue>
+            <validValue name="ACTION_NEEDS_PRICE" bourse:field="newShares" sinceVersion="3" description="A split that can leave fractions needs a last price or a reference price, to pay for them">195</validValue>
+            <validValue name="ACTION_REPEATED" bourse:field="exDate" sinceVersion="3" description="The instrument has the same corporate action on this date already">196</validValue>
+            <validValue name="UNKNOWN_ACTION" bourse:field="id" sinceVersion="3" description="The corporate action does not exist">197</validValue>
+            <validValue name="ACTION_ENDED" bourse:field="id" sinceVersion="3" description="The corporate action is no longer scheduled">198</validValue>
             <validValue name="INVALID_DURATION" sinceVersion="3" description="A duration is outside its range">172</validValue>
             <validValue name="INVALID_CIRCUIT_BREAKER" sinceVersion="3" description="The three levels must rise from 1 to at most 10,000 basis points, a halt lasts 1 to 86,400 seconds, and the cutoff is 0 to 86,400 seconds">173</validValue>
-            <validValue name="INVALID_INDEX_MEMBER" sinceVersion="3" description="The index has at most 1,000 instruments of market 0, each with a weight of 1 to 1,000,000">174</validValue>
+            <validValue name="INVALID_INDEX_MEMBER" bourse:field="weight" sinceVersion="3" description="The index has at most 1,000 instruments of market 0, each with a weight of 1 to 1,000,000">174</validValue>
             <validValue name="UNKNOWN_FIRM" description="The firm does not exist">100</validValue>
-            <validValue name="ACCOUNT_IS_FIRM" description="The number belongs to a firm, and one of its accounts is needed">101</validValue>
+            <validValue name="ACCOUNT_IS_FIRM" bourse:field="account" description="The number belongs to a firm, and one of its accounts is needed">101</validValue>
             <validValue name="INVALID_NAME" description="A name is 1 to 36 printable ASCII characters">102</validValue>
             <validValue name="FIRM_KILLED" description="The firm's kill switch is engaged">103</validValue>
             <validValue name="FIRM_MAX_ACCOUNTS" description="The firm has reached its maximum number of accounts">104</validValue>
-            <validValue name="FIRM_MAX_ORDER_QUANTITY" description="The quantity of the order exceeds the firm's limit">105</validValue>
+            <validValue name="FIRM_MAX_ORDER_QUANTITY" bourse:field="quantity" description="The quantity of the order exceeds the firm's limit">105</validValue>
             <validValue name="FIRM_MAX_ORDER_VALUE" description="The value of the order exceeds the firm's limit">106</validValue>
             <validValue name="FIRM_MAX_OPEN_ORDERS" description="The firm has reached its maximum number of open orders">107</validValue>
             <validValue name="FIRM_ORDER_RATE" description="The firm sends too many orders in one second">108</validValue>
-            <validValue name="FIRM_MAX_POSITION" description="The position of all accounts of the firm would exceed its limit">109</validValue>
-            <validValue name="FIRM_MAX_DAY_VOLUME" description="The day's volume of all accounts of the firm would exceed its limit">110</validValue>
-            <validValue name="EXCEEDS_UNALLOCATED" description="The account is no block account, or has less left to allocate">111</validValue>
-            <validValue name="INVALID_RECEIVER" description="Trades go to another account of the firm, or to another firm that picks its account">112</validValue>
+            <validValue name="FIRM_MAX_POSITION" bourse:field="quantity" description="The position of all accounts of the firm would exceed its limit">109</validValue>
+            <validValue name="FIRM_MAX_DAY_VOLUME" bourse:field="quantity" description="The day's volume of all accounts of the firm would exceed its limit">110</validValue>
+            <validValue name="EXCEEDS_UNALLOCATED" bourse:field="quantity" description="The account is no block account, or has less left to allocate">111</validValue>
+            <validValue name="INVALID_RECEIVER" bourse:field="receiver" description="Trades go to another account of the firm, or to another firm that picks its account">112</validValue>
             <validValue name="ALLOCATION_REPEATED" description="The same allocation was made before, or has this result already">113</validValue>
             <validValue name="UNKNOWN_ALLOCATION" description="The allocation does not exist, or is no longer stored">114</validValue>
             <validValue name="ALLOCATION_ENDED" description="The give-up is no longer pending">115</validValue>
@@ -248,27 +248,27 @@
             <validValue name="SHARE_USED" description="The account or its firm has used its share of the exchange's capacity">130</validValue>
             <validValue name="CLIENT_ID_RATE" description="The exchange cannot remember more client order ids of the account or its firm in this second">131</validValue>
             <validValue name="REFERENCE_RATE" description="The exchange cannot remember more references of the account or its firm in this minute">132</validValue>
-            <validValue name="KEY_MAX_ORDER_VALUE" description="The value of the order exceeds the limit of the API key">133</validValue>
-            <validValue name="KEY_MAX_DAY_VALUE" description="The value of the order exceeds what is left of the API key's limit for the day">134</validValue>
-            <validValue name="KEY_PRICE_COLLAR" description="The price is further from the market price than the API key allows">135</validValue>
-            <validValue name="KEY_NEEDS_PRICE" description="An API key with a collar needs a market price, and a limit for each stop">136</validValue>
-            <validValue name="INVALID_SELL_SHORT" description="Only a sell can be a short sale">214</validValue>
-            <validValue name="SHORT_SALES_NOT_ALLOWED" description="An operator has not allowed the account to sell this instrument short">215</validValue>
-            <validValue name="MAX_SHORT_VALUE" description="The value of the short positions and open short sales would exceed the limit of the account">216</validValue>
-            <validValue name="INSUFFICIENT_COLLATERAL" description="The available money is less than the collateral of the short sale, which is half of its value">217</validValue>
+            <validValue name="KEY_MAX_ORDER_VALUE" bourse:field="quantity" description="The value of the order exceeds the limit of the API key">133</validValue>
+            <validValue name="KEY_MAX_DAY_VALUE" bourse:field="quantity" description="The value of the order exceeds what is left of the API key's limit for the day">134</validValue>
+            <validValue name="KEY_PRICE_COLLAR" bourse:field="price" description="The price is further from the market price than the API key allows">135</validValue>
+            <validValue name="KEY_NEEDS_PRICE" bourse:field="price" description="An API key with a collar needs a market price, and a limit for each stop">136</validValue>
+            <validValue name="INVALID_SELL_SHORT" bourse:field="sellShort" description="Only a sell can be a short sale">214</validValue>
+            <validValue name="SHORT_SALES_NOT_ALLOWED" bourse:field="sellShort" description="An operator has not allowed the account to sell this instrument short">215</validValue>
+            <validValue name="MAX_SHORT_VALUE" bourse:field="quantity" description="The value of the short positions and open short sales would exceed the limit of the account">216</validValue>
+            <validValue name="INSUFFICIENT_COLLATERAL" bourse:field="quantity" description="The available money is less than the collateral of the short sale, which is half of its value">217</validValue>
             <validValue name="REDUCE_ONLY" description="The account lacks collateral or has a debt. Until a deposit covers that, it can only sell what it owns and buy what it owes">218</validValue>
-            <validValue name="SHORT_SALE_NEEDS_PRICE" description="A short sale needs a limit while the instrument has no market price">219</validValue>
-            <validValue name="SHORT_IN_OTHER_INSTRUMENT" description="The account sells this asset short in another instrument">220</validValue>
+            <validValue name="SHORT_SALE_NEEDS_PRICE" bourse:field="price" description="A short sale needs a limit while the instrument has no market price">219</validValue>
+            <validValue name="SHORT_IN_OTHER_INSTRUMENT" bourse:field="symbol" description="The account sells this asset short in another instrument">220</validValue>
             <validValue name="ACCOUNT_IS_BLOCK" description="A block account trades for others, and cannot sell short">221</validValue>
-            <validValue name="INVALID_SHORT_LIMIT" description="A limit for short sales is 0 to 2^60 smallest units of a currency that the account has not sold short">222</validValue>
+            <validValue name="INVALID_SHORT_LIMIT" bourse:field="maxShortValue" description="A limit for short sales is 0 to 2^60 smallest units of a currency that the account has not sold short">222</validValue>
             <validValue name="OTHER_KIND_OF_MARKET" description="The market was declared as real and not as simulated, or the other way round">155</validValue>
             <validValue name="INVALID_TIMELINE" description="The number of a timeline is not above the current one or is above 500, or its id is not above 0">163</validValue>
             <validValue name="OTHER_STORE" description="Another store of this kind belongs to the exchange. Its id is in allowed">164</validValue>
             <validValue name="STORE_BEHIND" description="The store has less progress than it had before, which is in allowed">165</validValue>
-            <validValue name="INVALID_REDUCE_ONLY" sinceVersion="3" description="An order of this kind cannot be reduce-only">224</validValue>
-            <validValue name="EXCEEDS_POSITION" sinceVersion="3" description="An exit order is larger than its position, which is in allowed">225</validValue>
-            <validValue name="POSITION_IN_ORDERS" sinceVersion="3" description="A reduce-only order cannot wait, and other orders close its position already">226</validValue>
-            <validValue name="MAX_EXITS" sinceVersion="3" description="The position has 100 exit orders">227</validValue>
+            <validValue name="INVALID_REDUCE_ONLY" bourse:field="reduceOnly" sinceVersion="3" description="An order of this kind cannot be reduce-only">224</validValue>
+            <validValue name="EXCEEDS_POSITION" bourse:field="quantity" sinceVersion="3" description="An exit order is larger than its position, which is in allowed">225</validValue>
+            <validValue name="POSITION_IN_ORDERS" bourse:field="quantity" sinceVersion="3" description="A reduce-only order cannot wait, and other orders close its position already">226</validValue>
+            <validValue name="MAX_EXITS" bourse:field="reduceOnly" sinceVersion="3" description="The position has 100 exit orders">227</validValue>
         </enum>
         <enum name="ActionKind" encodingType="uint8" description="Kind of a corporate action">
             <validValue name="SPLIT" description="A split, or a reverse split">0</validValue>

@@ -2,6 +2,7 @@ package dev.bourse.gateway.order;
 
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.RejectedField;
 import dev.bourse.exchange.risk.BrokenRule;
 import dev.bourse.exchange.state.IndexState;
 import dev.bourse.gateway.model.ListedInstrument;
@@ -9,7 +10,6 @@ import dev.bourse.gateway.model.OrderSteps;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.time.Instant;
-import org.jspecify.annotations.Nullable;
 
 /** Converts the exchange's reasons for a rejection to errors. */
 public final class Rejections {
@@ -107,8 +107,7 @@ public final class Rejections {
                             case REFERENCE_RATE -> 60;
                             default -> 0;
                         });
-        String field = field(reason);
-        return field == null ? problem : problem.field(field);
+        return RejectedField.of(reason).map(problem::field).orElse(problem);
     }
 
     /**
@@ -122,56 +121,6 @@ public final class Rejections {
                 ErrorCode.INTERNAL;
             case UNKNOWN_TEMPLATE, UNKNOWN_VERSION -> ErrorCode.UPGRADE_INCOMPLETE;
             default -> ErrorCode.valueOf(reason.name());
-        };
-    }
-
-    private static @Nullable String field(RejectReason reason) {
-        return switch (reason) {
-            case INVALID_PRICE, PRICE_COLLAR, KEY_PRICE_COLLAR, KEY_NEEDS_PRICE, WOULD_TRADE -> "price";
-            case KEY_MAX_ORDER_VALUE, KEY_MAX_DAY_VALUE, MIN_ORDER_VALUE, MAX_TRADES -> "quantity";
-            case INVALID_QUANTITY, MAX_ORDER_QUANTITY, MAX_POSITION, MAX_DAY_VOLUME, INSUFFICIENT_SHARES, CANNOT_FILL ->
-                "quantity";
-            case FIRM_MAX_ORDER_QUANTITY, FIRM_MAX_POSITION, FIRM_MAX_DAY_VOLUME, EXCEEDS_UNALLOCATED -> "quantity";
-            case ACCOUNT_IS_FIRM -> "account";
-            case INVALID_RECEIVER -> "receiver";
-            case INVALID_STOP_LIMIT_PRICE -> "stopLimitPrice";
-            case INVALID_STOP_PRICE, INVALID_OCO, STOP_WOULD_TRIGGER -> "stopPrice";
-            case INVALID_TRIGGER_AT_ONCE -> "triggerAtOnce";
-            case INVALID_SELF_TRADE_SCOPE -> "selfTradeScope";
-            case EXCEEDS_ORDER_AMOUNT, EXCEEDS_POSITION, POSITION_IN_ORDERS -> "quantity";
-            case INVALID_REDUCE_ONLY, MAX_EXITS -> "reduceOnly";
-            case INVALID_DISPLAY_QUANTITY, MIN_DISPLAY_QUANTITY -> "displayQuantity";
-            case INVALID_MINIMUM_QUANTITY, BELOW_MINIMUM_QUANTITY -> "minimumQuantity";
-            case INVALID_TIME_IN_FORCE -> "timeInForce";
-            case INVALID_EXPIRE_TIME -> "expireTime";
-            case INVALID_POST_ONLY -> "postOnly";
-            case INVALID_SELL_SHORT, SHORT_SALES_NOT_ALLOWED -> "sellShort";
-            case MAX_SHORT_VALUE, INSUFFICIENT_COLLATERAL -> "quantity";
-            case SHORT_SALE_NEEDS_PRICE -> "price";
-            case SHORT_IN_OTHER_INSTRUMENT -> "symbol";
-            case INVALID_SHORT_LIMIT -> "maxShortValue";
-            case INVALID_FUNDS -> "funds";
-            case INVALID_CLIENT_ORDER_ID, DUPLICATE_CLIENT_ORDER_ID -> "clientOrderId";
-            case PHASE_REFUSES_ORDER_TYPE -> "orderType";
-            case UNKNOWN_INSTRUMENT,
-                    PHASE_REFUSES_ORDERS,
-                    INSTRUMENT_DELISTED,
-                    INSTRUMENT_EXISTS,
-                    ASSET_EXISTS,
-                    INVALID_SYMBOL -> "symbol";
-            case UNKNOWN_ORDER, NOT_THE_OWNER -> "id";
-            case INVALID_AMOUNT, INVALID_ORDER_AMOUNT, AMOUNT_OVERFLOW, INVALID_DIVIDEND -> "amount";
-            case DUPLICATE_REFERENCE, TRANSFER_REPEATED, INVALID_REFERENCE -> "reference";
-            case INVALID_TRANSFER_STATE, TRANSFER_SENT -> "status";
-            case INVALID_PHASE -> "phase";
-            case INVALID_EX_DATE, ACTION_REPEATED -> "exDate";
-            case INVALID_SPLIT, ACTION_NEEDS_PRICE -> "newShares";
-            case UNKNOWN_ACTION, ACTION_ENDED -> "id";
-            case INVALID_INDEX_MEMBER -> "weight";
-            case DATE_NOT_SCHEDULED -> "date";
-            case INVALID_OVERRIDE -> "action";
-            case INVALID_DECIMALS -> "decimals";
-            default -> null;
         };
     }
 }

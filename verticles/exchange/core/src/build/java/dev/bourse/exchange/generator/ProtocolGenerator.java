@@ -51,6 +51,7 @@ public final class ProtocolGenerator {
         write("OutputEncoders", outputEncoders());
         write("OutputDispatcher", outputDispatcher());
         write("OutputListener", outputListener());
+        write("RejectedField", rejectedField());
         for (Topic topic : schema.topics()) {
             write(topic.name() + "Listener", topicListener(topic));
         }
@@ -277,6 +278,27 @@ public final class ProtocolGenerator {
                 @Override
                 void on$Name($NameDecoder event);
                 """));
+    }
+
+    private String rejectedField() {
+        String cases = schema.reasons().stream()
+                .map(reason -> "            case " + reason.name() + " -> Optional.of(\"" + reason.field() + "\");\n")
+                .collect(joining());
+        return """
+                import java.util.Optional;
+
+                /** The field of a request that a rejection is about, if the output does not name one itself. */
+                public final class RejectedField {
+                    private RejectedField() {}
+
+                    /** Returns the name that the field has in the APIs. Empty if the reason concerns no one field. */
+                    public static Optional<String> of(RejectReason reason) {
+                        return switch (reason) {
+                %s            default -> Optional.empty();
+                        };
+                    }
+                }
+                """.formatted(cases);
     }
 
     private String messageTable() {

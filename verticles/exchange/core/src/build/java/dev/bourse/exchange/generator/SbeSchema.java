@@ -15,12 +15,15 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
 /** What the generator needs to know of {@code core.xml}. */
-record SbeSchema(String javaPackage, List<Topic> topics, List<Message> messages) {
+record SbeSchema(String javaPackage, List<Topic> topics, List<Message> messages, List<Reason> reasons) {
     /** The topic of an output that only its sender waits for. It has no listener. */
     static final String NO_TOPIC = "None";
 
     /** Something that readers keep track of, such as order books. */
     record Topic(String name, String description) {}
+
+    /** A reason for rejections that concerns one field of a request, by the name that the field has in the APIs. */
+    record Reason(String name, String field) {}
 
     /**
      * A field of a message.
@@ -113,7 +116,11 @@ record SbeSchema(String javaPackage, List<Topic> topics, List<Message> messages)
                                 .map(field -> field(field, types))
                                 .toList()))
                 .toList();
-        SbeSchema schema = new SbeSchema(root.getAttribute("package"), topics, messages);
+        List<Reason> reasons = children(root, "validValue").stream()
+                .filter(value -> value.hasAttribute("bourse:field"))
+                .map(value -> new Reason(value.getAttribute("name"), value.getAttribute("bourse:field")))
+                .toList();
+        SbeSchema schema = new SbeSchema(root.getAttribute("package"), topics, messages, reasons);
         schema.outputs().forEach(schema::requireTopics);
         return schema;
     }
