@@ -264,15 +264,16 @@ class ArchitectureTest {
         }
     }
 
-    /** The tables are left out, because their records link to each other, like an order and its position. */
     @Test
     void noClassOfTheExchangeCoreIsInACycle() {
+        // These link back to the records or the table that hold them, as an exit does to its position.
+        Set<String> linked = Set.of("CoreInstrument", "ContingentOrder", "ShortPosition", "ClientIdIndex");
         SliceAssignment byFile = new SliceAssignment() {
             @Override
             public SliceIdentifier getIdentifierOf(JavaClass type) {
-                String name = type.getName();
-                return name.startsWith(EXCHANGE_CORE + ".") && !name.startsWith(EXCHANGE_CORE + ".table.")
-                        ? SliceIdentifier.of(name.replaceFirst("\\$.*", ""))
+                String file = type.getName().replaceFirst("\\$.*", "");
+                return file.startsWith(EXCHANGE_CORE + ".") && !linked.contains(file.replaceFirst(".*\\.", ""))
+                        ? SliceIdentifier.of(file)
                         : SliceIdentifier.ignore();
             }
 
