@@ -184,7 +184,7 @@ class BinaryOptionsIT extends BinaryVenue {
         tooMany.client.batch(21);
 
         assertThat(member.end()).startsWith("MALFORMED: templateId must be from 3 to 5 in a batch, but is 6");
-        assertThat(tooMany.end()).startsWith("MALFORMED: requests 21");
+        assertThat(tooMany.end()).startsWith("MALFORMED: requests must be from 1 to 20, but is 21");
         assertThat(place(loggedOn(logon -> {}), order -> buy(order, "a"))).isEqualTo("confirmed");
     }
 

@@ -167,10 +167,16 @@ class InstrumentBarsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"0s", "1.5h", "5", "5x", "2session", "999999999999d", "1m:1"})
+    @ValueSource(strings = {"0s", "1.5h", "5", "5x", "2session", "999999999999d"})
     void anInvalidSizeIsRejectedWithWhatIsAllowed(String size) {
         assertThatThrownBy(() -> BarRules.DEFAULT.plus(List.of(size)))
                 .hasMessageContainingAll("a bar size must be", "but is '" + size + "'");
+    }
+
+    @Test
+    void tooFewBarsToKeepAreRejected() {
+        assertThatThrownBy(() -> BarRules.DEFAULT.plus(List.of("1m:1")))
+                .hasMessage("the number of bars to keep must be from 2 to 1000000, but is '1' in '1m:1'");
     }
 
     /** Late trades, prices of both signs, and in half of the cases sums above 128 bits. */
