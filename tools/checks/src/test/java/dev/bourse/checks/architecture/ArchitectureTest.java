@@ -33,6 +33,14 @@ class ArchitectureTest {
     private static final String EXCHANGE_CORE = ROOT + ".exchange.core";
     private static final JavaClasses CLASSES = new ClassFileImporter().importPaths(classFolders("classes"));
 
+    /** These count or pass on single kinds of outputs, and keep no orders, balances or listings. */
+    private static final Set<String> READERS_WITHOUT_TOPIC = Set.of(
+            ROOT + ".chaos.outputs.CommittedLog$Ids",
+            ROOT + ".cli.simulate.SimulationFiles",
+            ROOT + ".simulation.backtest.Broker$Marks",
+            ROOT + ".simulator.SimulatedExchange$Refusals",
+            ROOT + ".simulator.facts.MarketFacts");
+
     private final ArchitectureRules rules = new ArchitectureRules(ROOT, Packages::isWiring, Packages.WIRING_IN_CORE);
 
     @Test
@@ -92,10 +100,7 @@ class ArchitectureTest {
                 .check(CLASSES);
     }
 
-    /**
-     * The compiler only finds a forgotten output in a reader that implements the listener of its topic. Tools and
-     * simulations may watch single outputs.
-     */
+    /** The compiler only finds a forgotten output in a reader that implements the listener of its topic. */
     @Test
     void everyReaderOfOutputsHasATopicAndEveryTopicHasAReader() {
         JavaClass listener = CLASSES.get(ROOT + ".exchange.protocol.OutputListener");
@@ -105,10 +110,11 @@ class ArchitectureTest {
         List<JavaClass> readers = CLASSES.stream()
                 .filter(type -> !type.isInterface() && type.isAssignableTo(listener.getName()))
                 .filter(type -> type.getMethods().stream()
-                        .anyMatch(method -> method.getName().matches("on[A-Z].*")))
-                .filter(type -> !type.getName().matches(ROOT + ".(bench|chaos|cli|simulation|simulator)\\..*"))
+                        .anyMatch(method -> method.getName().matches("on(?!Header$)[A-Z].*")))
+                .filter(type -> !READERS_WITHOUT_TOPIC.contains(type.getName()))
                 .toList();
 
+        assertThat(READERS_WITHOUT_TOPIC).allMatch(CLASSES::contain);
         assertThat(readers)
                 .isNotEmpty()
                 .allMatch(reader -> topics.stream().anyMatch(topic -> reader.isAssignableTo(topic.getName())));

@@ -3,11 +3,14 @@ package dev.bourse.cli.backtest;
 import dev.bourse.cli.strategy.BacktestTrader;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.Side;
+import dev.bourse.exchange.protocol.BookListener;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
+import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OutputObserver;
@@ -19,7 +22,7 @@ import java.util.BitSet;
 import java.util.List;
 
 /** Tells a trader of the trades and books of a simulated exchange. */
-final class FlowObserver extends OutputObserver {
+final class FlowObserver extends OutputObserver implements BookListener {
     private final SimulatedExchange exchange;
     private final BacktestTrader trader;
     private final Trades trades;
@@ -90,6 +93,14 @@ final class FlowObserver extends OutputObserver {
     public void onOrderCancelled(OrderCancelledDecoder event) {
         touch(event.instrumentId());
     }
+
+    /** The ticks of a backtest never change. */
+    @Override
+    public void onTicksSet(TicksSetDecoder event) {}
+
+    /** The core of a backtest gets no corporate actions. */
+    @Override
+    public void onOrderAdjusted(OrderAdjustedDecoder event) {}
 
     @Override
     public void onOrderReplaced(OrderReplacedDecoder event) {

@@ -4,15 +4,18 @@ import dev.bourse.cli.backup.LossLists.Change;
 import dev.bourse.cli.backup.LossLists.PricedQuantity;
 import dev.bourse.exchange.message.MessageText;
 import dev.bourse.exchange.message.OutputConsumer;
+import dev.bourse.exchange.protocol.ActionChangedDecoder;
 import dev.bourse.exchange.protocol.AllocatedDecoder;
 import dev.bourse.exchange.protocol.AssetAddedDecoder;
+import dev.bourse.exchange.protocol.BalanceAdjustedDecoder;
+import dev.bourse.exchange.protocol.BalanceListener;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAddedDecoder;
+import dev.bourse.exchange.protocol.ListingListener;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
-import dev.bourse.exchange.protocol.OutputListener;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.protocol.TransferChangedDecoder;
@@ -26,7 +29,7 @@ import java.util.regex.Pattern;
 import org.agrona.DirectBuffer;
 
 /** Lists the outputs that a journal has after a fork. Not thread-safe. */
-final class LostOutputs implements OutputListener, OutputConsumer, ExchangeStateVisitor {
+final class LostOutputs implements ListingListener, BalanceListener, OutputConsumer, ExchangeStateVisitor {
     private static final Pattern ACCOUNT = Pattern.compile(" accountId=(\\d+)");
 
     /** Outputs that change nothing, or only repeat what another one says. */
@@ -100,6 +103,14 @@ final class LostOutputs implements OutputListener, OutputConsumer, ExchangeState
     public void onTicksSet(TicksSetDecoder event) {
         lists.divisor(event.instrumentId(), sequence, event.tickDivisor());
     }
+
+    /** Listed as text. The lists keep the symbol that an instrument had before a change. */
+    @Override
+    public void onActionChanged(ActionChangedDecoder event) {}
+
+    /** Listed as text, and not added to the sums of the account. */
+    @Override
+    public void onBalanceAdjusted(BalanceAdjustedDecoder event) {}
 
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {

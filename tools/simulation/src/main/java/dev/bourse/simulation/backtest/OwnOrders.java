@@ -10,13 +10,17 @@ import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderListener;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.OrderTermsChangedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
+import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.risk.BrokenRule;
 import dev.bourse.simulation.backtest.OrderStatus.Event;
 import dev.bourse.simulator.OutputObserver;
@@ -43,7 +47,7 @@ import org.jspecify.annotations.Nullable;
  * The strategy's orders that have reached the market. This class checks their credit, sends them to the core, and turns
  * the core's outputs into events and into fills of the account.
  */
-final class OwnOrders extends OutputObserver {
+final class OwnOrders extends OutputObserver implements OrderListener {
     private static final long MICROS = 1_000;
     /** A target that is reduced by less than this share gives no warning, because any small price rise causes that. */
     private static final double NOTABLE_CUT = 0.1;
@@ -616,6 +620,18 @@ final class OwnOrders extends OutputObserver {
             changed(order, shifted(event.price(), -offset), event.remaining(), shifted(event.stopPrice(), -offset));
         });
     }
+
+    /** {@link #onOrderReplaced} follows, and applies the terms that were asked for. */
+    @Override
+    public void onOrderTermsChanged(OrderTermsChangedDecoder event) {}
+
+    /** The ticks of a backtest never change. */
+    @Override
+    public void onTicksSet(TicksSetDecoder event) {}
+
+    /** The core of a backtest gets no corporate actions. */
+    @Override
+    public void onOrderAdjusted(OrderAdjustedDecoder event) {}
 
     @Override
     public void onOrderTriggered(OrderTriggeredDecoder event) {

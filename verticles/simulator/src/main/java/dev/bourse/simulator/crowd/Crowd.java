@@ -1,12 +1,14 @@
 package dev.bourse.simulator.crowd;
 
 import dev.bourse.exchange.matching.TickTable;
+import dev.bourse.exchange.protocol.BookListener;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
@@ -35,7 +37,7 @@ import org.jspecify.annotations.Nullable;
  * The invented traders of a market. This class gives each output to the traders of its stock, and lets those act whose
  * time has come. Every account that is not the crowd's is an <i>outsider</i>.
  */
-public final class Crowd extends OrderFlow {
+public final class Crowd extends OrderFlow implements BookListener {
     /** The lowest factor of {@link #speed}. */
     public static final double MIN_SPEED = 0.01;
 
@@ -349,6 +351,10 @@ public final class Crowd extends OrderFlow {
             crowd.rescale(afterDividend * event.oldShares() / event.newShares(), outputTime());
         }
     }
+
+    /** After {@link #onInstrumentAdjusted}, the crowd forgets the orders of outsiders and withdraws its own. */
+    @Override
+    public void onOrderAdjusted(OrderAdjustedDecoder event) {}
 
     @Override
     public void onTicksSet(TicksSetDecoder event) {

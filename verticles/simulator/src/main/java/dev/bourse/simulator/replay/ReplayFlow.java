@@ -3,9 +3,12 @@ package dev.bourse.simulator.replay;
 import static dev.bourse.exchange.matching.OrderRequest.MAX_QUANTITY;
 
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.BookListener;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
@@ -15,6 +18,7 @@ import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.market.replay.BookEvent;
 import dev.bourse.market.replay.MarketRecording;
@@ -46,7 +50,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The flow waits for the outputs of each taker before it goes on, so late outputs change no result. It names its
  * orders by client order ids, and needs to wait for nothing else.
  */
-public final class ReplayFlow extends OrderFlow {
+public final class ReplayFlow extends OrderFlow implements BookListener {
     private static final int MAX_PARTS = 256;
     private static final int ORDERS_PER_ACCOUNT = 4_000;
     private static final long PATIENCE = TimeUnit.SECONDS.toMicros(5);
@@ -322,6 +326,18 @@ public final class ReplayFlow extends OrderFlow {
             ownQueues.join(event.instrumentId(), event.side() == Side.BUY, event.price());
         }
     }
+
+    /** The flow replaces its orders itself, and does not wait for the answer. */
+    @Override
+    public void onOrderReplaced(OrderReplacedDecoder event) {}
+
+    /** A recording is played with its recorded prices. */
+    @Override
+    public void onTicksSet(TicksSetDecoder event) {}
+
+    /** A recording is played with its recorded prices and quantities. */
+    @Override
+    public void onOrderAdjusted(OrderAdjustedDecoder event) {}
 
     @Override
     public void onOrderCancelled(OrderCancelledDecoder event) {
