@@ -25,6 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Applies the rules of the architecture to all production code. {@link ArchitectureRulesTest} tests the rules. */
@@ -121,6 +122,26 @@ class ArchitectureTest {
         assertThat(topics)
                 .isNotEmpty()
                 .allMatch(topic -> readers.stream().anyMatch(reader -> reader.isAssignableTo(topic.getName())));
+    }
+
+    /** The methods of these interfaces do nothing by default, because most readers need only a few. */
+    @ParameterizedTest
+    @CsvSource({
+        "gateway.model.ModelSeed, exchange.state.ExchangeStateVisitor",
+        "marketdata.feed.EventEncoder, marketdata.market.MarketListener"
+    })
+    void aCompleteReaderOverridesEveryMethod(String reader, String callbacks) {
+        JavaClass type = CLASSES.get(ROOT + "." + callbacks);
+
+        assertThat(signatures(CLASSES.get(ROOT + "." + reader)))
+                .as("the methods of %s. Also check whether the others need a new one: %s", reader, type.getSubclasses())
+                .containsAll(signatures(type));
+    }
+
+    private static List<String> signatures(JavaClass type) {
+        return type.getMethods().stream()
+                .map(method -> method.getName() + method.getDescriptor())
+                .toList();
     }
 
     @Test

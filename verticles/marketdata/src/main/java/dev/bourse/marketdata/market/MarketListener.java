@@ -8,6 +8,8 @@ import dev.bourse.marketdata.trade.Trade.Aggressor;
 /**
  * Receives the public market events in order, while an output is being applied. Each output causes at most one event,
  * and the event carries the output's number. Prices are in ticks, quantities in lots, times in microseconds.
+ *
+ * <p>The public feed must carry every event, so a test checks that its encoder overrides every method.
  */
 public interface MarketListener {
     /** An instrument was added. Its phase is CLOSED. */

@@ -6,7 +6,10 @@ import dev.bourse.exchange.risk.AuctionDurations;
 import dev.bourse.exchange.risk.BreakerRules;
 import dev.bourse.exchange.risk.Capacities;
 
-/** Receives the state of the exchange item by item. */
+/**
+ * Receives the state of the exchange item by item. Most visitors need only a few kinds of items. The gateway's read
+ * model needs all, and a test checks that it overrides every method.
+ */
 public interface ExchangeStateVisitor {
     /** Receives the version of the rules that is in force. */
     default void version(int version) {}
@@ -40,6 +43,7 @@ public interface ExchangeStateVisitor {
 
     /** Receives a corporate action in any state, sorted by id. Instruments were visited with their current symbols. */
     default void action(CorporateAction action) {}
+
     /** Receives the durations of the previous instrument. */
     default void durations(int instrument, AuctionDurations durations) {}
 
