@@ -24,7 +24,7 @@ final class LegClientIds {
      */
     record Named(String listId, long afterOrder, List<Optional<String>> legs) {}
 
-    /** Call it before the list is sent, because its first report comes before its answer. */
+    /** Remembers the ids of a list that is about to be placed. */
     Named add(Account account, String listId, List<Optional<String>> legs) {
         if (lists.size() == MAX_LISTS) {
             lists.remove(lists.stream()

@@ -30,6 +30,7 @@ public final class OrderDirectory {
         if (legIds.size() > MAX_ACCOUNTS_WITH_LEG_IDS) {
             legIds.pollFirstEntry();
         }
+        // The first report of the list comes before its answer, and already needs the ids.
         LegClientIds.Named named = ids.add(account, String.valueOf(order.body().get("clientOrderId")), order.legIds());
         return trader.place(order.body()).onFailure(failure -> {
             if (!BinanceError.from(failure).leavesOutcomeOpen()) {

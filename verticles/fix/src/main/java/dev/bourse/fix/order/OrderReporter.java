@@ -204,6 +204,7 @@ public final class OrderReporter {
         PendingRequest request = dropCopy || placed.parentId() != 0 ? null : answer(event.correlationId());
         boolean follows = dropCopy ? client.mayRead(event.accountId()) : placed.parentId() != 0 || request != null;
         if (request != null) {
+            // A later command has begun, so the exits of earlier ones have all arrived.
             orders.stopAwaitingExits();
         }
         if (follows) {
@@ -212,7 +213,8 @@ public final class OrderReporter {
             order.suspended = suspended;
             order.mayBeOfDay = client.model().version() < 3;
             orders.add(order);
-            orders.protect(order.parentId);
+            // If this is an exit, it now covers all shares of its bracket.
+            orders.stopAwaitingExit(order.parentId);
             report(reports.change(order, ExecType.NEW));
         }
         return follows;
@@ -286,7 +288,8 @@ public final class OrderReporter {
         String change = suspended == order.suspended ? "moved" : suspended ? "suspended" : "resumed";
         order.suspended = suspended;
         if (hasGrown) {
-            orders.protect(order.parentId);
+            // If this is an exit, it now covers all shares of its bracket.
+            orders.stopAwaitingExit(order.parentId);
         }
         order.price = event.price();
         order.quantity = event.quantity();

@@ -107,11 +107,8 @@ final class SessionOrders {
         }
     }
 
-    /**
-     * Call it when the exit order covers all shares of its bracket. Until then, the session must remember the bracket
-     * and is not idle.
-     */
-    void protect(long bracketId) {
+    /** Lets the session forget a bracket once it has ended. A session that awaits an exit is not idle. */
+    void stopAwaitingExit(long bracketId) {
         SessionOrder bracket = find(bracketId);
         if (bracket != null && bracket.awaitsExit) {
             bracket.awaitsExit = false;
@@ -122,10 +119,10 @@ final class SessionOrders {
         }
     }
 
-    /** Call it when a later command has begun. A bracket that has only closed a position never gets an exit. */
+    /** Stops waiting for the exits of ended brackets. One that has only closed a position never gets an exit. */
     void stopAwaitingExits() {
         while (!awaitingExit.isEmpty()) {
-            protect(awaitingExit.removeFirst());
+            stopAwaitingExit(awaitingExit.removeFirst());
         }
     }
 

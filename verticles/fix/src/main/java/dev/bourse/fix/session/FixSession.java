@@ -123,6 +123,7 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
             durable.store();
             engine.receive(message);
         }
+        // Only now is it known whether the message was a cancel.
         if (!ended && !rights.countExcess()) {
             logOut("Too many messages above the rate limit");
         }

@@ -59,8 +59,8 @@ final class SessionRights implements OrderClient {
     }
 
     /**
-     * Returns false if the user keeps ignoring the rate limit. Call it once after each message is handled, because only
-     * then is it known whether it was a cancel. Another session of the user must not be able to block cancels.
+     * Returns false if the user keeps ignoring the rate limit. A cancel does not count, because another session of the
+     * user must not be able to block cancels.
      */
     boolean countExcess() {
         return limit == null || usedReserve || gateway.admission().rates().toleratesExcess(principal);

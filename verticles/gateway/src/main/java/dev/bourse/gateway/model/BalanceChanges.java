@@ -32,7 +32,7 @@ final class BalanceChanges {
         cause = BalanceEvent.Cause.ORDER;
     }
 
-    /** Call it before a balance may change. */
+    /** Remembers the amounts of a balance that {@link Account#balanceOf} hands out for a change. */
     void touch(Account account, Asset asset, Balance balance) {
         if (sequence == 0 || account.id() == Accounts.EXCHANGE) {
             return;

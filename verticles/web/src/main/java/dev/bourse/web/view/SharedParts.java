@@ -44,7 +44,7 @@ final class SharedParts {
         this.log = log;
     }
 
-    /** Drops outdated parts. Call it after the market has changed. */
+    /** Drops the parts that changes of the market have outdated. */
     void refresh(long nowMillis) {
         if (instrumentsVersion != market.instrumentsVersion()) {
             instrumentsVersion = market.instrumentsVersion();
