@@ -1,7 +1,7 @@
 package dev.bourse.bench.core;
 
 import dev.bourse.bench.process.ChildJvm;
-import dev.bourse.exchange.core.ExchangeCore;
+import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
@@ -55,7 +55,6 @@ public final class CommandStreamGenerator {
     private static CommandStream generate(SimulatedSession.Settings settings, int timed) {
         CommandStream stream = CommandStream.empty();
         SimulatedSession session = new SimulatedSession(settings);
-        ExchangeCore core = new ExchangeCore(settings.openOrders() * 2);
         MessageHeaderDecoder header = new MessageHeaderDecoder();
         OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
         OutputConsumer counting = (buffer, offset, length) -> {
@@ -66,6 +65,8 @@ public final class CommandStreamGenerator {
             }
             session.onOutput(buffer, offset, length);
         };
+        ExchangeDriver driver = new ExchangeDriver(
+                settings.openOrders() * 2, () -> stream.count() * CommandStream.STEP_MICROS, counting);
         boolean prefilling = true;
         while (stream.count() < stream.timedFrom() + timed || prefilling) {
             int length = session.next();
@@ -74,7 +75,7 @@ public final class CommandStreamGenerator {
                 prefilling = false;
                 stream.beginTimed();
             }
-            core.apply(session.buffer(), 0, length, stream.count() * CommandStream.STEP_MICROS, counting);
+            driver.send(session.buffer(), length);
         }
         return stream;
     }
