@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.config.SettingsReview;
 import dev.bourse.platform.config.store.ConfigurationService;
 import dev.bourse.platform.http.Origin;
@@ -123,7 +124,7 @@ class OtherGroupsAuditIT {
                 .hasMessageContaining("queryHistory");
         assertThatThrownBy(() -> record("forged", report)).hasMessageContaining("does not record");
         assertThatThrownBy(() -> ReadLog.at(vertx, Optional::empty)
-                        .record(ann, CLIENT, report)
+                        .record(ann, CLIENT, new Api.ReportedRead(report))
                         .await())
                 .hasMessageContaining("the gateway does not answer");
         assertThat(entries("user=ann"))
@@ -160,7 +161,7 @@ class OtherGroupsAuditIT {
     }
 
     private static void record(String token, JsonObject read) {
-        log.record("Bearer " + token, CLIENT, read).await();
+        log.record("Bearer " + token, CLIENT, new Api.ReportedRead(read)).await();
     }
 
     private static List<JsonObject> entries(String filter) {

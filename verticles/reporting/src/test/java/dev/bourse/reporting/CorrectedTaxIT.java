@@ -94,8 +94,8 @@ class CorrectedTaxIT {
         JournalReport.Journal journal = new JournalReport(reports).of(1, all).await();
 
         assertThat(journal.roundTrips().rows()).hasSize(100);
-        assertThat(journal.results().getJsonObject(0).getLong("wins")).isEqualTo(6_000);
-        assertThat(journal.results().getJsonObject(0).getJsonArray("curve")).hasSizeBetween(2, 241);
+        assertThat(journal.results().getFirst().wins()).isEqualTo(6_000);
+        assertThat(journal.results().getFirst().curve()).hasSizeBetween(2, 241);
     }
 
     private static void store(String story) {

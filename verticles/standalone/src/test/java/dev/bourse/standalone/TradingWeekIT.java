@@ -160,9 +160,8 @@ class TradingWeekIT {
     @Test
     void theJournalsEndWithTheEquityOfTheAccounts() {
         assertThat(List.of(ANN, BEN, CLEO))
-                .map(account -> journal(account).results().getJsonObject(0).getJsonArray("curve"))
-                .map(curve -> curve.getJsonObject(curve.size() - 1))
-                .map(last -> last.getString("equity") + " " + last.getString("profit"))
+                .map(account -> journal(account).results().getFirst().curve().getLast())
+                .map(last -> last.equity() + " " + last.profit())
                 .containsExactly("100064.88 64.88", "205674.00 5674.00", "100003.61 3.61");
     }
 

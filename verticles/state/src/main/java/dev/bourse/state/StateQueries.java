@@ -9,6 +9,7 @@ import dev.bourse.market.message.LookbackField;
 import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.Observers;
 import dev.bourse.state.bar.ScaledTrade;
@@ -96,10 +97,11 @@ final class StateQueries {
         JsonArray results = new JsonArray();
         for (int index = 0; index < conditions.size(); index++) {
             JsonObject condition = conditions.getJsonObject(index);
-            results.add(partition
+            Api.ConditionResult result = partition
                     .find(condition.getInteger("instrument"))
-                    .map(state -> check.answer(state, condition))
-                    .orElseGet(() -> JsonObject.of("status", "unavailable")));
+                    .map(state -> check.answer(state, new Api.MarketCondition(condition)))
+                    .orElseGet(() -> new Api.ConditionResult().status("unavailable"));
+            results.add(result.json());
         }
         return results;
     }

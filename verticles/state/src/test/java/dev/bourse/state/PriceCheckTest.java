@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.api.Api;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
-import io.vertx.core.json.JsonObject;
 import org.junit.jupiter.api.Test;
 
 class PriceCheckTest {
@@ -22,7 +22,7 @@ class PriceCheckTest {
     void aPriceThatWasOnlyTouchedMeetsTheConditionButNotOneFromBefore() {
         trade(0, 110_00);
         trade(1, 100_00);
-        JsonObject condition = condition("rises", "105");
+        Api.MarketCondition condition = condition("rises", "105");
         assertThat(check(condition)).isEqualTo("waiting");
 
         trade(2, 105_00);
@@ -36,8 +36,8 @@ class PriceCheckTest {
     void aTouchThatTheKeptTradesHaveLostIsFoundInTheBars() {
         trade(0, 80_00);
         trade(1, 100_00);
-        JsonObject reached = condition("falls", "95");
-        JsonObject notReached = condition("falls", "90");
+        Api.MarketCondition reached = condition("falls", "95");
+        Api.MarketCondition notReached = condition("falls", "90");
 
         trade(MINUTE + 5, 94_00);
         for (int minute = 2; minute < 290; minute++) {
@@ -51,7 +51,7 @@ class PriceCheckTest {
     @Test
     void theLastPriceCountsEvenIfTheClockStandsStill() {
         trade(0, 100_00);
-        JsonObject condition = condition("rises", "100.005");
+        Api.MarketCondition condition = condition("rises", "100.005");
 
         trade(0, 100_01);
 
@@ -61,8 +61,8 @@ class PriceCheckTest {
     @Test
     void aSplitIsReportedInPlaceOfItsFallAndAStateBeforeItMeetsNothing() {
         trade(0, 100_00);
-        JsonObject old = condition("falls", "90");
-        JsonObject converted = condition("rises", "55").put("splitTime", (OPEN + 5) * 1_000);
+        Api.MarketCondition old = condition("falls", "90");
+        Api.MarketCondition converted = condition("rises", "55").splitTime((OPEN + 5) * 1_000);
         assertThat(check(converted)).isEqualTo("waiting");
 
         state.apply(1, state.sequence() + 1, OPEN + 5, 2, 1, TickFlags.SPLIT);
@@ -78,22 +78,22 @@ class PriceCheckTest {
     void aSplitTimeBefore1970MeansNoSplit() {
         trade(0, 100_00);
 
-        assertThat(check(condition("rises", "105").put("splitTime", -1))).isEqualTo("waiting");
+        assertThat(check(condition("rises", "105").splitTime(-1))).isEqualTo("waiting");
     }
 
     @Test
     void oneQuerySearchesFarBackOnlyAFewTimes() {
         trade(0, 100_00);
-        JsonObject old = condition("rises", "105");
+        Api.MarketCondition old = condition("rises", "105");
         trade(10 * MINUTE, 100_00);
         PriceCheck query = new PriceCheck();
 
         for (int search = 0; search < 5; search++) {
-            assertThat(query.answer(state, old).getString("status")).isEqualTo("waiting");
+            assertThat(query.answer(state, old).status()).isEqualTo("waiting");
         }
 
-        assertThat(query.answer(state, old).getString("status")).isEqualTo("unavailable");
-        assertThat(query.answer(state, condition("rises", "105")).getString("status"))
+        assertThat(query.answer(state, old).status()).isEqualTo("unavailable");
+        assertThat(query.answer(state, condition("rises", "105")).status())
                 .isEqualTo("waiting");
     }
 
@@ -101,18 +101,24 @@ class PriceCheckTest {
         state.apply(1, state.sequence() + 1, OPEN + millis, price, 1, TickFlags.TRADE);
     }
 
-    private JsonObject condition(String direction, String price) {
-        long start =
-                new PriceCheck().answer(state, JsonObject.of("type", "present")).getLong("nextTime");
-        return JsonObject.of("type", "price", "direction", direction, "price", price, "startTime", start);
+    private Api.MarketCondition condition(String direction, String price) {
+        long start = new PriceCheck()
+                .answer(state, new Api.MarketCondition().type("present"))
+                .nextTime()
+                .orElseThrow();
+        return new Api.MarketCondition()
+                .type("price")
+                .direction(direction)
+                .price(price)
+                .startTime(start);
     }
 
     /** As a gateway does, the next search goes on where this one has ended. */
-    private String check(JsonObject condition) {
-        JsonObject result = new PriceCheck().answer(state, condition);
-        condition.put("searchTime", result.getLong("searchTime", 0L));
-        return result.containsKey("time")
-                ? "met " + result.getString("price") + " at " + (result.getLong("time") / 1_000 - OPEN)
-                : result.getString("status");
+    private String check(Api.MarketCondition condition) {
+        Api.ConditionResult result = new PriceCheck().answer(state, condition);
+        condition.searchTime(result.searchTime().orElse(0L));
+        return result.time()
+                .map(time -> "met " + result.price().orElseThrow() + " at " + (time / 1_000 - OPEN))
+                .orElse(result.status());
     }
 }

@@ -4,6 +4,7 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.http.SignalDocument;
 import io.vertx.core.AsyncResult;
@@ -23,8 +24,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Asks the owners of states and signals whether conditions were met. Conditions and results are the documents
- * {@code MarketCondition} and {@code ConditionResult} of the API. An owner that does not answer fails only its own
+ * Asks the owners of states and signals whether conditions were met. An owner that does not answer fails only its own
  * conditions.
  */
 public final class ConditionChecks {
@@ -37,10 +37,10 @@ public final class ConditionChecks {
     private final Node node;
     private final Context context;
 
-    private record Check(Instrument instrument, JsonObject condition, JsonObject result) {
+    private record Check(Instrument instrument, Api.MarketCondition condition, Api.ConditionResult result) {
         long fromMillis() {
             return Math.ceilDiv(
-                    Math.max(condition.getLong("startTime", 0L), condition.getLong("searchTime", 0L)), 1_000);
+                    Math.max(condition.startTime().orElse(0L), condition.searchTime().orElse(0L)), 1_000);
         }
     }
 
@@ -51,21 +51,22 @@ public final class ConditionChecks {
     }
 
     /** One result for each condition. */
-    public Future<List<JsonObject>> check(List<JsonObject> conditions) {
+    public Future<List<Api.ConditionResult>> check(List<Api.MarketCondition> conditions) {
         Universe universe = node.instruments().universe();
-        List<JsonObject> results = new ArrayList<>();
+        List<Api.ConditionResult> results = new ArrayList<>();
         Map<Integer, List<Check>> pricesByPartition = new HashMap<>();
         Map<Integer, List<Check>> signalsByInstrument = new HashMap<>();
-        for (JsonObject condition : conditions) {
-            Optional<Instrument> found = universe.bySymbol(condition.getString("symbol"));
-            JsonObject result = new JsonObject().put("status", found.isPresent() ? "unavailable" : "unknown");
-            results.add(found.isPresent() ? result : result.put("missing", "symbol"));
+        for (Api.MarketCondition condition : conditions) {
+            Optional<Instrument> found = universe.bySymbol(condition.symbol());
+            Api.ConditionResult result =
+                    new Api.ConditionResult().status(found.isPresent() ? "unavailable" : "unknown");
+            results.add(found.isPresent() ? result : result.missing("symbol"));
             found.ifPresent(instrument -> {
                 int id = instrument.id();
-                List<Check> together = condition.getString("type").equals("signal")
+                List<Check> together = condition.type().equals("signal")
                         ? signalsByInstrument.computeIfAbsent(id, first -> new ArrayList<>())
                         : pricesByPartition.computeIfAbsent(node.partitions().of(id), first -> new ArrayList<>());
-                together.add(new Check(instrument, condition, result.put("symbol", instrument.symbol())));
+                together.add(new Check(instrument, condition, result.symbol(instrument.symbol())));
             });
         }
         List<Future<?>> answers = new ArrayList<>();
@@ -82,56 +83,55 @@ public final class ConditionChecks {
         });
     }
 
-    private static boolean namesSource(JsonObject condition) {
-        return condition.containsKey("engine") || condition.containsKey("class");
+    private static boolean namesSource(Api.MarketCondition condition) {
+        return condition.engine().isPresent() || condition.class_().isPresent();
     }
 
     /** Checks that a condition's engine and class exist. A met condition stays met, even if its engine was removed. */
-    private static void checkSource(JsonObject condition, JsonObject result, AsyncResult<JsonObject> engines) {
-        if (!namesSource(condition) || result.getString("status").equals("met")) {
+    private static void checkSource(
+            Api.MarketCondition condition, Api.ConditionResult result, AsyncResult<JsonObject> engines) {
+        if (!namesSource(condition) || result.status().equals("met")) {
             return;
         }
         if (engines.failed()) {
-            result.put("status", "unavailable").remove("missing");
+            result.status("unavailable").missing((String) null);
             return;
         }
         JsonObject classes = engines.result();
-        Set<String> named =
-                condition.containsKey("engine") ? Set.of(condition.getString("engine")) : classes.fieldNames();
-        if (!classes.fieldNames().containsAll(named)) {
-            missing(
-                    result,
-                    "engine",
-                    "No engine has the id '" + condition.getString("engine") + "'",
-                    classes.fieldNames());
+        Optional<String> engine = condition.engine();
+        if (engine.isPresent() && !classes.containsKey(engine.get())) {
+            missing(result, "engine", "No engine has the id '" + engine.get() + "'", classes.fieldNames());
             return;
         }
+        Set<String> named = engine.isPresent() ? Set.of(engine.get()) : classes.fieldNames();
         List<String> allowed = named.stream()
-                .flatMap(engine -> classes.getJsonArray(engine).stream())
+                .flatMap(id -> classes.getJsonArray(id).stream())
                 .map(String::valueOf)
                 .toList();
-        if (condition.containsKey("class") && !allowed.contains(condition.getString("class"))) {
-            String subject = condition.containsKey("engine")
-                    ? "The engine " + condition.getString("engine") + " has no class '"
-                    : "No engine has the class '";
-            missing(result, "class", subject + condition.getString("class") + "'", allowed);
+        Optional<String> signalClass = condition.class_();
+        if (signalClass.isPresent() && !allowed.contains(signalClass.get())) {
+            String subject =
+                    engine.map(id -> "The engine " + id + " has no class '").orElse("No engine has the class '");
+            missing(result, "class", subject + signalClass.get() + "'", allowed);
         }
     }
 
-    private static void missing(JsonObject result, String field, String fault, Collection<String> allowed) {
+    private static void missing(Api.ConditionResult result, String field, String fault, Collection<String> allowed) {
         String choice = allowed.isEmpty() ? "" : ", expected one of " + String.join(", ", new TreeSet<>(allowed));
-        result.put("status", "unknown").put("missing", field).put("detail", fault + choice);
+        result.status("unknown").missing(field).detail(fault + choice);
     }
 
     private Future<?> checkPrices(int partition, List<Check> checks) {
         JsonArray conditions = new JsonArray();
         checks.forEach(check -> conditions.add(
-                check.condition().copy().put("instrument", check.instrument().id())));
+                check.condition().json().copy().put("instrument", check.instrument().id())));
         return this.<JsonArray>ask(
                         Stage.STATES.query(partition), JsonObject.of("op", "check", "conditions", conditions))
                 .andThen(answer -> {
                     for (int index = 0; answer.succeeded() && index < checks.size(); index++) {
-                        checks.get(index).result().mergeIn(answer.result().getJsonObject(index));
+                        checks.get(index)
+                                .result()
+                                .with(new Api.ConditionResult(answer.result().getJsonObject(index)));
                     }
                 });
     }
@@ -151,27 +151,20 @@ public final class ConditionChecks {
         long from = check.fromMillis();
         for (Signal signal : oldestFirst) {
             if (signal.cause().time() >= from && matches(check.condition(), signal)) {
-                JsonObject document = SignalDocument.of(signal).json();
-                check.result()
-                        .put("status", "met")
-                        .put("time", document.getLong("time"))
-                        .put("signal", document);
-                Optional.ofNullable(document.getString("price"))
-                        .ifPresent(price -> check.result().put("price", price));
+                Api.Signal document = SignalDocument.of(signal);
+                check.result().status("met").time(document.time()).signal(document);
+                document.price().ifPresent(check.result()::price);
                 return;
             }
         }
         long searched =
                 oldestFirst.isEmpty() ? from : oldestFirst.getLast().cause().time();
-        check.result().put("status", "waiting").put("searchTime", Math.max(from, searched) * 1_000);
+        check.result().status("waiting").searchTime(Math.max(from, searched) * 1_000);
     }
 
-    private static boolean matches(JsonObject condition, Signal signal) {
-        String engine = signal.source().engine();
-        return condition.getString("engine", engine).equals(engine)
-                && (condition.containsKey("class")
-                        ? condition.getString("class").equals(signal.signalClass())
-                        : !signal.neutral());
+    private static boolean matches(Api.MarketCondition condition, Signal signal) {
+        return condition.engine().map(signal.source().engine()::equals).orElse(true)
+                && condition.class_().map(signal.signalClass()::equals).orElse(!signal.neutral());
     }
 
     private <T> Future<T> ask(String address, JsonObject query) {

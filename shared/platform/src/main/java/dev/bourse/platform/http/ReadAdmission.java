@@ -2,6 +2,7 @@ package dev.bourse.platform.http;
 
 import dev.bourse.platform.access.AccessToken;
 import dev.bourse.platform.access.SessionReader;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.FairPool;
@@ -83,7 +84,7 @@ public final class ReadAdmission {
             }
             ApiRequest request = ApiRequest.of(context);
             contract.check(operation, request.parameters(), request.body());
-            JsonObject read = JsonObject.of("call", operation, "parameters", parameters(request));
+            Api.ReportedRead read = new Api.ReportedRead().call(operation).parameters(parameters(request));
 
             FairPool.Place place =
                     caller.verified() ? unfinished.takeVerified(address, user) : unfinished.take(address, user);
@@ -107,11 +108,9 @@ public final class ReadAdmission {
         return all;
     }
 
-    private static JsonObject ended(JsonObject read, @Nullable Throwable failure) {
+    private static Api.ReportedRead ended(Api.ReportedRead read, @Nullable Throwable failure) {
         ErrorCode code = failure instanceof Problem problem ? problem.code() : ErrorCode.INTERNAL;
-        return failure == null
-                ? read.put("status", 200)
-                : read.put("status", code.status()).put("code", code.word());
+        return failure == null ? read.status(200) : read.status(code.status()).code(code.word());
     }
 
     /**

@@ -1,5 +1,6 @@
 package dev.bourse.platform.http;
 
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -46,9 +47,8 @@ public interface ReadLog {
      * Completes when the read is in the log. Otherwise it fails with the {@link Problem} for the user.
      *
      * @param authorization the header of the user's request
-     * @param read the body of the operation {@code recordRead}
      */
-    Future<Void> record(String authorization, Address client, JsonObject read);
+    Future<Void> record(String authorization, Address client, Api.ReportedRead read);
 
     /** @param gateway its address, empty if it is unknown */
     static ReadLog at(Vertx vertx, Supplier<Optional<Origin>> gateway) {
@@ -65,7 +65,7 @@ public interface ReadLog {
                                 .putHeader(HttpHeaders.AUTHORIZATION, authorization)
                                 .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                                 .putHeader("X-Forwarded-For", client.toString()))
-                        .compose(request -> request.send(read.toBuffer())
+                        .compose(request -> request.send(read.json().toBuffer())
                                 .compose(response -> response.body().compose(body -> outcome(response, body)))))
                 .orElseGet(() -> Future.failedFuture("the gateway's address is unknown"))
                 .recover(failure -> Future.failedFuture(

@@ -1,5 +1,6 @@
 package dev.bourse.platform.http;
 
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.netty.handler.codec.http.HttpResponseStatus;
@@ -92,16 +93,15 @@ public final class Responses {
     /** The problem details as JSON, for HTTP and WebSocket clients. */
     public static JsonObject document(Problem problem) {
         int status = problem.code().status();
-        JsonObject body = new JsonObject()
-                .put("type", "about:blank")
-                .put("title", HttpResponseStatus.valueOf(status).reasonPhrase())
-                .put("status", status)
-                .put("code", problem.code().word())
-                .put("detail", problem.detail());
-        if (problem.field() != null) {
-            body.put("field", problem.field());
-        }
-        return problem.allowed() == null ? body : body.put("allowed", problem.allowed());
+        return new Api.Problem()
+                .type("about:blank")
+                .title(HttpResponseStatus.valueOf(status).reasonPhrase())
+                .status(status)
+                .code(problem.code().word())
+                .detail(problem.detail())
+                .field(problem.field())
+                .allowed(problem.allowed())
+                .json();
     }
 
     /**

@@ -97,7 +97,7 @@ public final class TestSessions implements SessionSource {
             if (!recording) {
                 return Future.failedFuture(Problem.of(ErrorCode.AUDIT_UNAVAILABLE));
             }
-            reads.add(client + " " + read.encode());
+            reads.add(client + " " + read);
             return Future.succeededFuture();
         });
     }

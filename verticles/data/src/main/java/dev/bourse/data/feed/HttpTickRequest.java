@@ -3,6 +3,7 @@ package dev.bourse.data.feed;
 import dev.bourse.data.vendor.NdjsonBody;
 import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorRecordHandler;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.Tokens;
@@ -13,7 +14,6 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.Optional;
@@ -151,18 +151,19 @@ final class HttpTickRequest {
     }
 
     private static JsonObject answer(NdjsonBody body) {
-        JsonArray faults = new JsonArray();
-        body.faults()
-                .forEach(fault ->
-                        faults.add(new JsonObject().put("line", fault.line()).put("reason", fault.reason())));
-        return new JsonObject()
-                .put("lines", body.lines())
-                .put("accepted", body.accepted())
-                .put("repeated", body.repeated())
-                .put("rejected", body.rejected())
-                .put("lastSequence", body.vendor().lastSequence())
-                .put("late", body.late())
-                .put("faults", faults);
+        return new Api.TickReceipt()
+                .lines(body.lines())
+                .accepted(body.accepted())
+                .repeated(body.repeated())
+                .rejected(body.rejected())
+                .lastSequence(body.vendor().lastSequence())
+                .late(body.late().stream().map(Integer::longValue).toList())
+                .faults(body.faults().stream()
+                        .map(fault -> new Api.TickReceiptFaultsItem()
+                                .line(fault.line())
+                                .reason(fault.reason()))
+                        .toList())
+                .json();
     }
 
     /** The rest of a refused body is not read, so the connection is closed after the response. */

@@ -12,6 +12,7 @@ import dev.bourse.files.format.JsonValue;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.flow.Backoff;
@@ -25,7 +26,6 @@ import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -298,25 +298,21 @@ final class VenueSession implements VenueConnection.Listener {
         if (!book.isValid()) {
             return JsonArray.of();
         }
-        JsonObject document = JsonObject.of("venue", venue.profile().name());
+        Api.VenueBook document = new Api.VenueBook().venue(venue.profile().name());
         if (book.time() > 0) {
-            document.put("time", book.time() * 1_000);
+            document.time(book.time() * 1_000);
         }
-        latency.ifPresent(micros -> document.put("latencyMicros", micros));
+        latency.ifPresent(document::latencyMicros);
         List<VenueEvent.Level> bids = book.bids(depth);
         List<VenueEvent.Level> asks = book.asks(depth);
         UnaryOperator<VenueEvent.Level> aligned =
                 market.aligning(Stream.concat(bids.stream(), asks.stream()).toList());
-        return JsonArray.of(document.put("bids", levels(bids.stream().map(aligned)))
-                .put("asks", levels(asks.stream().map(aligned))));
+        document.bids(levels(bids.stream().map(aligned))).asks(levels(asks.stream().map(aligned)));
+        return JsonArray.of(document.json());
     }
 
-    private static JsonArray levels(Stream<VenueEvent.Level> levels) {
-        return new JsonArray(levels.map(level -> JsonObject.of(
-                        "price",
-                        level.price().toPlainString(),
-                        "quantity",
-                        level.size().toPlainString()))
-                .toList());
+    private static List<Api.VenueLevel> levels(Stream<VenueEvent.Level> levels) {
+        return levels.map(level -> new Api.VenueLevel().price(level.price()).quantity(level.size()))
+                .toList();
     }
 }

@@ -1,12 +1,11 @@
 package dev.bourse.reporting.query;
 
+import dev.bourse.platform.api.Api;
 import dev.bourse.reporting.rule.RoundTrip;
 import dev.bourse.reporting.rule.TradedPosition;
 import dev.bourse.reporting.rule.TradedPosition.Valuation;
 import dev.bourse.reporting.rule.TradingResults;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.RowSet;
 import io.vertx.sqlclient.SqlConnection;
@@ -62,7 +61,7 @@ public final class JournalReport {
      * @param roundTrips the open ones and then those that ended in the period, newest first
      * @param results for each currency, the figures of the period and its curve
      */
-    public record Journal(Table roundTrips, JsonArray results) {}
+    public record Journal(Table roundTrips, List<Api.TradingResults> results) {}
 
     /** The account at one moment, with what was paid in by currency. */
     private record Point(long time, Map<String, BigDecimal> paidIn, List<Valuation> positions) {}
@@ -202,36 +201,31 @@ public final class JournalReport {
             return time == null ? position : position.at(decimal(trade, "price"), time);
         }
 
-        private JsonArray results() {
-            JsonArray all = new JsonArray();
+        private List<Api.TradingResults> results() {
+            List<Api.TradingResults> all = new ArrayList<>();
             results.forEach((asset, sums) -> all.add(results(asset, sums)));
             return all;
         }
 
-        private JsonObject results(String asset, TradingResults sums) {
+        private Api.TradingResults results(String asset, TradingResults sums) {
             int decimals = sums.maxDrawdown().scale();
             BigDecimal before = profit(points.getFirst(), asset);
-            JsonArray curve = new JsonArray();
+            List<Api.EquityPoint> curve = new ArrayList<>();
             for (Point point : points) {
                 BigDecimal total = profit(point, asset).setScale(decimals);
                 BigDecimal equity = total.add(point.paidIn.getOrDefault(asset, BigDecimal.ZERO));
                 sums.reach(total.subtract(before));
-                curve.add(JsonObject.of(
-                        "time",
-                        point.time,
-                        "equity",
-                        equity.toPlainString(),
-                        "profit",
-                        total.subtract(before).toPlainString()));
+                curve.add(new Api.EquityPoint().time(point.time).equity(equity).profit(total.subtract(before)));
             }
-            JsonObject json = new JsonObject()
-                    .put("asset", asset)
-                    .put("roundTrips", sums.roundTrips())
-                    .put("wins", sums.wins())
-                    .put("losses", sums.losses());
-            sums.averageWin().ifPresent(win -> json.put("averageWin", win.toPlainString()));
-            sums.averageLoss().ifPresent(loss -> json.put("averageLoss", loss.toPlainString()));
-            return json.put("maxDrawdown", sums.maxDrawdown().toPlainString()).put("curve", curve);
+            return new Api.TradingResults()
+                    .asset(asset)
+                    .roundTrips(sums.roundTrips())
+                    .wins(sums.wins())
+                    .losses(sums.losses())
+                    .averageWin(sums.averageWin().orElse(null))
+                    .averageLoss(sums.averageLoss().orElse(null))
+                    .maxDrawdown(sums.maxDrawdown())
+                    .curve(curve);
         }
 
         private BigDecimal profit(Point point, String asset) {
@@ -246,31 +240,33 @@ public final class JournalReport {
                     .flatMap(position -> position.open().stream())
                     .sorted(Comparator.comparingLong(RoundTrip::opened).reversed());
             return new Table(
-                    COLUMNS, Stream.concat(open, newest.stream()).map(this::row).toList());
+                    COLUMNS,
+                    Stream.concat(open, newest.stream())
+                            .map(trip -> row(trip).json())
+                            .toList());
         }
 
-        private JsonObject row(RoundTrip trip) {
+        private Api.RoundTrip row(RoundTrip trip) {
             InstrumentUnits of = units(trip.instrument());
-            BigDecimal quantity = trimmed(trip.quantity(), of.base().scale());
-            JsonObject row = new JsonObject()
-                    .put("symbol", of.symbol())
-                    .put("side", trip.isLong() ? "long" : "short")
-                    .put("opened", trip.opened())
-                    .put("quantity", quantity.toPlainString())
-                    .put("entryPrice", price(trip.entryValue(), trip))
-                    .put("asset", of.asset())
-                    .put("fees", trip.fees().toPlainString())
-                    .put("dividends", trip.dividends().toPlainString());
+            Api.RoundTrip row = new Api.RoundTrip()
+                    .symbol(of.symbol())
+                    .side(trip.isLong() ? "long" : "short")
+                    .opened(trip.opened())
+                    .quantity(trimmed(trip.quantity(), of.base().scale()))
+                    .entryPrice(price(trip.entryValue(), trip))
+                    .asset(of.asset())
+                    .fees(trip.fees())
+                    .dividends(trip.dividends());
             return trip.closed() == 0
                     ? row
-                    : row.put("closed", trip.closed())
-                            .put("exitPrice", price(trip.exitValue(), trip))
-                            .put("profit", trip.profit().toPlainString());
+                    : row.closed(trip.closed())
+                            .exitPrice(price(trip.exitValue(), trip))
+                            .profit(trip.profit());
         }
 
-        private static String price(BigDecimal value, RoundTrip trip) {
+        private static BigDecimal price(BigDecimal value, RoundTrip trip) {
             BigDecimal average = value.divide(trip.quantity(), value.scale() + EXTRA_DIGITS, RoundingMode.HALF_EVEN);
-            return trimmed(average, value.scale()).toPlainString();
+            return trimmed(average, value.scale());
         }
 
         /** Rounds to a few more decimals than given, and drops trailing zeros among the extra ones. */

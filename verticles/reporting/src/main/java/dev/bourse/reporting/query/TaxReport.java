@@ -4,10 +4,10 @@ import dev.bourse.market.position.FifoLots;
 import dev.bourse.market.position.FifoLots.Fraction;
 import dev.bourse.market.position.FifoLots.Sale;
 import dev.bourse.market.position.FifoLots.Terms;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertx.sqlclient.Row;
 import io.vertx.sqlclient.Tuple;
 import java.math.BigDecimal;
@@ -47,7 +47,7 @@ public final class TaxReport {
     }
 
     /** A row with the time at which its gain arose. */
-    private record Gain(long time, JsonObject row) {}
+    private record Gain(long time, Api.RealisedGain row) {}
 
     /** The holdings in all instruments, and their gains in the period. */
     private static final class Gains {
@@ -64,7 +64,7 @@ public final class TaxReport {
         private Table table() {
             holdings.values().forEach(Holding::settle);
             rows.sort(Comparator.comparingLong(Gain::time));
-            return new Table(COLUMNS, rows.stream().map(Gain::row).toList());
+            return new Table(COLUMNS, rows.stream().map(gain -> gain.row.json()).toList());
         }
 
         private void add(Row row) {
@@ -172,16 +172,17 @@ public final class TaxReport {
         }
 
         private void add(String kind, long time, BigDecimal quantity, Sale sale) {
-            JsonObject row = new JsonObject().put("symbol", units.symbol()).put("quantity", quantity.toPlainString());
+            Api.RealisedGain row =
+                    new Api.RealisedGain().symbol(units.symbol()).quantity(quantity);
             if (sale.acquired() > 0) {
-                row.put("acquired", sale.acquired());
+                row.acquired(sale.acquired());
             }
-            row.put("sold", sale.sold() > 0 ? sale.sold() : time)
-                    .put("asset", units.asset())
-                    .put("cost", money(sale.cost()))
-                    .put("proceeds", money(sale.proceeds()))
-                    .put("gain", money(sale.gain()))
-                    .put("kind", kind);
+            row.sold(sale.sold() > 0 ? sale.sold() : time)
+                    .asset(units.asset())
+                    .cost(money(sale.cost()))
+                    .proceeds(money(sale.proceeds()))
+                    .gain(money(sale.gain()))
+                    .kind(kind);
             gains.accept(new Gain(time, row));
         }
 
@@ -189,8 +190,8 @@ public final class TaxReport {
             return units.base().multiply(BigDecimal.valueOf(baseUnits));
         }
 
-        private String money(long amount) {
-            return units.quote().multiply(BigDecimal.valueOf(amount)).toPlainString();
+        private BigDecimal money(long amount) {
+            return units.quote().multiply(BigDecimal.valueOf(amount));
         }
     }
 }

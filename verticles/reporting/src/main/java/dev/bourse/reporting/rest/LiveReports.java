@@ -1,6 +1,8 @@
 package dev.bourse.reporting.rest;
 
 import dev.bourse.exchange.follow.ModelHost;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.api.ApiDocument;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.Operations;
 import dev.bourse.platform.http.Reply;
@@ -14,8 +16,6 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.Map;
@@ -40,12 +40,8 @@ public final class LiveReports {
                 "turnover", answering(LiveReports::turnover));
     }
 
-    private Operations.Handler answering(BiFunction<Replica, ApiRequest, JsonObject> query) {
-        return request -> submit(known -> query.apply(known, request)
-                        .put("sequence", known.number())
-                        .put("since", known.since())
-                        .put("time", known.time()))
-                .map(Reply::ok);
+    private Operations.Handler answering(BiFunction<Replica, ApiRequest, ApiDocument> query) {
+        return request -> submit(known -> Reply.ok(query.apply(known, request)));
     }
 
     private <T> Future<T> submit(Function<Replica, T> query) {
@@ -65,46 +61,57 @@ public final class LiveReports {
                         Problem.of(ErrorCode.OVERLOADED, "Too many queries are waiting. Retry in a moment"));
     }
 
-    private static JsonObject accountsByRisk(Replica replica, ApiRequest request) {
+    private static Api.AccountRisks accountsByRisk(Replica replica, ApiRequest request) {
         ReplicaAsset asset = request.text("asset")
                 .map(symbol -> replica.asset(symbol)
                         .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ASSET, "There is no asset '" + symbol + "'")
                                 .field("asset")))
                 .or(() -> replica.quotes().stream().findFirst())
                 .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ASSET, "No instrument is listed yet"));
-        JsonArray rows = new JsonArray();
-        replica.topByRisk(asset, request.number("limit", 20)).forEach(row -> rows.add(document(row, asset)));
-        return new JsonObject().put("asset", asset.symbol()).put("accounts", rows);
+        return new Api.AccountRisks()
+                .asset(asset.symbol())
+                .accounts(replica.topByRisk(asset, request.number("limit", 20)).stream()
+                        .map(row -> document(row, asset))
+                        .toList())
+                .sequence(replica.number())
+                .since(replica.since())
+                .time(replica.time());
     }
 
-    private static JsonObject turnover(Replica replica, ApiRequest request) {
+    private static Api.Turnovers turnover(Replica replica, ApiRequest request) {
         boolean day = request.text("period").orElse("day").equals("day");
-        JsonArray rows = new JsonArray();
-        replica.turnover(day).stream().limit(request.number("limit", 100)).forEach(row -> rows.add(document(row)));
-        return new JsonObject().put("period", day ? "day" : "all").put("instruments", rows);
+        return new Api.Turnovers()
+                .period(day ? "day" : "all")
+                .instruments(replica.turnover(day).stream()
+                        .limit(request.number("limit", 100))
+                        .map(LiveReports::document)
+                        .toList())
+                .sequence(replica.number())
+                .since(replica.since())
+                .time(replica.time());
     }
 
-    private static JsonObject document(RiskRow row, ReplicaAsset quote) {
-        return new JsonObject()
-                .put("account", String.valueOf(row.account()))
-                .put("risk", amount(row.risk(), quote))
-                .put("exposure", amount(row.exposure(), quote))
-                .put("holdings", amount(row.holdings(), quote))
-                .put("openBuys", amount(row.openBuys(), quote))
-                .put("cash", amount(row.cash(), quote))
-                .put("openOrders", row.openOrders());
+    private static Api.AccountRisk document(RiskRow row, ReplicaAsset quote) {
+        return new Api.AccountRisk()
+                .account(String.valueOf(row.account()))
+                .risk(amount(row.risk(), quote))
+                .exposure(amount(row.exposure(), quote))
+                .holdings(amount(row.holdings(), quote))
+                .openBuys(amount(row.openBuys(), quote))
+                .cash(amount(row.cash(), quote))
+                .openOrders(row.openOrders());
     }
 
-    private static JsonObject document(TurnoverRow row) {
-        return new JsonObject()
-                .put("symbol", row.symbol())
-                .put("asset", row.quote().symbol())
-                .put("turnover", amount(row.turnover(), row.quote()))
-                .put("volume", amount(row.volume(), row.base()))
-                .put("trades", row.trades());
+    private static Api.Turnover document(TurnoverRow row) {
+        return new Api.Turnover()
+                .symbol(row.symbol())
+                .asset(row.quote().symbol())
+                .turnover(amount(row.turnover(), row.quote()))
+                .volume(amount(row.volume(), row.base()))
+                .trades(row.trades());
     }
 
-    private static String amount(BigInteger units, ReplicaAsset asset) {
-        return new BigDecimal(units, asset.decimals()).toPlainString();
+    private static BigDecimal amount(BigInteger units, ReplicaAsset asset) {
+        return new BigDecimal(units, asset.decimals());
     }
 }

@@ -1,8 +1,11 @@
 package dev.bourse.reporting.rest;
 
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.api.ApiDocument;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.Operations;
+import dev.bourse.platform.http.Pages;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -20,6 +23,7 @@ import java.time.Duration;
 import java.time.LocalDate;
 import java.util.Optional;
 import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the reports that PostgreSQL stores. Traders see the accounts that the gateway allows them, operators and
@@ -88,24 +92,29 @@ public final class StoredReports {
 
     private Future<Reply> trades(ApiRequest request, OptionalInt account) {
         return filter(request, account, 0, PAGE)
-                .compose(filter -> reports.trades(filter).compose(table -> page(request, table, filter, "sequence")));
+                .compose(filter -> reports.trades(filter)
+                        .compose(table ->
+                                reply(request, table, new Api.TradeHistory().next(next(table, filter, "sequence")))));
     }
 
     private Future<Reply> orders(ApiRequest request, OptionalInt account) {
         return filter(request, account, 0, PAGE)
-                .compose(filter -> reports.orders(filter).compose(table -> page(request, table, filter, "orderId")));
+                .compose(filter -> reports.orders(filter)
+                        .compose(table ->
+                                reply(request, table, new Api.OrderHistory().next(next(table, filter, "orderId")))));
     }
 
     private Future<Reply> bestExecution(ApiRequest request, OptionalInt account) {
         return filter(request, account, 0, PAGE)
-                .compose(filter ->
-                        reports.bestExecution(filter).compose(table -> page(request, table, filter, "orderId")));
+                .compose(filter -> reports.bestExecution(filter)
+                        .compose(table -> reply(
+                                request, table, new Api.BestExecutionReport().next(next(table, filter, "orderId")))));
     }
 
     private Future<Reply> customers(ApiRequest request, OptionalInt account) {
         return filter(request, account, 0, MAX_ROWS)
                 .compose(reports::customers)
-                .compose(table -> reply(request, table, new JsonObject()));
+                .compose(table -> reply(request, table, new Api.CustomerReport()));
     }
 
     private Future<Reply> tax(ApiRequest request, OptionalInt account) {
@@ -121,7 +130,8 @@ public final class StoredReports {
         return reports.requireAccount(number)
                 .compose(single -> filter(request, account, 0, PAGE))
                 .compose(filter -> new JournalReport(reports).of(number, filter))
-                .compose(journal -> reply(request, journal.roundTrips(), JsonObject.of("results", journal.results())));
+                .compose(journal ->
+                        reply(request, journal.roundTrips(), new Api.JournalReport().results(journal.results())));
     }
 
     private static int required(OptionalInt account, String operation) {
@@ -131,19 +141,18 @@ public final class StoredReports {
     }
 
     /** Only the gateway knows names. A report is also of use without one, for example after a restore. */
-    private Future<JsonObject> owner(ApiRequest request, int account) {
+    private Future<Api.TaxReport> owner(ApiRequest request, int account) {
         return accounts.account(String.valueOf(request.authorization()), OptionalInt.of(account))
-                .map(found -> found.containsKey("legalName")
-                        ? JsonObject.of("legalName", found.getString("legalName"))
-                        : new JsonObject())
-                .otherwise(new JsonObject());
+                .map(found -> new Api.TaxReport()
+                        .legalName(new Api.Account(found).legalName().orElse(null)))
+                .otherwise(new Api.TaxReport());
     }
 
     private Future<Reply> compliance(ApiRequest request, OptionalInt account) {
         return reports.position()
                 .compose(position -> filter(request, account, Math.max(0, position.time() - DAY_MICROS), PAGE))
                 .compose(filter -> reports.compliance(request.text("check").orElse("all"), filter))
-                .compose(table -> reply(request, table, new JsonObject()));
+                .compose(table -> reply(request, table, new Api.ComplianceReport()));
     }
 
     private Future<Reply> settlement(ApiRequest request, OptionalInt account) {
@@ -155,7 +164,7 @@ public final class StoredReports {
                     .field("date")
                     .allowed("a date such as 2026-03-02");
         }
-        return reports.settlement(date, account).compose(table -> reply(request, table, new JsonObject()));
+        return reports.settlement(date, account).compose(table -> reply(request, table, new Api.SettlementReport()));
     }
 
     private Future<Reply> reconcile(ApiRequest request, OptionalInt account) {
@@ -165,10 +174,10 @@ public final class StoredReports {
                 .compose(result -> reply(
                         request,
                         result.table(),
-                        new JsonObject()
-                                .put("compared", result.compared())
-                                .put("missing", result.missing())
-                                .put("after", result.output())));
+                        new Api.ReconciliationReport()
+                                .compared(result.compared())
+                                .missing(result.missing())
+                                .after(result.output())));
     }
 
     /**
@@ -191,24 +200,20 @@ public final class StoredReports {
                 request.number("limit", limit)));
     }
 
-    /** Adds the key of the next page, if the page is full. */
-    private Future<Reply> page(ApiRequest request, Table table, Filter filter, String number) {
-        JsonObject more = new JsonObject();
-        if (table.rows().size() == filter.limit()) {
-            JsonObject last = table.rows().getLast();
-            more.put("next", last.getLong("time") + "." + last.getValue(number));
-        }
-        return reply(request, table, more);
+    /** The key of the next page, or null unless this one is full. */
+    private static @Nullable String next(Table table, Filter filter, String number) {
+        return Pages.next(table.rows(), filter.limit(), last -> last.getLong("time") + "." + last.getValue(number));
     }
 
-    private Future<Reply> reply(ApiRequest request, Table table, JsonObject more) {
+    /** @param report its own fields. Those that all reports have are added here */
+    private Future<Reply> reply(ApiRequest request, Table table, ApiDocument report) {
         if (request.text("format").orElse("json").equals("csv")) {
             return Future.succeededFuture(Reply.csv(table.csv()));
         }
         return reports.position()
                 .map(position -> Reply.ok(new JsonObject()
                         .put("rows", new JsonArray(table.rows()))
-                        .mergeIn(more)
+                        .mergeIn(report.json())
                         .put("sequence", position.output())
                         .put("time", position.time())));
     }

@@ -3,6 +3,7 @@ package dev.bourse.web.observe;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.SignalRequest;
 import dev.bourse.platform.bus.Stage;
@@ -100,15 +101,17 @@ public final class OwnerQueries {
     }
 
     /** The books of an instrument at other venues. Empty if no feed follows it. */
-    public Future<JsonArray> venueBooks(int instrument, int depth) {
+    public Future<List<Api.VenueBook>> venueBooks(int instrument, int depth) {
         DeliveryOptions options = new DeliveryOptions().setSendTimeout(timeout.toMillis());
         return send(() -> clustered
                 .eventBus()
                 .<JsonArray>request(Stage.venueBook(instrument), depth, options)
-                .map(answer -> answer.body())
+                .map(answer -> answer.body().stream()
+                        .map(book -> new Api.VenueBook((JsonObject) book))
+                        .toList())
                 .recover(failure ->
                         failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.NO_HANDLERS
-                                ? Future.succeededFuture(JsonArray.of())
+                                ? Future.succeededFuture(List.of())
                                 : Future.failedFuture(failure)));
     }
 

@@ -40,7 +40,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
-import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -285,11 +284,14 @@ public final class AnalysisApi {
     private Future<JsonObject> books(ApiRequest request) {
         Instrument instrument = instrument(request.required("symbol"));
         return owners.venueBooks(instrument.id(), request.number("depth", 20))
-                .map(books -> JsonObject.of("symbol", instrument.symbol(), "books", books));
+                .map(books -> new Api.VenueBooks()
+                        .symbol(instrument.symbol())
+                        .books(books)
+                        .json());
     }
 
     private static Future<JsonObject> check(ConditionChecks checks, ApiRequest request) {
-        List<JsonObject> conditions = new ArrayList<>();
+        List<Api.MarketCondition> conditions = new ArrayList<>();
         for (Object sent : (List<?>)
                 Objects.requireNonNull(Objects.requireNonNull(request.body()).get("conditions"))) {
             JsonObject condition = new JsonObject();
@@ -304,9 +306,10 @@ public final class AnalysisApi {
                 throw Problem.of(ErrorCode.MISSING_FIELD, "A condition of the type price needs price and direction")
                         .field("conditions");
             }
-            conditions.add(condition);
+            conditions.add(new Api.MarketCondition(condition));
         }
-        return checks.check(conditions).map(results -> JsonObject.of("results", new JsonArray(results)));
+        return checks.check(conditions)
+                .map(results -> new Api.ConditionResults().results(results).json());
     }
 
     private Future<JsonObject> signals(ApiRequest request) {

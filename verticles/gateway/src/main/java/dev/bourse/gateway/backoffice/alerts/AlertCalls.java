@@ -14,14 +14,12 @@ import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
-import java.util.stream.Stream;
 
 /** The calls for a user's own alerts, firings and webhook. */
 final class AlertCalls {
@@ -91,20 +89,20 @@ final class AlertCalls {
     private Future<Reply> set(Request request) {
         String user = admit(request);
         String id = id(request);
-        Function<JsonObject, Alert.Condition> condition = condition(request.body());
+        Function<Api.ConditionResult, Alert.Condition> condition = condition(request.body());
         return present(request.body())
                 .map(now -> new Alert(
                         id,
-                        now.getString("symbol"),
+                        now.symbol().orElseThrow(),
                         condition.apply(now),
-                        now.getLong("nextTime"),
-                        now.getLong("splitTime")))
+                        now.nextTime().orElseThrow(),
+                        now.splitTime().orElseThrow()))
                 .compose(alert -> books.change(user, book -> book.put(alert, books.limits(user)))
                         .map(Reply.ok(AlertJson.document(alert))));
     }
 
     /** Returns a function of the instrument's current state, because the default direction depends on the price. */
-    private static Function<JsonObject, Alert.Condition> condition(Fields body) {
+    private static Function<Api.ConditionResult, Alert.Condition> condition(Fields body) {
         boolean onPrice = body.text("type", MAX_WORD).equals("price");
         for (String field : onPrice ? List.of("engine", "class", "repeat") : List.of("price", "direction")) {
             if (body.has(field)) {
@@ -119,14 +117,14 @@ final class AlertCalls {
         }
         BigDecimal price = new BigDecimal(body.text("price", MAX_WORD));
         return now -> {
-            boolean isBelow = now.containsKey("price") && price.compareTo(new BigDecimal(now.getString("price"))) < 0;
+            boolean isBelow = now.price().filter(last -> price.compareTo(last) < 0).isPresent();
             Alert.Direction usual = isBelow ? Alert.Direction.FALLS : Alert.Direction.RISES;
             return new Alert.OnPrice(body.choice("direction", List.of(Alert.Direction.values()), usual), price);
         };
     }
 
     /** Returns the instrument's current state, and refuses an alert that could never fire. */
-    private Future<JsonObject> present(Fields body) {
+    private Future<Api.ConditionResult> present(Fields body) {
         String symbol = body.text("symbol", Instrument.LONGEST_SYMBOL);
         if (gateway.exchange()
                 .model()
@@ -136,20 +134,23 @@ final class AlertCalls {
             throw Problem.of(ErrorCode.INSTRUMENT_DELISTED, "The instrument " + symbol + " is delisted")
                     .field("symbol");
         }
-        JsonObject question = JsonObject.of("symbol", symbol, "type", "present");
-        Stream.of("engine", "class")
-                .filter(body::has)
-                .forEach(field -> question.put(field, body.text(field, MAX_WORD)));
+        Api.MarketCondition question = new Api.MarketCondition().symbol(symbol).type("present");
+        if (body.has("engine")) {
+            question.engine(body.text("engine", MAX_WORD));
+        }
+        if (body.has("class")) {
+            question.class_(body.text("class", MAX_WORD));
+        }
         return analysis.check(List.of(question))
-                .otherwise(List.of(JsonObject.of("status", "unavailable")))
-                .map(results -> switch (results.getFirst().getString("status")) {
+                .otherwise(List.of(new Api.ConditionResult().status("unavailable")))
+                .map(results -> switch (results.getFirst().status()) {
                     case "waiting" -> withPrice(results.getFirst());
                     case "unknown" -> {
-                        String field = results.getFirst().getString("missing", "symbol");
+                        String field = results.getFirst().missing().orElse("symbol");
                         if (!field.equals("symbol")) {
                             throw Problem.of(
                                             ErrorCode.INVALID_FIELD,
-                                            results.getFirst().getString("detail"))
+                                            results.getFirst().detail().orElseThrow())
                                     .field(field);
                         }
                         yield beforeFirstTrade(symbol);
@@ -161,25 +162,25 @@ final class AlertCalls {
     }
 
     /** The analysis may know a listed instrument only from its first trade on. */
-    private JsonObject beforeFirstTrade(String symbol) {
+    private Api.ConditionResult beforeFirstTrade(String symbol) {
         ListedInstrument listed = gateway.exchange()
                 .model()
                 .instrument(symbol)
                 .orElseThrow(
                         () -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
                                 .field("symbol"));
-        return withPrice(JsonObject.of("symbol", listed.symbol(), "splitTime", 0));
+        return withPrice(new Api.ConditionResult().symbol(listed.symbol()).splitTime(0));
     }
 
     /** While the analysis has no price of a listed instrument, the exchange gives price and time. */
-    private JsonObject withPrice(JsonObject present) {
-        if (!present.containsKey("price")) {
-            gateway.exchange().model().instrument(present.getString("symbol")).ifPresent(listed -> {
+    private Api.ConditionResult withPrice(Api.ConditionResult present) {
+        if (present.price().isEmpty()) {
+            present.symbol().flatMap(gateway.exchange().model()::instrument).ifPresent(listed -> {
                 long ticks = listed.lastPrice() > 0
                         ? listed.lastPrice()
                         : listed.rules().referencePrice();
-                present.put("price", listed.tick().text(ticks))
-                        .put("nextTime", gateway.marketClock().millis() * 1_000);
+                present.price(listed.tick().text(ticks))
+                        .nextTime(gateway.marketClock().millis() * 1_000);
             });
         }
         return present;

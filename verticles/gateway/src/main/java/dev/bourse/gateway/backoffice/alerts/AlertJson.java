@@ -205,7 +205,7 @@ final class AlertJson {
         return new JsonArray(items.stream().map(writer).toList());
     }
 
-    static <T> List<T> list(JsonArray items, Function<JsonObject, T> reader) {
+    private static <T> List<T> list(JsonArray items, Function<JsonObject, T> reader) {
         return items.stream().map(item -> reader.apply((JsonObject) item)).toList();
     }
 }

@@ -6,11 +6,11 @@ import dev.bourse.gateway.backoffice.alerts.AlertRound.Waiting;
 import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.market.bar.Split;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.json.JsonObject;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -91,8 +91,7 @@ final class AlertWatch {
 
     private Future<?> check(AlertRound round, List<Waiting> batch) {
         return analysis.check(batch.stream()
-                        .map(waiting -> AlertJson.condition(waiting.alert(), waiting.searchTime())
-                                .json())
+                        .map(waiting -> AlertJson.condition(waiting.alert(), waiting.searchTime()))
                         .toList())
                 .andThen(answer -> {
                     if (answer.failed()) {
@@ -113,15 +112,16 @@ final class AlertWatch {
                 });
     }
 
-    private Future<?> take(AlertRound round, Waiting waiting, JsonObject result, List<CorporateAction> splits) {
+    private Future<?> take(
+            AlertRound round, Waiting waiting, Api.ConditionResult result, List<CorporateAction> splits) {
         Alert alert = waiting.alert();
         Optional<ListedInstrument> listed = gateway.exchange().model().instrument(alert.symbol());
         String symbol =
-                result.getString("symbol", listed.map(ListedInstrument::symbol).orElse(alert.symbol()));
+                result.symbol().orElse(listed.map(ListedInstrument::symbol).orElse(alert.symbol()));
         if (!symbol.equals(alert.symbol())) {
             return replace(waiting, alert.named(symbol));
         }
-        String status = result.getString("status");
+        String status = result.status();
         if (status.equals("unavailable")) {
             unchecked.increment();
             return Future.succeededFuture();
@@ -129,7 +129,7 @@ final class AlertWatch {
         if (status.equals("split")) {
             return gateway.exchange().caughtUp().compose(current -> replace(waiting, afterSplits(alert, result)));
         }
-        long searchTime = result.getLong("searchTime", 0L);
+        long searchTime = result.searchTime().orElse(0L);
         List<Split> untold = lacking(alert, splits, searchTime / 1_000 - 1);
         if (!untold.isEmpty()) {
             // The analysis has prices from after a split but no record of the split, because it has restarted, as after
@@ -138,7 +138,7 @@ final class AlertWatch {
                     waiting, after(alert, untold).startingAt(untold.getLast().time() + 1_000));
         }
         if (status.equals("met")) {
-            return fire(waiting, AlertJson.cause(result));
+            return fire(waiting, AlertJson.cause(result.json()));
         }
         if (status.equals("waiting")) {
             round.searched(waiting, searchTime);
@@ -151,8 +151,8 @@ final class AlertWatch {
      * The field whose value no longer exists, or empty. The exchange decides about the symbol, because the analysis
      * knows a listed instrument only from its first trade on, and keeps a delisted one.
      */
-    private static String missing(JsonObject result, Optional<ListedInstrument> listed) {
-        String field = result.getString("missing", "");
+    private static String missing(Api.ConditionResult result, Optional<ListedInstrument> listed) {
+        String field = result.missing().orElse("");
         if (listed.filter(ListedInstrument::isDelisted).isPresent()) {
             return "symbol";
         }
@@ -172,8 +172,11 @@ final class AlertWatch {
     }
 
     /** Adjusts an alert for splits. The analysis remembers only the last split, so the exchange's list comes first. */
-    private Alert afterSplits(Alert alert, JsonObject result) {
-        Split last = new Split(result.getLong("splitTime"), result.getLong("newShares"), result.getLong("oldShares"));
+    private Alert afterSplits(Alert alert, Api.ConditionResult result) {
+        Split last = new Split(
+                result.splitTime().orElseThrow(),
+                result.newShares().orElseThrow(),
+                result.oldShares().orElseThrow());
         List<Split> splits = lacking(alert, splits(), last.time() / 1_000).stream()
                 .map(split -> new Split(last.time(), split.newShares(), split.oldShares()))
                 .toList();

@@ -1,5 +1,6 @@
 package dev.bourse.gateway.backoffice.alerts;
 
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.Origin;
@@ -12,8 +13,6 @@ import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpMethod;
 import io.vertx.core.http.HttpResponseExpectation;
 import io.vertx.core.http.RequestOptions;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -27,7 +26,7 @@ public interface AnalysisChecks {
     long TIMEOUT_MILLIS = 5_000;
 
     /** One result for each condition, as in {@code POST /v1/analysis/checks}. */
-    Future<List<JsonObject>> check(List<JsonObject> conditions);
+    Future<List<Api.ConditionResult>> check(List<Api.MarketCondition> conditions);
 
     /** Asks the owners of the states directly. The answers arrive on the given context. */
     static AnalysisChecks ofCluster(Node node, Context context) {
@@ -44,12 +43,14 @@ public interface AnalysisChecks {
                         .setAbsoluteURI(origin + "/v1/analysis/checks")
                         .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                         .setTimeout(TIMEOUT_MILLIS)))
-                .compose(request -> request.send(JsonObject.of("conditions", new JsonArray(conditions))
+                .compose(request -> request.send(new Api.MarketConditions()
+                                .conditions(conditions)
+                                .json()
                                 .toBuffer())
                         .expecting(HttpResponseExpectation.SC_OK)
                         .compose(HttpClientResponse::body)
                         .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                         .onFailure(late -> request.reset()))
-                .map(body -> AlertJson.list(body.toJsonObject().getJsonArray("results"), result -> result));
+                .map(body -> new Api.ConditionResults(body.toJsonObject()).results());
     }
 }
