@@ -13,23 +13,23 @@ const WHOLE_FONT = 'inter-latin';
  */
 
 /**
- * Fails the build if the first screen loads more than `most` bytes, with each file compressed by gzip.
+ * Fails the build if the first screen loads more than `maxBytes` bytes, with each file compressed by gzip.
  *
- * @param {number} most
+ * @param {number} maxBytes
  * @param {string[]} modules source files of the first screen. Their imports, styles and fonts count too
  * @returns {import('vite').Plugin}
  */
-export function budget(most, modules) {
-    return { name: 'budget', writeBundle: (_, bundle) => console.log(checkBudget(bundle, most, modules)) };
+export function budget(maxBytes, modules) {
+    return { name: 'budget', writeBundle: (_, bundle) => console.log(checkBudget(bundle, maxBytes, modules)) };
 }
 
 /**
  * @param {Record<string, BuiltFile>} bundle
- * @param {number} most
+ * @param {number} maxBytes
  * @param {string[]} modules
  * @returns {string} a line for the log
  */
-export function checkBudget(bundle, most, modules) {
+export function checkBudget(bundle, maxBytes, modules) {
     const names = new Set(modules.map((module) => chunkOf(bundle, module)));
     const lines = [];
     let total = 0;
@@ -41,8 +41,8 @@ export function checkBudget(bundle, most, modules) {
         total += bytes;
         lines.push(`${String(bytes).padStart(9)}  ${name}`);
     }
-    const summary = `page: the first screen has ${total} of ${most} bytes gzipped`;
-    if (total > most) {
+    const summary = `page: the first screen has ${total} of ${maxBytes} bytes gzipped`;
+    if (total > maxBytes) {
         throw new Error([summary, ...lines.sort().reverse()].join('\n'));
     }
     return summary;

@@ -120,8 +120,8 @@ if (step === undefined) {
 
 function checkNode() {
     const [major = 0, minor = 0] = process.versions.node.split('.').map(Number);
-    const [leastMajor = 0, leastMinor = 0] = MIN_NODE;
-    if (major < leastMajor || (major === leastMajor && minor < leastMinor)) {
+    const [minMajor = 0, minMinor = 0] = MIN_NODE;
+    if (major < minMajor || (major === minMajor && minor < minMinor)) {
         fail(`Node.js ${process.versions.node} is too old: install ${MIN_NODE.join('.')} or newer`);
     }
 }

@@ -28,7 +28,7 @@ interface Fill {
   reason?: string;
 }
 
-export interface FillSurroundings {
+export interface FillMessagesHost {
   /** Loads the positions. It returns undefined if that fails. */
   load(): Promise<Portfolio | undefined>;
   /** The name of the algorithm of a parent order. */
@@ -51,7 +51,7 @@ export class FillMessages {
   private lastRound = -Infinity;
 
   constructor(
-    private readonly page: FillSurroundings,
+    private readonly page: FillMessagesHost,
     private readonly clock: Clock,
   ) {}
 

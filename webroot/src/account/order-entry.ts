@@ -34,7 +34,7 @@ export interface OrderQuestion {
 }
 
 /** What order entry needs from the page. */
-export interface Surroundings {
+export interface OrderEntryHost {
   ask(question: OrderQuestion): Promise<boolean>;
   notify(text: string, tone: 'success' | 'warning' | 'error'): void;
   marketPrice(symbol: string): string | undefined;
@@ -66,7 +66,7 @@ export class OrderEntry {
   constructor(
     private readonly bourse: Bourse,
     private readonly account: AccountStore,
-    private readonly page: Surroundings,
+    private readonly page: OrderEntryHost,
   ) {}
 
   /** Places an order, or starts its algorithm. */

@@ -45,7 +45,7 @@ export function mount(panel: Panel): void {
 function rowsOf(market: InstrumentMarket, depth: number): readonly Row[] {
   const { scale } = market;
   const [bids, asks] = [market.bids.slice(0, depth), market.asks.slice(0, depth)];
-  const most = Math.max(...[bids, asks].map((levels) => cumulative(levels).at(-1)?.[1] ?? 0));
+  const maxTotal = Math.max(...[bids, asks].map((levels) => cumulative(levels).at(-1)?.[1] ?? 0));
   const prices = [...bids, ...asks].map(([price]) => price);
   const text = priceText(market, [...prices, market.last ?? 0]);
   const side = (levels: readonly Level[], tone: string, bar: string): Row[] =>
@@ -54,11 +54,11 @@ function rowsOf(market: InstrumentMarket, depth: number): readonly Row[] {
       cells: [
         [text(price), tone],
         [sizeText((levels[index] as Level)[1], scale.size)],
-        [sizeText(total, scale.size), bar, total / most],
+        [sizeText(total, scale.size), bar, total / maxTotal],
       ],
     }));
   const blanks = new Array<Row>(depth - asks.length).fill({ price: undefined, cells: [] });
-  return most === 0
+  return maxTotal === 0
     ? []
     : [...blanks, ...side(asks, 'down', 'ask-bar').reverse(), middleRow(market, text), ...side(bids, 'up', 'bid-bar')];
 }

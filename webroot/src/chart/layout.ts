@@ -109,6 +109,6 @@ function bottomOf({ top, height }: Box): number {
   return top + height;
 }
 
-function clamp(value: number, least: number, most: number): number {
-  return Math.max(least, Math.min(most, value));
+function clamp(value: number, min: number, max: number): number {
+  return Math.max(min, Math.min(max, value));
 }

@@ -8,12 +8,12 @@ const HIGHEST_AFTER_STOP = decimal('1.02');
 
 /** The first allowed price that is more than 2 % above a stop. */
 export function highestPrice(stopPrice: string, ticks: TickSizes): string {
-  const least = times(decimal(stopPrice), HIGHEST_AFTER_STOP);
-  return stepped(text(least), tickAt(ticks, least) ?? '1', 1);
+  const minPrice = times(decimal(stopPrice), HIGHEST_AFTER_STOP);
+  return stepped(text(minPrice), tickAt(ticks, minPrice) ?? '1', 1);
 }
 
 /** An order at a price, before it has a type. */
-export interface Wanted {
+export interface OrderIntent {
   readonly side: Side;
   readonly price: string;
   readonly quantity: string;
@@ -22,7 +22,7 @@ export interface Wanted {
 type Terms = Omit<NewOrder, 'symbol'>;
 
 /** A stop order that would only reduce the position is sent as an exit. `held` is negative for a short position. */
-export function stopAt({ side, price, quantity }: Wanted, held: string, ticks: TickSizes): Terms {
+export function stopAt({ side, price, quantity }: OrderIntent, held: string, ticks: TickSizes): Terms {
   const isExit =
     side === (held.startsWith('-') ? 'buy' : 'sell') && compare(decimal(quantity), abs(decimal(held))) <= 0;
   return {
@@ -36,7 +36,7 @@ export function stopAt({ side, price, quantity }: Wanted, held: string, ticks: T
 }
 
 /** A limit order if it would wait at the price, and else a stop order. So no order from the chart chases the market. */
-export function orderAt(wanted: Wanted, last: string, held: string, ticks: TickSizes): Terms {
-  const chases = compare(decimal(wanted.price), decimal(last)) === (wanted.side === 'buy' ? 1 : -1);
-  return chases ? stopAt(wanted, held, ticks) : { ...wanted, orderType: 'limit' };
+export function orderAt(intent: OrderIntent, last: string, held: string, ticks: TickSizes): Terms {
+  const chases = compare(decimal(intent.price), decimal(last)) === (intent.side === 'buy' ? 1 : -1);
+  return chases ? stopAt(intent, held, ticks) : { ...intent, orderType: 'limit' };
 }

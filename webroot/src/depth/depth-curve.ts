@@ -7,7 +7,7 @@ export interface DepthCurve {
   readonly asks: readonly Level[];
   readonly low: number;
   readonly high: number;
-  readonly most: number;
+  readonly maxSize: number;
 }
 
 /** The range is at most this multiple of the median distance, so that one far order does not flatten the rest. */
@@ -25,8 +25,8 @@ export function curveOf(bids: readonly Level[], asks: readonly Level[], tick: nu
   const near = (levels: readonly Level[]): Level[] =>
     cumulative(levels).filter(([price]) => Math.abs(price - middle) <= reach);
   const sides = { bids: near(bids), asks: near(asks) };
-  const most = Math.max(1, sides.bids.at(-1)?.[1] ?? 0, sides.asks.at(-1)?.[1] ?? 0);
-  return { ...sides, low: middle - reach, high: middle + reach, most };
+  const maxSize = Math.max(1, sides.bids.at(-1)?.[1] ?? 0, sides.asks.at(-1)?.[1] ?? 0);
+  return { ...sides, low: middle - reach, high: middle + reach, maxSize };
 }
 
 /** Returns the level that is nearest to a price, or the one that is `steps` levels above it. */

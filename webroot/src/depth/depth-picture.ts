@@ -43,9 +43,9 @@ export class DepthPicture {
 
   private drawAxes(market: InstrumentMarket): void {
     const { context, colours, right, bottom } = this;
-    const { low, high, most } = this.curve;
+    const { low, high, maxSize } = this.curve;
     context.textBaseline = 'middle';
-    for (const size of multiples(1, most, roundStep((most * SIZE_GAP) / bottom))) {
+    for (const size of multiples(1, maxSize, roundStep((maxSize * SIZE_GAP) / bottom))) {
       context.fillStyle = colours.grid;
       context.fillRect(0, this.y(size), right, 1);
       context.fillStyle = colours.quiet;
@@ -88,7 +88,7 @@ export class DepthPicture {
   }
 
   private y(size: number): number {
-    return Math.round(this.bottom * (1 - size / (this.curve.most * HEADROOM)));
+    return Math.round(this.bottom * (1 - size / (this.curve.maxSize * HEADROOM)));
   }
 }
 

@@ -78,10 +78,10 @@ export function times(left: Decimal, right: Decimal): Decimal {
   return { units: left.units * right.units, decimals: left.decimals + right.decimals };
 }
 
-/** Removes zeros at the end, but leaves at least `least` decimals. */
-export function trimmed({ units, decimals }: Decimal, least: number): Decimal {
+/** Removes zeros at the end, but leaves at least `minDecimals` decimals. */
+export function trimmed({ units, decimals }: Decimal, minDecimals: number): Decimal {
   let [left, places] = [units, decimals];
-  while (places > least && left % 10n === 0n) {
+  while (places > minDecimals && left % 10n === 0n) {
     left /= 10n;
     places--;
   }

@@ -42,15 +42,15 @@ export function formatScaled(value: number, decimals: number): string {
 }
 
 /**
- * As {@link formatScaled}, followed by blanks. In a right-aligned column, decimal points then align for up to `most`
- * decimals.
+ * As {@link formatScaled}, followed by blanks. In a right-aligned column, decimal points then align for up to
+ * `maxDecimals` decimals.
  */
-export function formatAligned(value: number, decimals: number, most: number): string {
+export function formatAligned(value: number, decimals: number, maxDecimals: number): string {
   const text = formatScaled(value, decimals);
-  if (most <= decimals) {
+  if (maxDecimals <= decimals) {
     return text;
   }
-  return text + (decimals === 0 ? PUNCTUATION_SPACE : '') + FIGURE_SPACE.repeat(most - decimals);
+  return text + (decimals === 0 ? PUNCTUATION_SPACE : '') + FIGURE_SPACE.repeat(maxDecimals - decimals);
 }
 
 /** Prices with more decimals are shortened in narrow places. */

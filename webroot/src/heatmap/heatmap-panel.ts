@@ -14,7 +14,7 @@ import { feed } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { ownFills, ownLines, type OwnLine } from './own-lines.ts';
 import { ownTags } from './own-tags.ts';
-import { LONGEST_SPAN, Picture, SHORTEST_SPAN, type Extras, type Look } from './picture.ts';
+import { LONGEST_SPAN, Picture, SHORTEST_SPAN, type Extras, type HeatmapSettings } from './picture.ts';
 import { Recording } from './recording.ts';
 import { secondOf } from './trail.ts';
 
@@ -22,7 +22,7 @@ const SPANS = [1, 3, 10, 30].map((minutes) => ({ value: minutes * 60, label: `${
 /** Milliseconds between two drawings. A column is a second, so more drawings would show little more. */
 const REDRAW = 250;
 const ZOOM = 1.2;
-const FIRST_LOOK: Look = { span: 180, candles: false, trades: true, delta: true, profile: true, brightness: 0 };
+const FIRST_LOOK: HeatmapSettings = { span: 180, candles: false, trades: true, delta: true, profile: true, brightness: 0 };
 const LAYERS = [
   ['trades', 'Trades', 'Trades as bubbles'],
   ['candles', 'Candles', 'Candles'],
@@ -41,7 +41,7 @@ export function mount(panel: Panel): void {
 /** The resting orders of the last minutes as colours, with the trades and the user's own orders over them. */
 class HeatmapPanel {
   /** A layout of an earlier release lacks the newer layers. */
-  private readonly saved: Value<Partial<Look>>;
+  private readonly saved: Value<Partial<HeatmapSettings>>;
   private readonly surface: Surface;
   private shown = AbortSignal.abort();
   private recording: Recording | undefined;
@@ -52,7 +52,7 @@ class HeatmapPanel {
   private grip: { readonly x: number; readonly end: number } | undefined;
 
   constructor(private readonly panel: Panel) {
-    this.saved = panel.setting<Partial<Look>>('look', FIRST_LOOK);
+    this.saved = panel.setting<Partial<HeatmapSettings>>('look', FIRST_LOOK);
     this.surface = new Surface(
       'Heat map of the order book. Arrow keys move the cursor, Enter picks its price, and Page Up goes back in time.',
       (...canvas) => {
@@ -72,7 +72,7 @@ class HeatmapPanel {
     this.render();
   }
 
-  private get look(): Look {
+  private get look(): HeatmapSettings {
     return { ...FIRST_LOOK, ...this.saved.value };
   }
 
@@ -188,7 +188,7 @@ class HeatmapPanel {
     this.change({ span: Math.max(SHORTEST_SPAN, Math.min(LONGEST_SPAN, Math.round(shown * factor))) });
   }
 
-  private change(part: Partial<Look>): void {
+  private change(part: Partial<HeatmapSettings>): void {
     this.saved.set({ ...this.look, ...part });
   }
 

@@ -5,7 +5,7 @@ import { translucent, type Palette } from '../kit/theme.ts';
 import type { Scale } from '../market/instrument-market.ts';
 import type { PriceText } from '../market/price-text.ts';
 import type { Heat } from './heat.ts';
-import type { Inks } from './inks.ts';
+import type { Sprites } from './sprites.ts';
 import type { OwnFill, OwnLine } from './own-lines.ts';
 import { AGGRESSORS, type Trail } from './trail.ts';
 import { TIME_AXIS, type Viewport } from './viewport.ts';
@@ -15,7 +15,7 @@ import { TIME_AXIS, type Viewport } from './viewport.ts';
 export interface Scene {
   readonly context: CanvasRenderingContext2D;
   readonly colours: Palette;
-  readonly inks: Inks;
+  readonly sprites: Sprites;
   readonly view: Viewport;
   readonly trail: Trail;
   readonly heat: Heat;
@@ -81,7 +81,7 @@ export function drawCandles({ context, colours, view, trail }: Scene): void {
 }
 
 /** The area of a bubble is the traded size, and its centre the average price. Small ones are in front. */
-export function drawBubbles({ context, inks, view, trail }: Scene): void {
+export function drawBubbles({ context, sprites, view, trail }: Scene): void {
   const step = view.timeStep(BUBBLE_WIDTH);
   const bubbles = [...trail.trading(view.seconds.from, view.seconds.to, step)]
     .flatMap(([start, trades]) => AGGRESSORS.map((side) => ({ start, side, flow: trades[side] })))
@@ -92,7 +92,7 @@ export function drawBubbles({ context, inks, view, trail }: Scene): void {
   for (const { start, side, flow } of bubbles) {
     const radius = Math.max(1.5, widest * Math.sqrt(flow.size / full));
     const [x, y] = [view.x(start + step / 2), view.y(flow.value / flow.size)];
-    context.drawImage(inks.bubbles[side], x - radius, y - radius, 2 * radius, 2 * radius);
+    context.drawImage(sprites.bubbles[side], x - radius, y - radius, 2 * radius, 2 * radius);
   }
 }
 

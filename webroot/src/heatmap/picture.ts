@@ -5,13 +5,13 @@ import type { InstrumentMarket } from '../market/instrument-market.ts';
 import { priceText } from '../market/price-text.ts';
 import { Backdrop } from './backdrop.ts';
 import { Heat } from './heat.ts';
-import { Inks } from './inks.ts';
+import { Sprites } from './sprites.ts';
 import * as layers from './layers.ts';
 import type { OwnFill, OwnLine } from './own-lines.ts';
 import type { Trail } from './trail.ts';
 import { rangeOf, steady, TIME_AXIS, Viewport, type PriceRange } from './viewport.ts';
 
-export interface Look {
+export interface HeatmapSettings {
   /** Seconds across the map. A younger market is stretched. */
   readonly span: number;
   readonly candles: boolean;
@@ -43,7 +43,7 @@ export class Picture {
   end: number | undefined;
 
   private readonly heat = new Heat();
-  private inks: Inks | undefined;
+  private sprites: Sprites | undefined;
   private range: PriceRange | undefined;
   private delta: readonly number[] = [];
   private volumes: Extras['volumes'] = new Map();
@@ -110,7 +110,7 @@ export class Picture {
     width: number,
     height: number,
     colours: Palette,
-    look: Look,
+    look: HeatmapSettings,
     extras: Extras,
   ): void {
     const { trail, heat, market } = this;
@@ -132,14 +132,14 @@ export class Picture {
     const mapHeight = Math.max(1, height - TIME_AXIS - (look.delta ? 2 : 1) * pane);
     const view = new Viewport({ from, to }, this.range, market.tick, Math.max(1, profile - column), mapHeight);
     this.view = view;
-    this.inks = this.inks?.colours === colours ? this.inks : new Inks(colours);
+    this.sprites = this.sprites?.colours === colours ? this.sprites : new Sprites(colours);
     heat.fill(trail, view, 2 ** (look.brightness / 2));
     context.textBaseline = 'middle';
     const { scale } = market;
     const scene = {
       context,
       colours,
-      inks: this.inks,
+      sprites: this.sprites,
       view,
       trail,
       heat,
@@ -158,9 +158,9 @@ export class Picture {
     this.drawFrame(scene);
   }
 
-  private drawMap(scene: layers.Scene, look: Look, { lines, fills }: Extras): void {
-    const { context, view, inks } = scene;
-    this.backdrop.paint(this.heat, inks.shades, view);
+  private drawMap(scene: layers.Scene, look: HeatmapSettings, { lines, fills }: Extras): void {
+    const { context, view, sprites } = scene;
+    this.backdrop.paint(this.heat, sprites.shades, view);
     context.save();
     context.rect(0, 0, scene.axis, view.height);
     context.clip();

@@ -93,9 +93,9 @@ export class EquityCurve {
     // Floating point numbers only place pixels.
     const values = points.map((point) => Number(point[measure]));
     const bases = points.map((point, index) => values[index]! - Number(point.profit));
-    const [least, most] = [Math.min(...values, ...bases), Math.max(...values, ...bases)];
-    const padding = (most - least) * 0.08 || 1;
-    const [low, high] = [least - padding, most + padding];
+    const [min, max] = [Math.min(...values, ...bases), Math.max(...values, ...bases)];
+    const padding = (max - min) * 0.08 || 1;
+    const [low, high] = [min - padding, max + padding];
     const bottom = height - TIME_AXIS;
     const yOf = (value: number): number => MARGIN + ((high - value) / (high - low)) * (bottom - MARGIN);
 

@@ -130,7 +130,7 @@ class JournalPanel {
   }
 
   private async update(): Promise<void> {
-    const newest = account.fills.reduce((most, fill) => Math.max(most, fill.sequence), -1);
+    const newest = account.fills.reduce((max, fill) => Math.max(max, fill.sequence), -1);
     const isCurrent = this.covered >= newest && performance.now() - this.loadedAt < VALUE_EVERY;
     if (account.state !== 'live' || (isCurrent && this.error === undefined)) {
       return;

@@ -218,9 +218,9 @@ class Ladder {
 
     const isCumulative = this.tools.isCumulative.value;
     const [bid, ask] = [axis.sizes(bids, 'buy', isCumulative), axis.sizes(asks, 'sell', isCumulative)];
-    const most = Math.max(...rows.flatMap((row) => [bid.get(row) ?? 0, ask.get(row) ?? 0]));
+    const maxSize = Math.max(...rows.flatMap((row) => [bid.get(row) ?? 0, ask.get(row) ?? 0]));
     const level = (units: number | undefined, bar: string): Cell =>
-      units === undefined ? [''] : [size(units), bar, units / most];
+      units === undefined ? [''] : [size(units), bar, units / maxSize];
 
     const volumes = axis.sizes(this.profile?.volumes ?? [], 'buy', false);
     const busiest = Math.max(1, ...volumes.values());

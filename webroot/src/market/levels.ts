@@ -17,7 +17,7 @@ export function middleOf([bid]: readonly Level[], [ask]: readonly Level[]): numb
 }
 
 /** Returns the largest of 1, 2, 5, 10, 20 and so on that is not above a number, and at least 1. */
-export function roundStep(most: number): number {
-  const power = 10 ** Math.floor(Math.log10(Math.max(1, most)));
-  return ([5, 2].find((factor) => factor * power <= most) ?? 1) * power;
+export function roundStep(max: number): number {
+  const power = 10 ** Math.floor(Math.log10(Math.max(1, max)));
+  return ([5, 2].find((factor) => factor * power <= max) ?? 1) * power;
 }

@@ -66,6 +66,6 @@ function described({ meter, meaning }: MeterTotal): unknown {
 }
 
 function busiest({ processes }: MeterTotal): string {
-  const most = Math.max(1, ...Object.values(processes));
-  return Object.keys(processes).find((name) => processes[name] === most) ?? '';
+  const max = Math.max(1, ...Object.values(processes));
+  return Object.keys(processes).find((name) => processes[name] === max) ?? '';
 }

@@ -36,10 +36,10 @@ export function mount(panel: Panel): void {
       const [top] = shown;
       shown = tape.page(count);
       grid.pushDown(shown.indexOf(top));
-      const most = Math.max(1, ...shown.map(({ size }) => size));
+      const maxSize = Math.max(1, ...shown.map(({ size }) => size));
       const prices = shown.map(({ price }) => price);
       const text = market && priceText({ ...market, scale: tape.scale }, prices);
-      return text ? shown.map((print) => cellsOf(print, text, tape.scale, most)) : [];
+      return text ? shown.map((print) => cellsOf(print, text, tape.scale, maxSize)) : [];
     },
     activate: ({ row }) => shown[row] && panel.pick({ price: decimalText(shown[row].price, tape.scale.price) }),
     scroll: (rows) => tape.scroll(rows),
@@ -86,13 +86,13 @@ function cellsOf(
   { time, price, size, aggressor }: Print,
   text: PriceText,
   scale: Scale,
-  most: number,
+  maxSize: number,
 ): readonly Cell[] {
   const { word, tone, bar } = SIDES[aggressor ?? 'unknown'];
   return [
     [formatClock(time), 'quiet'],
     [text(price), tone],
-    [sizeText(size, scale.size), bar, size / most],
+    [sizeText(size, scale.size), bar, size / maxSize],
     [word, tone],
   ];
 }

@@ -65,7 +65,7 @@ const NAMES = Object.keys(FIELDS) as Field[];
 export const EXITS = ['takeProfitPrice', 'stopLossPrice'] as const;
 const NOT_FOR_EXITS = ['bracket', 'postOnly', 'sellShort', 'displayQuantity', 'minimumQuantity'];
 /** The highest values that the exchange takes, in the units of the fields. */
-const MOST: Faults = { trailingBps: '50', participationBps: '50', durationSeconds: '1440', intervalSeconds: '3600' };
+const MAX_VALUES: Faults = { trailingBps: '50', participationBps: '50', durationSeconds: '1440', intervalSeconds: '3600' };
 
 export interface Draft {
   readonly side: Side;
@@ -290,7 +290,7 @@ export function check(draft: Draft, instrument: Instrument, now: number): Faults
     const fault =
       FIELDS[field] === 'time'
         ? timeFault(input, now)
-        : (faultOf(input, stepOf(field, draft, instrument, readNumber(input))) ?? excess(input, MOST[field]));
+        : (faultOf(input, stepOf(field, draft, instrument, readNumber(input))) ?? excess(input, MAX_VALUES[field]));
     if (fault !== undefined) {
       faults[field] = fault;
     }
@@ -391,9 +391,9 @@ function sent(field: Field, draft: Draft): string | number {
   return factor === undefined ? text(number) : Number(text(times(number, decimal(factor))));
 }
 
-function excess(input: string, most: string | undefined): string | undefined {
-  const isAbove = most !== undefined && compare(readNumber(input) as Decimal, decimal(most)) > 0;
-  return isAbove ? `Must be at most ${formatDecimal(most)}` : undefined;
+function excess(input: string, max: string | undefined): string | undefined {
+  const isAbove = max !== undefined && compare(readNumber(input) as Decimal, decimal(max)) > 0;
+  return isAbove ? `Must be at most ${formatDecimal(max)}` : undefined;
 }
 
 export function numberOf(field: Field, draft: Draft): Decimal | undefined {

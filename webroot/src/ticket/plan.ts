@@ -143,16 +143,16 @@ function ticksFrom(price: Decimal, count: bigint, way: 1 | -1, instrument: Trade
 
 /** The most lots that lose no more than the risk, if one is bought for `cost` and sold for `proceeds`. */
 function lotsAtRisk(risk: Decimal, cost: Decimal, proceeds: Decimal, instrument: TradedInstrument): bigint {
-  const [loss, rate, least] = [minus(cost, proceeds), feeRate(instrument), decimal(instrument.minimumFee ?? '0')];
+  const [loss, rate, minFee] = [minus(cost, proceeds), feeRate(instrument), decimal(instrument.minimumFee ?? '0')];
   // Three cases: the minimum fee applies to neither trade, to the sale only, or to both.
   const cases = [
     [ZERO, plus(cost, proceeds)],
-    [least, cost],
-    [plus(least, least), ZERO],
+    [minFee, cost],
+    [plus(minFee, minFee), ZERO],
   ] as const;
   return cases
     .map(([fixed, charged]) => quotient(minus(risk, fixed), plus(loss, times(rate, charged))).units)
-    .reduce((most, lots) => (lots < most ? lots : most));
+    .reduce((min, lots) => (lots < min ? lots : min));
 }
 
 function shown(value: Decimal | undefined): string {

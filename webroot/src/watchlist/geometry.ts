@@ -15,7 +15,7 @@ export const MARGIN = 6;
 const AHEAD = 18;
 
 /** Up, none or down. */
-export type ScrollWay = -1 | 0 | 1;
+export type ScrollDirection = -1 | 0 | 1;
 
 /** Returns the rows that are at least partly visible. */
 export function visibleSpan(scrollTop: number, height: number, rowHeight: number, total: number): Span {
@@ -34,8 +34,8 @@ export function widen(span: Span, before: number, after: number, total: number):
 }
 
 /** Returns the rows to render, or with a share below 1 those that must be rendered before long. */
-export function renderedFor(visible: Span, total: number, direction: ScrollWay, share = 1): Span {
-  const rows = (way: ScrollWay): number => Math.ceil(share * (direction === way ? AHEAD : MARGIN));
+export function renderedFor(visible: Span, total: number, direction: ScrollDirection, share = 1): Span {
+  const rows = (way: ScrollDirection): number => Math.ceil(share * (direction === way ? AHEAD : MARGIN));
   return widen(visible, rows(-1), rows(1), total);
 }
 
@@ -43,7 +43,7 @@ export function renderedFor(visible: Span, total: number, direction: ScrollWay, 
  * Returns the rows to request: the visible ones with a small margin. While the user scrolls (`direction` -1 or 1), it
  * adds two screens ahead. The result has at most 200 rows.
  */
-export function windowFor(visible: Span, total: number, direction: ScrollWay): Span {
+export function windowFor(visible: Span, total: number, direction: ScrollDirection): Span {
   const ahead = direction === 0 ? MARGIN : Math.max(2 * AHEAD, visible.count * 2);
   const wide = widen(visible, direction < 0 ? ahead : MARGIN, direction > 0 ? ahead : MARGIN, total);
   if (wide.count <= MAX_ROWS) {
@@ -94,6 +94,6 @@ function targetOf(key: string, cursor: number, total: number, page: number): num
   }
 }
 
-function clamp(value: number, least: number, most: number): number {
-  return value < least ? least : value > most ? most : value;
+function clamp(value: number, min: number, max: number): number {
+  return value < min ? min : value > max ? max : value;
 }

@@ -78,16 +78,16 @@ export class MarketRow implements RowView {
   }
 
   private showValues(market: MarketWindow, place: number): void {
-    const { columns, priceDecimals: most } = market;
+    const { columns, priceDecimals: maxDecimals } = market;
     const at = (column: ArrayLike<number>): number => column[place] as number;
     const last = lastPrice(market, place);
-    const stamp = `${at(columns.version)} ${last} ${most}`;
+    const stamp = `${at(columns.version)} ${last} ${maxDecimals}`;
     if (stamp === this.stamp) {
       return;
     }
     this.stamp = stamp;
     const decimals = at(columns.priceDecimals);
-    const price = most > BRIEF_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, most);
+    const price = maxDecimals > BRIEF_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, maxDecimals);
     const change = changeText(last, at(columns.previousClose));
     const volume = at(columns.volume);
     const signal = columns.signal[place];

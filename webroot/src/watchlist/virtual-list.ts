@@ -1,5 +1,5 @@
 import { inTurn, onNextFrame, reserveTurn } from '../kit/schedule.ts';
-import { covers, renderedFor, scrollToShow, visibleSpan, type ScrollWay, type Span } from './geometry.ts';
+import { covers, renderedFor, scrollToShow, visibleSpan, type ScrollDirection, type Span } from './geometry.ts';
 
 /** Scrolling renders nothing while this share of the rows around the screen is ready. */
 const SPARE = 2 / 3;
@@ -24,7 +24,7 @@ export class VirtualList {
   rowHeight = 28;
   height = 0;
   scrollTop = 0;
-  direction: ScrollWay = 0;
+  direction: ScrollDirection = 0;
 
   private total = 0;
   private rows: RowView[] = [];

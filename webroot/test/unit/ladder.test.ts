@@ -161,7 +161,7 @@ describe('the depth curve', () => {
   const curve = curveOf(levels(99, 98, 1), levels(101, 102), 1) as DepthCurve;
 
   it('leaves out an order that is far from all others', () => {
-    assert.deepEqual([curve.low, curve.high, curve.most], [97, 103, 20]);
+    assert.deepEqual([curve.low, curve.high, curve.maxSize], [97, 103, 20]);
   });
 
   it('steps from level to level across the spread, up to the last one', () => {

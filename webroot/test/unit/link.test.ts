@@ -264,9 +264,9 @@ describe('the link', () => {
 describe('the pause before an attempt', () => {
   it('is from 0.5 to 10 s for any attempt', () => {
     for (const attempt of [0, 1, 5, 50, 5_000]) {
-      for (const dice of [0, 0.25, 0.999_999]) {
-        const pause = pauseBefore(attempt, () => dice);
-        assert.ok(pause >= BACKOFF.minimum && pause <= BACKOFF.maximum, `${attempt}, ${dice}: ${pause}`);
+      for (const draw of [0, 0.25, 0.999_999]) {
+        const pause = pauseBefore(attempt, () => draw);
+        assert.ok(pause >= BACKOFF.minimum && pause <= BACKOFF.maximum, `${attempt}, ${draw}: ${pause}`);
       }
     }
   });

@@ -76,7 +76,7 @@ describe('the order book', () => {
 
   it('is equal to the whole book after any changes', () => {
     let seed = 7;
-    const random = (most: number): number => (seed = (seed * 48_271) % 2_147_483_647) % most;
+    const random = (max: number): number => (seed = (seed * 48_271) % 2_147_483_647) % max;
     const side = (isBid: boolean): Level[] =>
       Array.from({ length: 60 }, (_, place): Level => [place + 1, 1 + random(3), 1])
         .filter(() => random(3) === 0)

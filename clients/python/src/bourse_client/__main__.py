@@ -18,7 +18,7 @@ from typing import Any
 from .client import Bourse, Problem
 from .live import trade
 from .simulation import Run, SimulationError
-from .strategy import Desk, load
+from .strategy import StrategyRuntime, load
 
 
 def main() -> None:
@@ -37,7 +37,7 @@ def main() -> None:
     parser.add_argument("--quiet", action="store_true", help="do not print rejected orders")
     arguments = parser.parse_args()
     if arguments.quiet:
-        Desk.warnings = 0
+        StrategyRuntime.warnings = 0
     parameters = {name: value for name, _, value in (each.partition("=") for each in arguments.param)}
     if arguments.child:
         threading.Thread(target=_end_with_parent, args=[bool(arguments.socket)], daemon=True).start()

@@ -487,8 +487,8 @@ class _Backoff:
     def reset(self) -> None:
         self._next = 0.1
 
-    def sleep(self, least: float = 0.0) -> None:
-        time.sleep(max(least, self._next * (0.5 + secrets.randbelow(500) / 1000)))
+    def sleep(self, min_seconds: float = 0.0) -> None:
+        time.sleep(max(min_seconds, self._next * (0.5 + secrets.randbelow(500) / 1000)))
         self._next = min(5.0, 2 * self._next)
 
 

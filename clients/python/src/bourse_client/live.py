@@ -13,7 +13,7 @@ from decimal import Decimal
 from typing import Any
 
 from .client import Bourse, Json, Problem, _Backoff, _problem, _Stream
-from .strategy import BAR_SECONDS, Desk, Event, Strategy, _decimal, _some, subscription
+from .strategy import BAR_SECONDS, Event, Strategy, StrategyRuntime, _decimal, _some, subscription
 
 _WAITING_EVENTS = 10_000
 # Seconds to wait for all bars that close at the same time, so that the strategy gets them together.
@@ -43,28 +43,28 @@ class _LiveMarket:
         self._books_lock = threading.Lock()
         self._money: tuple[float, tuple[float, float]] | None = None
         self._ended = False
-        self._desk = Desk(strategy, self, _now(), self._instruments.values(), secrets.token_hex(6) + "-")
+        self._runtime = StrategyRuntime(strategy, self, _now(), self._instruments.values(), secrets.token_hex(6) + "-")
 
     def run(self) -> None:
-        desk, patterns = self._desk, self._wanted["symbols"] or ["*"]
+        runtime, patterns = self._runtime, self._wanted["symbols"] or ["*"]
         account = self._bourse.call("GET", "/v1/account")
         streams = {"order": self._order_events(account["sequence"]), "trade": self._trades(patterns),
                    "book": self._book_changes(patterns), "bar": self._bars(patterns),
                    "signal": self._signals(patterns), "news": self._news(patterns)}
         opened = [_terms(_name(order, order["id"]), order["creationTime"], "accepted", order)
                   for order in self._bourse._all("/v1/orders", "orders")]
-        desk.note([*self._positions(account["balances"]), *opened])
+        runtime.note([*self._positions(account["balances"]), *opened])
         for kind in ["order", *self._wanted["events"]]:
             threading.Thread(target=self._pump, args=[streams[kind]], daemon=True).start()
         try:
-            desk.start(self._wanted["symbols"])
+            runtime.start(self._wanted["symbols"])
             try:
-                while not desk.stopped:
+                while not runtime.stopped:
                     events = self._next()
-                    desk.deliver(max(desk.time, _now()), events)
+                    runtime.deliver(max(runtime.time, _now()), events)
             except KeyboardInterrupt:
                 pass
-            desk.strategy.on_stop()
+            runtime.strategy.on_stop()
         finally:
             self._ended = True
 
@@ -85,7 +85,7 @@ class _LiveMarket:
 
     def _next(self) -> list[Event]:
         events, self._refusals = self._refusals, []
-        end = time.monotonic() + (0 if events else min(1.0, (self._desk.wake - _now()) / 1e6))
+        end = time.monotonic() + (0 if events else min(1.0, (self._runtime.wake - _now()) / 1e6))
         closing = False
         while len(events) < _WAITING_EVENTS:
             try:
@@ -109,13 +109,13 @@ class _LiveMarket:
 
     def send(self, command: list[Any]) -> None:
         kind, subject = command[0], command[1]
-        self._cancelled.intersection_update(self._desk.orders)
+        self._cancelled.intersection_update(self._runtime.orders)
         try:
             if kind == "place":
                 self._place(self._short_if_needed(subject))
             elif kind == "cancel-all":
                 self._bourse.cancel_all(subject)
-                self._cancelled.update(name for name, order in self._desk.orders.items()
+                self._cancelled.update(name for name, order in self._runtime.orders.items()
                                        if subject in (None, order.symbol))
             elif kind == "cancel":
                 self._bourse.cancel(_reference(subject))
@@ -127,7 +127,7 @@ class _LiveMarket:
             if kind == "cancel-all" or problem.status in (0, 401, 504):
                 raise
             if kind == "place" or problem.code != _ENDED:
-                order = self._desk.orders[subject["clientOrderId"] if kind == "place" else subject]
+                order = self._runtime.orders[subject["clientOrderId"] if kind == "place" else subject]
                 event = "rejected" if kind == "place" else "change-rejected"
                 self._refusals.append(["order", order.id, order.symbol, _now(), event, str(problem)])
 
@@ -145,9 +145,9 @@ class _LiveMarket:
     def _short_if_needed(self, order: Json) -> Json:
         """Drops `sellShort` if the position covers the sale: accounts that may not sell short cannot use the flag."""
         self._cancelled.discard(order["clientOrderId"])
-        offered = sum(_decimal("quantity", each.quantity) for each in self._desk.orders.values()
+        offered = sum(_decimal("quantity", each.quantity) for each in self._runtime.orders.values()
                       if each.symbol == order["symbol"] and each.side == "sell" and each.id not in self._cancelled)
-        position = self._desk.positions.get(order["symbol"], 0)
+        position = self._runtime.positions.get(order["symbol"], 0)
         has_bracket = "takeProfitPrice" in order or "stopLossPrice" in order
         covered = position > 0 and offered <= position and not has_bracket
         return {name: value for name, value in order.items() if name != "sellShort" or not covered}

@@ -24,7 +24,7 @@ from pathlib import Path
 from typing import TYPE_CHECKING, Any
 
 from .client import Json, _given, _plain
-from .strategy import NEVER, Desk, Strategy, subscription
+from .strategy import NEVER, Strategy, StrategyRuntime, subscription
 
 if TYPE_CHECKING:
     import pandas
@@ -65,7 +65,7 @@ class Saved:
     steps: int
     checksum: int
     pending: tuple[list[Any], ...]
-    desk: Desk
+    runtime: StrategyRuntime
 
 
 @dataclass(frozen=True)
@@ -85,14 +85,14 @@ class Run:
     """Takes a strategy through the runs that the other end of a socket offers."""
 
     _answers_kept: int | None = 0  # Only a simulation can be saved.
-    _present: Desk | None = None
+    _present: StrategyRuntime | None = None
 
     def __init__(self, connection: socket.socket) -> None:
         self._send, self._lines = connection.sendall, connection.makefile("rb")
         self._running = False
 
     @property
-    def _desk(self) -> Desk:
+    def _runtime(self) -> StrategyRuntime:
         if self._present is None:
             raise SimulationError("there is no run, call start or restore")
         return self._present
@@ -100,7 +100,7 @@ class Run:
     @property
     def strategy(self) -> Strategy:
         """The strategy of the present run. Between two steps, you can place orders with it."""
-        return self._desk.strategy
+        return self._runtime.strategy
 
     def start(self, strategy: Strategy, seed: int | None = None) -> None:
         """Starts a run, and abandons the one before. Without a seed, it is that of the options, or a random one."""
@@ -108,8 +108,8 @@ class Run:
         market = self._begin(_line(_given(seed=seed, **wanted)))
         self.seed: int = market["seed"]
         self._start = _line({"seed": self.seed, **wanted})
-        self._present = Desk(strategy, self, market["time"], market["instruments"])
-        self._desk.start(market["symbols"])
+        self._present = StrategyRuntime(strategy, self, market["time"], market["instruments"])
+        self._runtime.start(market["symbols"])
 
     def _leave(self, last_line: bytes) -> None:
         money = self.money()
@@ -133,10 +133,10 @@ class Run:
 
     def step(self, until: int = NEVER) -> bool:
         """Goes on to the next events, but not beyond a time. Returns False if the market or the strategy has ended."""
-        desk = self._present or self._desk
-        if self._ended or desk.stopped:
+        runtime = self._present or self._runtime
+        if self._ended or runtime.stopped:
             return False
-        wake = desk.wake if desk.wake < until else until
+        wake = runtime.wake if runtime.wake < until else until
         if wake != self._wake:
             self._wake = wake
             self._pending.append(["wake", wake])
@@ -155,14 +155,14 @@ class Run:
         if time >= wake:
             self._wake = NEVER
         self._ended = events[-1][0] == "end" if events else False
-        desk.deliver(time, events)
-        return not (self._ended or desk.stopped)
+        runtime.deliver(time, events)
+        return not (self._ended or runtime.stopped)
 
     def run(self, seconds: float | None = None) -> bool:
         """Goes on for so many seconds of the market, or to its end. Returns False if it has ended."""
-        desk = self._desk
-        until = NEVER if seconds is None else desk.time + round(seconds * 1_000_000)
-        while desk.time < until:
+        runtime = self._runtime
+        until = NEVER if seconds is None else runtime.time + round(seconds * 1_000_000)
+        while runtime.time < until:
             if not self.step(until):
                 return False
         return True
@@ -177,9 +177,9 @@ class Run:
 
     def save(self) -> Saved:
         """The present moment, from which `restore` can go on any number of times."""
-        desk = copy.deepcopy(self._desk)
+        runtime = copy.deepcopy(self._runtime)
         return Saved(self._start, tuple(self._answers), self._steps, self._checksum,
-                     tuple(copy.deepcopy(self._pending)), desk)
+                     tuple(copy.deepcopy(self._pending)), runtime)
 
     def restore(self, saved: Saved) -> None:
         """Returns to a saved moment, with a new copy of its strategy as `strategy`.
@@ -197,8 +197,8 @@ class Run:
         if self._checksum != saved.checksum:
             raise SimulationError("this is not the market that was saved: its files, options or version differ")
         self._start, self._answers, self._steps = saved.start, collections.deque(saved.answers), saved.steps
-        self._pending, self._present = list(copy.deepcopy(saved.pending)), copy.deepcopy(saved.desk)
-        self._desk.market, self._wake, self._ended = self, -1, line.endswith(b'["end"]]\n')
+        self._pending, self._present = list(copy.deepcopy(saved.pending)), copy.deepcopy(saved.runtime)
+        self._runtime.market, self._wake, self._ended = self, -1, line.endswith(b'["end"]]\n')
 
     def send(self, command: list[Any]) -> None:
         """Notes a command, which goes to the market with the next step."""

@@ -150,7 +150,7 @@ class Strategy:
     depth: int = 5
     """The levels of each side for `on_book`, up to 50. A running Bourse shows more than 5 only to its users."""
 
-    _desk: Desk
+    _runtime: StrategyRuntime
 
     def __init__(self, **parameters: Any) -> None:
         _set_parameters(self, parameters)
@@ -188,36 +188,36 @@ class Strategy:
     @property
     def time(self) -> int:
         """The market's time in microseconds. Never use the computer's, which a backtest does not follow."""
-        return self._desk.time
+        return self._runtime.time
 
     @property
     def now(self) -> datetime:
         """The market's time in UTC."""
-        return _EPOCH + timedelta(microseconds=self._desk.time)
+        return _EPOCH + timedelta(microseconds=self._runtime.time)
 
     @property
     def prices(self) -> Mapping[str, float]:
         """By symbol, the price of the last bar or trade that the strategy was given."""
-        return self._desk.prices
+        return self._runtime.prices
 
     @property
     def orders(self) -> Mapping[str, Order]:
         """Your orders that are in flight or open, by id."""
-        return self._desk.orders
+        return self._runtime.orders
 
     @property
     def cash(self) -> float:
         """The money of the account, including what open orders hold."""
-        return self._desk.market.money()[0]
+        return self._runtime.market.money()[0]
 
     @property
     def equity(self) -> float:
         """The cash plus the value of all positions."""
-        return self._desk.market.money()[1]
+        return self._runtime.market.money()[1]
 
     def position(self, symbol: str) -> float:
         """The quantity that the account has, negative if it is short."""
-        return float(self._desk.positions.get(symbol, 0))
+        return float(self._runtime.positions.get(symbol, 0))
 
     def buy(self, symbol: str, quantity: Amount | None = None, price: Amount | None = None, **fields: Any) -> str:
         """Buys at the market, or at `price` or better, and returns the id of the order.
@@ -226,51 +226,51 @@ class Strategy:
         the lot, the limit to the tick on the safe side, and other prices to the nearest tick. Other values must fit.
         The order takes time to reach the market, and `on_fill` and `on_order` say what became of it.
         """
-        return self._desk.place(symbol, "buy", _given(quantity=quantity, price=price, **fields))
+        return self._runtime.place(symbol, "buy", _given(quantity=quantity, price=price, **fields))
 
     def sell(self, symbol: str, quantity: Amount | None = None, price: Amount | None = None, **fields: Any) -> str:
         """Sells as `buy` buys. What the account does not have is sold short, unless `sellShort` is False."""
-        return self._desk.place(symbol, "sell", _given(quantity=quantity, price=price, **fields))
+        return self._runtime.place(symbol, "sell", _given(quantity=quantity, price=price, **fields))
 
     def target(self, symbol: str, position: Amount) -> str | None:
         """Trades the difference to a position at the market, counting market orders that are on their way.
 
         Returns the id of the order, or None if none is needed.
         """
-        return self._desk.target(symbol, position)
+        return self._runtime.target(symbol, position)
 
     def replace(self, order: str, quantity: Amount | None = None, price: Amount | None = None, **fields: Any) -> None:
         """Changes an open order. What you leave out stays. The quantity includes the filled part."""
-        self._desk.change("replace", order, _given(quantity=quantity, price=price, **fields))
+        self._runtime.change("replace", order, _given(quantity=quantity, price=price, **fields))
 
     def cancel(self, order: str) -> None:
         """Cancels an order, which can still trade until `on_order` confirms that. Does nothing if it has ended."""
-        self._desk.change("cancel", order, None)
+        self._runtime.change("cancel", order, None)
 
     def cancel_all(self, symbol: str | None = None) -> None:
         """Cancels all open orders of the account, or those in one instrument."""
         if symbol is not None:
-            self._desk.steps(symbol)
-        self._desk.market.send(["cancel-all", symbol])
+            self._runtime.steps(symbol)
+        self._runtime.market.send(["cancel-all", symbol])
 
     def after(self, seconds: float | None, name: str = "") -> None:
         """Calls `on_timer(name)` once. It replaces a timer of that name, and None ends it."""
-        self._desk.set_timer(name, seconds, repeats=False)
+        self._runtime.set_timer(name, seconds, repeats=False)
 
     def every(self, seconds: float, name: str = "") -> None:
         """Calls `on_timer(name)` again and again, also while the market is closed."""
-        self._desk.set_timer(name, seconds, repeats=True)
+        self._runtime.set_timer(name, seconds, repeats=True)
 
     def stop(self) -> None:
         """Ends the run after the present event."""
-        self._desk.stopped = True
+        self._runtime.stopped = True
 
 
 class _All(tuple[str, ...]):
     """Marks symbols that were filled in because the strategy named none, so that its next run follows all again."""
 
 
-class Desk:
+class StrategyRuntime:
     """What a strategy knows of its account and its timers. A market passes its events through it."""
 
     warnings = 10  # The number of rejections to print.
@@ -287,7 +287,7 @@ class Desk:
         self._steps = {each["symbol"]: (Decimal(each["tickSize"]), Decimal(each["lotSize"])) for each in instruments}
         self._timers: list[tuple[int, str, int]] = []
         self._prefix, self._placed = prefix, 0
-        strategy._desk = self
+        strategy._runtime = self
 
     def __getstate__(self) -> Json:
         return {name: value for name, value in vars(self).items() if name != "market"}

@@ -215,7 +215,7 @@ class Live(unittest.TestCase):
     def test_shares_of_a_cancelled_offer_are_offered_again_without_a_short_sale(self):
         bourse, strategy = mock.Mock(), Strategy()
         bourse.instruments.return_value = [{"symbol": "ACME", "tickSize": "0.01", "lotSize": "1"}]
-        _LiveMarket(strategy, bourse)._desk.note([["position", "ACME", "10"]])
+        _LiveMarket(strategy, bourse)._runtime.note([["position", "ACME", "10"]])
         strategy.sell("ACME", 10, 101)
         strategy.cancel_all()
         strategy.sell("ACME", 10, 102)

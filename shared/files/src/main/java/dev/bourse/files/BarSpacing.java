@@ -134,9 +134,9 @@ final class BarSpacing {
         if (steps == null) {
             return 0;
         }
-        long most = Collections.max(steps.values());
+        long maxCount = Collections.max(steps.values());
         Map.Entry<Long, Long> found = steps.entrySet().stream()
-                .filter(step -> 4 * step.getValue() >= most)
+                .filter(step -> 4 * step.getValue() >= maxCount)
                 .findFirst()
                 .orElseThrow();
         long length = found.getKey();

@@ -34,7 +34,7 @@ public final class SourceFile {
     private final Path path;
     private final String name;
     private final Compression compression;
-    private final Allowance allowance;
+    private final UnpackBudget budget;
     private final byte[] head;
     private final @Nullable ZipFile archive;
     private long unpackedBytes = -1;
@@ -49,14 +49,14 @@ public final class SourceFile {
     }
 
     /** How many bytes a file on the disk may still unpack to. The entries of an archive share them. */
-    private record Allowance(long bytes, int maxRatio, String refusal) {
-        static Allowance of(Path file, int maxRatio) throws IOException {
+    private record UnpackBudget(long bytes, int maxRatio, String refusal) {
+        static UnpackBudget of(Path file, int maxRatio) throws IOException {
             long bytes = BoundedInput.unpackedLimit(Files.size(file), maxRatio);
-            return new Allowance(bytes, maxRatio, Compression.refusal(bytes, maxRatio));
+            return new UnpackBudget(bytes, maxRatio, Compression.refusal(bytes, maxRatio));
         }
 
-        Allowance less(long used) {
-            return new Allowance(bytes - used, maxRatio, refusal);
+        UnpackBudget less(long used) {
+            return new UnpackBudget(bytes - used, maxRatio, refusal);
         }
 
         InputStream bound(InputStream content) {
@@ -64,9 +64,9 @@ public final class SourceFile {
         }
     }
 
-    private SourceFile(Path path, String name, Allowance allowance, @Nullable ZipFile archive) throws IOException {
+    private SourceFile(Path path, String name, UnpackBudget budget, @Nullable ZipFile archive) throws IOException {
         this.archive = archive;
-        this.allowance = allowance;
+        this.budget = budget;
         this.path = path;
         this.name = name;
         this.compression = Compression.of(path);
@@ -91,18 +91,18 @@ public final class SourceFile {
         } else if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
             throw new IOException(path + " is not a readable file or folder");
         } else {
-            SourceFile file = new SourceFile(path, path.toString(), Allowance.of(path, maxRatio), null);
+            SourceFile file = new SourceFile(path, path.toString(), UnpackBudget.of(path, maxRatio), null);
             if (file.beginsWith("PK\3\4")) {
-                forEachEntry(path, file.allowance, listener, visitor);
+                forEachEntry(path, file.budget, listener, visitor);
             } else {
                 file.accept(visitor);
             }
         }
     }
 
-    private static void forEachEntry(Path archive, Allowance whole, ReadListener listener, Visitor visitor)
+    private static void forEachEntry(Path archive, UnpackBudget whole, ReadListener listener, Visitor visitor)
             throws IOException {
-        Allowance left = whole;
+        UnpackBudget left = whole;
         Path unpacked = Files.createTempFile("bourse-entry", "");
         try (ZipFile zip = new ZipFile(archive.toFile())) {
             for (ZipEntry entry :
@@ -190,8 +190,8 @@ public final class SourceFile {
     /** Opens the content of a {@link #hasNeighbour neighbour}, which is bounded as if it were given by itself. */
     public InputStream openNeighbour(String other) throws IOException {
         return archive == null
-                ? Compression.open(path.resolveSibling(other), allowance.maxRatio)
-                : allowance.bound(
+                ? Compression.open(path.resolveSibling(other), budget.maxRatio)
+                : budget.bound(
                         Compression.unpackAny(archive.getInputStream(archive.getEntry(entryBeside(archive, other)))));
     }
 
@@ -201,13 +201,13 @@ public final class SourceFile {
 
     /** How many bytes the content may have, once all compression is undone. */
     long maxUnpackedBytes() {
-        return allowance.bytes;
+        return budget.bytes;
     }
 
     /** Applies the size limit to a part of the file that is compressed separately. */
     void requireAllowed(long unpacked) throws IOException {
-        if (unpacked > allowance.bytes) {
-            throw new IOException(allowance.refusal);
+        if (unpacked > budget.bytes) {
+            throw new IOException(budget.refusal);
         }
     }
 
@@ -272,6 +272,6 @@ public final class SourceFile {
     /** Opens the content, without its compression. */
     public InputStream open() throws IOException {
         InputStream content = compression.unpack(Files.newInputStream(path));
-        return compression == Compression.NONE ? content : allowance.bound(content);
+        return compression == Compression.NONE ? content : budget.bound(content);
     }
 }

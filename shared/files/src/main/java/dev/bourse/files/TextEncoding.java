@@ -33,11 +33,11 @@ final class TextEncoding {
 
     private static Charset codePage(byte[] head) {
         Charset best = StandardCharsets.ISO_8859_1;
-        long most = -1;
+        long maxKnown = -1;
         for (String name : CODE_PAGES) {
             long known = Charset.isSupported(name) ? knownNames(new String(head, Charset.forName(name))) : -1;
-            if (known > most) {
-                most = known;
+            if (known > maxKnown) {
+                maxKnown = known;
                 best = Charset.forName(name);
             }
         }

@@ -351,7 +351,7 @@ final class SiteLoss {
 
     /** Returns the outputs of the node that has the most outputs. */
     private List<String> outputs(MarketSite site) throws IOException {
-        List<String> most = List.of();
+        List<String> longest = List.of();
         MessageText text = new MessageText();
         for (Path node : nodes()) {
             Path whole = folder.resolve("whole");
@@ -363,9 +363,9 @@ final class SiteLoss {
             List<String> outputs = new ArrayList<>();
             BoundedReplay.run(
                     whole, BoundedReplay.Range.ALL, (buffer, offset, length) -> outputs.add(text.text(buffer, offset)));
-            most = outputs.size() > most.size() ? outputs : most;
+            longest = outputs.size() > longest.size() ? outputs : longest;
         }
-        return most;
+        return longest;
     }
 
     private List<Path> nodes() {

@@ -45,7 +45,7 @@ class SandboxBrowserIT {
     void thePageOffersEveryKindOfFault() throws IOException {
         assertThat(Files.readString(Command.ROOT.resolve("webroot/src/sandbox/faults.ts")))
                 .contains(Stream.of(FaultKind.values())
-                        .map(kind -> "'" + kind.word() + "'")
+                        .map(kind -> "'" + kind.wireName() + "'")
                         .toList());
     }
 

@@ -2,7 +2,7 @@ package dev.bourse.dialect;
 
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.gateway.GatewayOptions;
-import dev.bourse.marketdata.candle.CandlePast;
+import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
@@ -84,7 +84,7 @@ public final class DialectGroup implements Group {
 
     private Future<Integer> open(Node node, String name, Dialect.Api api) {
         DialectServer server =
-                DialectServer.start(name, api, gateway.parts(), node.clock(), CandlePast.NONE, node.telemetry());
+                DialectServer.start(name, api, gateway.services(), node.clock(), CandleBackfill.NONE, node.telemetry());
         servers.add(server);
         return server.port()
                 .onSuccess(port -> LOG.info(

@@ -1,8 +1,8 @@
 package dev.bourse.dialect;
 
 import dev.bourse.dialect.market.PublicMarketHost;
-import dev.bourse.gateway.GatewayParts;
-import dev.bourse.marketdata.candle.CandlePast;
+import dev.bourse.gateway.GatewayServices;
+import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -25,7 +25,7 @@ public final class DialectServer {
      * @param past what a simulated market has invented for the time before its first trade
      */
     public static DialectServer start(
-            String name, Dialect.Api api, GatewayParts gateway, Clock clock, CandlePast past, Telemetry telemetry) {
+            String name, Dialect.Api api, GatewayServices gateway, Clock clock, CandleBackfill past, Telemetry telemetry) {
         TradingVenue venue =
                 new TradingVenue(gateway, new PublicMarketHost(name, gateway, past, clock), clock, telemetry);
         return new DialectServer(venue, gateway.call(() -> venue.listen(name, api)));

@@ -5,7 +5,7 @@ import dev.bourse.dialect.market.PublicMarket;
 import dev.bourse.dialect.market.PublicMarketHost;
 import dev.bourse.dialect.market.StreamDefinition;
 import dev.bourse.exchange.account.FeeSchedule;
-import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
@@ -34,8 +34,8 @@ import java.util.function.Function;
 public final class TradingVenue {
     private static final long SECOND_MILLIS = 1_000;
 
-    final GatewayParts gateway;
-    final GatewayParts.Api api;
+    final GatewayServices gateway;
+    final GatewayServices.Api api;
     private final PublicMarketHost market;
     private final Clock clock;
     private final Telemetry telemetry;
@@ -43,7 +43,7 @@ public final class TradingVenue {
     private Future<Void> synchronising = Future.succeededFuture();
     private boolean synchronisingWaits;
 
-    TradingVenue(GatewayParts gateway, PublicMarketHost market, Clock clock, Telemetry telemetry) {
+    TradingVenue(GatewayServices gateway, PublicMarketHost market, Clock clock, Telemetry telemetry) {
         this.gateway = gateway;
         this.market = market;
         this.clock = clock;

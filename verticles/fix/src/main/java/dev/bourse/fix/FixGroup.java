@@ -4,7 +4,7 @@ import dev.bourse.fix.session.FixAcceptor;
 import dev.bourse.fix.session.FixOptions;
 import dev.bourse.fix.session.FixService;
 import dev.bourse.gateway.GatewayGroup;
-import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
@@ -26,7 +26,7 @@ import org.slf4j.LoggerFactory;
 public final class FixGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(FixGroup.class);
 
-    private final Supplier<GatewayParts> gateway;
+    private final Supplier<GatewayServices> gateway;
     private final Optional<GatewayGroup> own;
     private volatile Health.Status liveness = Health.Status.up("running");
     private volatile Supplier<Future<?>> stop = Future::succeededFuture;
@@ -35,19 +35,19 @@ public final class FixGroup implements Group {
     /** Starts a gateway of its own, which has no other port. */
     public FixGroup() {
         GatewayGroup started = new GatewayGroup();
-        gateway = started::parts;
+        gateway = started::services;
         own = Optional.of(started);
     }
 
     /** Uses a gateway of this process, which is deployed before this group and stopped after it. */
     public FixGroup(GatewayGroup gateway) {
-        this.gateway = gateway::parts;
+        this.gateway = gateway::services;
         own = Optional.empty();
     }
 
     /** Uses a gateway that runs already, and is stopped after this group. */
-    public FixGroup(GatewayParts parts) {
-        gateway = () -> parts;
+    public FixGroup(GatewayServices gatewayServices) {
+        gateway = () -> gatewayServices;
         own = Optional.empty();
     }
 
@@ -82,11 +82,11 @@ public final class FixGroup implements Group {
                 ? own.get().deployWithoutPorts(clock, telemetry, settings, folder(settings))
                 : Future.succeededFuture();
         return ready.compose(deployed -> onGateway(() -> {
-                    GatewayParts parts = gateway.get();
-                    FixService market = new MarketService(parts, telemetry);
-                    FixAcceptor acceptor = new FixAcceptor(parts, options, List.of(market), clock, telemetry);
+                    GatewayServices gatewayServices = gateway.get();
+                    FixService market = new MarketService(gatewayServices, telemetry);
+                    FixAcceptor acceptor = new FixAcceptor(gatewayServices, options, List.of(market), clock, telemetry);
                     Runnable unregister = FixSurvey.register(
-                            process.orElse(parts.context().owner()),
+                            process.orElse(gatewayServices.context().owner()),
                             query -> onGateway(() -> Future.succeededFuture(acceptor.answer(query))));
                     stop = () -> {
                         unregister.run();

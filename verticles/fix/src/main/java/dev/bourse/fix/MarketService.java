@@ -6,7 +6,7 @@ import dev.bourse.fix.market.MarketSubscriber;
 import dev.bourse.fix.market.MarketSubscriptions;
 import dev.bourse.fix.session.Counterparty;
 import dev.bourse.fix.session.FixService;
-import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.market.bar.Period;
 import dev.bourse.marketdata.market.MarketLimits;
@@ -55,7 +55,7 @@ final class MarketService implements FixService {
     private @Nullable ModelHost<MarketModel> host;
     private boolean running;
 
-    MarketService(GatewayParts gateway, Telemetry telemetry) {
+    MarketService(GatewayServices gateway, Telemetry telemetry) {
         context = gateway.context();
         exchange = gateway.exchange();
         hosts = () -> new ModelHost<>(

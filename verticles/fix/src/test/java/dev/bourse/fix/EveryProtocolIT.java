@@ -144,17 +144,17 @@ class EveryProtocolIT {
 
         for (OrderField field : OrderField.OF_CLIENTS) {
             assertThat(sent)
-                    .as("EXAMPLES needs an order with " + field.word())
-                    .anyMatch(each -> each.startsWith(field.word() + "="));
+                    .as("EXAMPLES needs an order with " + field.wireName())
+                    .anyMatch(each -> each.startsWith(field.wireName() + "="));
             field.choices().stream()
                     .skip(1)
-                    .forEach(choice -> assertThat(sent).contains(field.word() + "=" + Fields.word(choice)));
+                    .forEach(choice -> assertThat(sent).contains(field.wireName() + "=" + Fields.wireName(choice)));
         }
     }
 
     @Test
     void noContractOffersAFieldThatTheOrderLacks() {
-        List<String> fields = Stream.concat(OrderField.OF_CLIENTS.stream().map(OrderField::word), ADDRESS.stream())
+        List<String> fields = Stream.concat(OrderField.OF_CLIENTS.stream().map(OrderField::wireName), ADDRESS.stream())
                 .toList();
         JsonObject schemas = VENUE.call("", "GET", "/openapi.json", new JsonObject())
                 .getJsonObject("components")
@@ -243,7 +243,7 @@ class EveryProtocolIT {
     /** The fields of an order, without flags that are false, and without the quantity that an amount has given. */
     private static Map<String, String> fieldsOf(JsonObject order) {
         return OrderField.OF_CLIENTS.stream()
-                .map(OrderField::word)
+                .map(OrderField::wireName)
                 .filter(name -> !order.getValue(name, false).equals(false))
                 .filter(name -> !(name.equals("quantity") && order.containsKey("amount")))
                 .collect(Collectors.toMap(
@@ -362,7 +362,7 @@ class EveryProtocolIT {
 
     private static OrderField field(String name) {
         return OrderField.OF_CLIENTS.stream()
-                .filter(field -> field.word().equals(name))
+                .filter(field -> field.wireName().equals(name))
                 .findAny()
                 .orElseThrow();
     }

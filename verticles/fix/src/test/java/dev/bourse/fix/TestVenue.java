@@ -12,7 +12,7 @@ import dev.bourse.exchange.sequencer.NodeOptions.NodeTimeouts;
 import dev.bourse.exchange.sequencer.NodeOptions.SessionOptions;
 import dev.bourse.exchange.sequencer.SequencerNode;
 import dev.bourse.gateway.GatewayGroup;
-import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.config.Settings;
@@ -153,7 +153,7 @@ public final class TestVenue implements AutoCloseable {
     void switchVersion() {
         byte[] offer = new byte[CommandWriter.LONGEST];
         int length = new CommandWriter(new UnsafeBuffer(offer)).offerVersion(Long.MAX_VALUE, 0, 1, DataVersion.NEWEST);
-        gateway.parts().commands().submit(Arrays.copyOf(offer, length)).await();
+        gateway.services().commands().submit(Arrays.copyOf(offer, length)).await();
     }
 
     void killDatabase() {
@@ -172,8 +172,8 @@ public final class TestVenue implements AutoCloseable {
 
     /** Sets the calls per second of each key. */
     void limitKeysTo(int rate) {
-        GatewayParts parts = gateway.parts();
-        parts.context().runOnContext(called -> parts.admission().rates().change(new RateLimiter.Limits(1_000, rate)));
+        GatewayServices services = gateway.services();
+        services.context().runOnContext(called -> services.admission().rates().change(new RateLimiter.Limits(1_000, rate)));
     }
 
     /** A further instrument of ACME with an empty book. */

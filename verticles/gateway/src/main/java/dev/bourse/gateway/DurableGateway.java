@@ -82,9 +82,9 @@ final class DurableGateway {
     }
 
     /** Starts without the API, for a process that offers another protocol. */
-    Future<GatewayParts> startWithoutApi() {
+    Future<GatewayServices> startWithoutApi() {
         gateway.follow();
-        return load(List.of(usersStore), () -> {}).map(loaded -> gateway.parts(Optional.empty()));
+        return load(List.of(usersStore), () -> {}).map(loaded -> gateway.services(Optional.empty()));
     }
 
     /**
@@ -101,7 +101,7 @@ final class DurableGateway {
             ProcessSurvey survey = new ProcessSurvey(
                     vertx, redisAddress, node.map(own -> own.vertx().eventBus()));
             GatewayServer server = new GatewayServer(
-                    gateway, contract, new GatewayServer.Neighbours(checks(node), books(node), survey, redis));
+                    gateway, contract, new GatewayServer.RemoteServices(checks(node), books(node), survey, redis));
             return load(checked, server::closeUnauthenticated)
                     .compose(loaded -> applyMarketFile(server))
                     .compose(updated -> gateway.users()

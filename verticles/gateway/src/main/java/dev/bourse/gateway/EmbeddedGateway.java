@@ -119,20 +119,20 @@ public final class EmbeddedGateway {
             Gateway gateway = new Gateway(verticle.context(), options, stores, access, wall, telemetry);
             verticle.onStop(gateway::stop);
             gateway.follow();
-            GatewayServer server = new GatewayServer(gateway, contract, neighbours(verticle.context(), options, core));
+            GatewayServer server = new GatewayServer(gateway, contract, remoteServices(verticle.context(), options, core));
             return start(gateway, server).map(ports -> new EmbeddedGateway(verticle, gateway, server, ports, stores));
         });
-        return deployed.compose(embedded -> embedded.parts()
-                .call(embedded.parts().exchange()::caughtUp)
+        return deployed.compose(embedded -> embedded.services()
+                .call(embedded.services().exchange()::caughtUp)
                 .onFailure(behind -> embedded.undeploy())
                 .map(embedded));
     }
 
     /** There is no Redis, and there are no other processes. */
-    private static GatewayServer.Neighbours neighbours(Context context, GatewayOptions options, Core core) {
+    private static GatewayServer.RemoteServices remoteServices(Context context, GatewayOptions options, Core core) {
         Vertx vertx = context.owner();
         RoutingOptions routing = options.routing();
-        return new GatewayServer.Neighbours(
+        return new GatewayServer.RemoteServices(
                 AnalysisChecks.ofWeb(vertx, context, core.web()),
                 routing.web()
                         .map(web -> AnalysisBooks.ofWeb(vertx, web, routing.timeout()))
@@ -152,8 +152,8 @@ public final class EmbeddedGateway {
     }
 
     /** The parts for further protocols. */
-    public GatewayParts parts() {
-        return server.parts();
+    public GatewayServices services() {
+        return server.services();
     }
 
     /** The port for REST and WebSocket. */
@@ -173,22 +173,22 @@ public final class EmbeddedGateway {
 
     /** The sessions that ended after the one with the given number. */
     public Future<SessionSource.SignedStatement> ended(long after) {
-        return parts().call(() -> Future.succeededFuture(gateway.users().ended(after)));
+        return services().call(() -> Future.succeededFuture(gateway.users().ended(after)));
     }
 
     /** Completes when queries show this output. */
     public Future<Void> reached(long output) {
-        return parts().call(() -> parts().exchange().reached(output));
+        return services().call(() -> services().exchange().reached(output));
     }
 
     /** The stores as they are now, from which a later gateway can start. */
     public Future<MemoryStores> copyStores() {
-        return parts().call(() -> Future.succeededFuture(stores.copy()));
+        return services().call(() -> Future.succeededFuture(stores.copy()));
     }
 
     /** Begins a session without a password, and returns its tokens. The caller must have authenticated the user. */
     public Future<JsonObject> signIn(String user) {
-        return parts().call(() -> Future.succeededFuture(gateway.users().beginSession(user)));
+        return services().call(() -> Future.succeededFuture(gateway.users().beginSession(user)));
     }
 
     /** As {@link #signIn(String)}, with the answer that a login would give to the request. A page gets its cookie. */
@@ -198,6 +198,6 @@ public final class EmbeddedGateway {
 
     /** Closes all ports and connections, and ends all timers. */
     public Future<Void> undeploy() {
-        return parts().context().owner().undeploy(verticle.deploymentID());
+        return services().context().owner().undeploy(verticle.deploymentID());
     }
 }

@@ -98,8 +98,8 @@ final class Gateway {
         return storeChecks;
     }
 
-    GatewayParts parts(Optional<GatewayParts.Api> api) {
-        return new GatewayParts(
+    GatewayServices services(Optional<GatewayServices.Api> api) {
+        return new GatewayServices(
                 context.context(),
                 exchange,
                 access.commands(),

@@ -69,7 +69,7 @@ public final class GatewayGroup implements Group {
     private volatile Optional<String> signIn = Optional.empty();
 
     /** @param api empty for a gateway without ports */
-    private record Deployed(DurableGateway durable, GatewayParts parts, Optional<DurableGateway.Api> api) {}
+    private record Deployed(DurableGateway durable, GatewayServices services, Optional<DurableGateway.Api> api) {}
 
     /** Connects to the exchange nodes in the settings. */
     public GatewayGroup() {
@@ -126,7 +126,7 @@ public final class GatewayGroup implements Group {
         return deployWithApi(clock, telemetry, settings, Optional.empty());
     }
 
-    /** Starts only the {@link #parts}, with another folder than that of the settings. */
+    /** Starts only the {@link #services}, with another folder than that of the settings. */
     public Future<?> deployWithoutPorts(Clock clock, Telemetry telemetry, Settings settings, Path folder) {
         return options(settings)
                 .compose(options -> launch(
@@ -135,18 +135,18 @@ public final class GatewayGroup implements Group {
                         clock,
                         telemetry,
                         durable -> durable.startWithoutApi()
-                                .map(parts -> new Deployed(durable, parts, Optional.empty()))));
+                                .map(services -> new Deployed(durable, services, Optional.empty()))));
     }
 
     /** The parts for further protocols, once the gateway is deployed. */
-    public GatewayParts parts() {
-        return deployed().parts();
+    public GatewayServices services() {
+        return deployed().services();
     }
 
     private Future<?> deployWithApi(Clock clock, Telemetry telemetry, Settings settings, Optional<Node> node) {
         Optional<RedisAddress> redis = RedisAddress.from(settings);
         Function<DurableGateway, Future<Deployed>> start = durable -> durable.start(redis, node)
-                .map(api -> new Deployed(durable, api.server().parts(), Optional.of(api)));
+                .map(api -> new Deployed(durable, api.server().services(), Optional.of(api)));
         return options(settings)
                 .compose(options -> launch(options, settings, clock, telemetry, start))
                 .onSuccess(started ->
@@ -190,7 +190,7 @@ public final class GatewayGroup implements Group {
     }
 
     private void changeRates(RateLimiter.Limits limits) {
-        parts().context().runOnContext(called -> parts().admission().rates().change(limits));
+        services().context().runOnContext(called -> services().admission().rates().change(limits));
     }
 
     private ExchangeAccess access(GatewayOptions options, ExchangeAddress address, Clock clock, Telemetry telemetry) {
@@ -217,7 +217,7 @@ public final class GatewayGroup implements Group {
      * {@link StartFailure} if they do not fit. Call it once the gateway is deployed.
      */
     public Future<Void> declared() {
-        return parts().exchange().declared();
+        return services().exchange().declared();
     }
 
     /** The port on which the gateway listens, once it is deployed. */
@@ -245,13 +245,13 @@ public final class GatewayGroup implements Group {
     public Future<SessionSource.SignedStatement> ended(long after) {
         return deployed == null
                 ? Future.failedFuture("the gateway is not deployed")
-                : parts().call(() -> Future.succeededFuture(gateway().users().ended(after)));
+                : services().call(() -> Future.succeededFuture(gateway().users().ended(after)));
     }
 
     /** Lists assets and instruments for a program in this process, as a market file does at the start. */
     public Future<MarketUpdate.Result> apply(MarketDefinition definition) {
         GatewayServer server = deployed().api().orElseThrow().server();
-        return parts().call(() -> deployed().durable().apply(server, definition));
+        return services().call(() -> deployed().durable().apply(server, definition));
     }
 
     /**
@@ -280,7 +280,7 @@ public final class GatewayGroup implements Group {
         // Reports the progress of the stores to the exchange while their connections are still open.
         Future<Void> prepared = deployed == null || stopping.getAndSet(true)
                 ? Future.succeededFuture()
-                : parts().call(gateway().storeChecks()::stop);
+                : services().call(gateway().storeChecks()::stop);
         Future<Void> closed = vertx == null ? Future.succeededFuture() : prepared.transform(told -> vertx.close());
         // The link uses the media driver of the node in this process, so it has to end first.
         return closed.transform(ended -> closeLink.get()).onComplete(ended -> {

@@ -46,7 +46,7 @@ public record GatewayOptions(
         ExchangeKind exchange,
         ModelOptions model,
         RoutingOptions routing,
-        ServiceOptions.Both services,
+        ServiceOptions.BankAndIdentity services,
         WebhookTargets webhooks) {
     private static final List<String> LOOPBACK = List.of("127.0.0.1", "localhost", "::1", "[::1]");
 
@@ -93,7 +93,7 @@ public record GatewayOptions(
                 exchange,
                 model(settings, storage.folder()),
                 RoutingOptions.from(settings),
-                ServiceOptions.Both.from(settings),
+                ServiceOptions.BankAndIdentity.from(settings),
                 WebhookTargets.from(settings));
     }
 

@@ -36,7 +36,7 @@ final class GatewayServer {
     private final Calls calls;
     private final Authentication authentication;
     private final Listeners listeners;
-    private final GatewayParts parts;
+    private final GatewayServices services;
 
     /**
      * How features reach the other processes of Bourse.
@@ -46,9 +46,9 @@ final class GatewayServer {
      * @param survey asks all processes for their state
      * @param redis has the shared configuration and the failure drills
      */
-    record Neighbours(AnalysisChecks checks, AnalysisBooks books, ProcessSurvey survey, Optional<RedisLink> redis) {}
+    record RemoteServices(AnalysisChecks checks, AnalysisBooks books, ProcessSurvey survey, Optional<RedisLink> redis) {}
 
-    GatewayServer(Gateway gateway, Contract contract, Neighbours neighbours) {
+    GatewayServer(Gateway gateway, Contract contract, RemoteServices remoteServices) {
         GatewayOptions options = gateway.options();
         GatewayStores stores = gateway.stores();
         FeatureContext context = gateway.context();
@@ -64,16 +64,16 @@ final class GatewayServer {
                 new ProposalsFeature(context, stores.proposals(), trades),
                 new FirmsFeature(context, users),
                 new MarketFeature(context, trades),
-                new RoutingFeature(context, options.routing(), stores.parents(), stores.secret(), neighbours.books()),
-                new AlertsFeature(context, options.webhooks(), stores.alerts(), stores.secret(), neighbours.checks()),
-                new ConsoleFeature(context, neighbours.redis(), neighbours.survey(), stores.proposals()));
+                new RoutingFeature(context, options.routing(), stores.parents(), stores.secret(), remoteServices.books()),
+                new AlertsFeature(context, options.webhooks(), stores.alerts(), stores.secret(), remoteServices.checks()),
+                new ConsoleFeature(context, remoteServices.redis(), remoteServices.survey(), stores.proposals()));
         calls = newCalls(gateway, contract);
         for (Feature feature : features) {
             feature.addTo(calls);
         }
         authentication = new Authentication(users.sessions(), users.signatures(), options.services()::principal);
         listeners = new Listeners(context, options, gateway.admission(), calls, trading.events(), authentication);
-        parts = gateway.parts(Optional.of(new GatewayParts.Api(calls, trading.events(), listeners::listener)));
+        services = gateway.services(Optional.of(new GatewayServices.Api(calls, trading.events(), listeners::listener)));
     }
 
     /** The calls that belong to no feature. */
@@ -109,8 +109,8 @@ final class GatewayServer {
         return authentication;
     }
 
-    GatewayParts parts() {
-        return parts;
+    GatewayServices services() {
+        return services;
     }
 
     /** Closes the connections whose session or key has ended. */

@@ -55,7 +55,7 @@ class RolesIT {
         calls().forEach(made -> contract.put(made.operation(), made.roles()));
         Map<String, List<String>> table = new TreeMap<>();
         for (Call call : Call.values()) {
-            table.put(call.operation(), call.roles().stream().map(Role::word).toList());
+            table.put(call.operation(), call.roles().stream().map(Role::wireName).toList());
         }
         assertThat(contract).isEqualTo(table).doesNotContainValue(List.of());
     }
@@ -68,18 +68,18 @@ class RolesIT {
         for (Role role : Role.values()) {
             if (role.isService()) {
                 // A service has no user, and no WebSocket.
-                seen.put(role.word(), outcome(gateway.call(made, TestGateway.keyOf(role))));
-                expected.put(role.word(), made.roles().contains(role.word()) ? "may" : "403 not-allowed");
+                seen.put(role.wireName(), outcome(gateway.call(made, TestGateway.keyOf(role))));
+                expected.put(role.wireName(), made.roles().contains(role.wireName()) ? "may" : "403 not-allowed");
                 continue;
             }
             Answer byRest = used(made, role, gateway.call(made, user(made, role, "r")));
             Answer bySocket = used(made, role, bySocket(made, user(made, role, "s")));
-            seen.put(role.word() + " by REST", outcome(byRest));
-            seen.put(role.word() + " by WebSocket", outcome(bySocket));
+            seen.put(role.wireName() + " by REST", outcome(byRest));
+            seen.put(role.wireName() + " by WebSocket", outcome(bySocket));
             String denied = role == Role.PUBLIC ? "401 not-authenticated" : "403 not-allowed";
-            String right = made.roles().contains(role.word()) ? "may" : denied;
-            expected.put(role.word() + " by REST", right);
-            expected.put(role.word() + " by WebSocket", right);
+            String right = made.roles().contains(role.wireName()) ? "may" : denied;
+            expected.put(role.wireName() + " by REST", right);
+            expected.put(role.wireName() + " by WebSocket", right);
         }
         assertThat(seen).isEqualTo(expected);
     }
@@ -120,10 +120,10 @@ class RolesIT {
     }
 
     private static String user(Made made, Role role, String way) {
-        String name = (made.operation() + "-" + role.word().charAt(0) + way).toLowerCase(Locale.ROOT);
+        String name = (made.operation() + "-" + role.wireName().charAt(0) + way).toLowerCase(Locale.ROOT);
         return role == Role.PUBLIC
                 ? ""
-                : UNUSED.computeIfAbsent(role, next -> gateway.user(operator, name, role.word()));
+                : UNUSED.computeIfAbsent(role, next -> gateway.user(operator, name, role.wireName()));
     }
 
     /** Some calls end the session that makes them, or change what its user may do. */

@@ -241,7 +241,7 @@ class ServicesIT {
                 "https://example.org/",
                 "identity.key",
                 BANK + ",short"));
-        ServiceOptions.Both.from(settings);
+        ServiceOptions.BankAndIdentity.from(settings);
         assertThat(settings.faults())
                 .extracting(fault -> fault.substring(0, fault.indexOf(':')))
                 .containsExactly("payments.url", "identity.secret", "identity.key", "identity.key");

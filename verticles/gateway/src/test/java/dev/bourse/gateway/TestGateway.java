@@ -62,7 +62,7 @@ final class TestGateway implements AutoCloseable {
 
     /** The key of a service, which works in place of an access token. */
     static String keyOf(Role service) {
-        return service.word().repeat(8);
+        return service.wireName().repeat(8);
     }
 
     /** For tests that make more calls than the rate limits allow. */

@@ -33,7 +33,7 @@ class UserAlertsIT {
     /** What the analysis says about a symbol and a price or an engine. */
     private static final Map<String, JsonObject> RESULTS = new ConcurrentHashMap<>();
 
-    private static final Map<String, Integer> QUESTIONS = new ConcurrentHashMap<>();
+    private static final Map<String, Integer> QUERIES = new ConcurrentHashMap<>();
     private static final List<Received> RECEIVED = new CopyOnWriteArrayList<>();
     private static final Vertx VERTX = Vertx.vertx();
 
@@ -93,7 +93,7 @@ class UserAlertsIT {
             String symbol = condition.getString("symbol");
             String key = symbol + " " + condition.getString("price", condition.getString("engine"));
             results.add(JsonObject.of("symbol", symbol).mergeIn(RESULTS.getOrDefault(key, WAITING)));
-            QUESTIONS.merge(key, 1, Integer::sum);
+            QUERIES.merge(key, 1, Integer::sum);
         }
         request.response().end(JsonObject.of("results", results).encode());
     }
@@ -248,8 +248,8 @@ class UserAlertsIT {
 
             database.kill();
             RESULTS.put("AWAY 105.00", MET);
-            QUESTIONS.remove("AWAY 105.00");
-            await().pollInterval(Polling.SLOW).until(() -> QUESTIONS.getOrDefault("AWAY 105.00", 0) > 2);
+            QUERIES.remove("AWAY 105.00");
+            await().pollInterval(Polling.SLOW).until(() -> QUERIES.getOrDefault("AWAY 105.00", 0) > 2);
             expect(503, gateway.call("DELETE", "/v1/alerts/a", user, null));
             database.start();
 

@@ -206,7 +206,7 @@ final class LogRecorder {
                     "history: partition {}: the analysis has dropped {} batches of {} that were not recorded",
                     partition,
                     slice.missing(position.sequence()),
-                    stage.word());
+                    stage.wireName());
         }
         missing.clear(partition);
         for (LogEntry entry : slice.entries()) {

@@ -112,7 +112,7 @@ public final class MarketRecorder extends ModelHost<RecordedMarket> {
 
     private void resume(TableRecorder table, Timelines exchange) {
         OutputPosition stored = OutputPosition.parse(table.position());
-        String both = "history.folder has the " + table.table().word() + " of "
+        String both = "history.folder has the " + table.table().wireName() + " of "
                 + stored.timelines().describe() + ", and the nodes have " + exchange.describe();
         switch (exchange.locate(stored.timelines(), stored.number())) {
             case Timelines.OnHistory _ -> written.put(table, stored.number());
@@ -127,7 +127,7 @@ public final class MarketRecorder extends ModelHost<RecordedMarket> {
                 write(new RowBuilder(), table, new OutputPosition(fork, exchange.upTo(fork)));
                 LOG.warn(
                         "history: a restore has abandoned the {} after output {}",
-                        table.table().word(),
+                        table.table().wireName(),
                         fork);
             }
             case Timelines.Later _ ->

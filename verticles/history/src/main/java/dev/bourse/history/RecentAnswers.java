@@ -34,20 +34,20 @@ final class RecentAnswers<Q, A> {
     }
 
     /** The cached answer to a query. The query runs if there is no recent answer, or if the last one failed. */
-    Future<A> get(Q question, Supplier<Future<A>> ask) {
-        Answer<A> known = answers.get(question);
+    Future<A> get(Q query, Supplier<Future<A>> ask) {
+        Answer<A> known = answers.get(query);
         long now = clock.monotonicMillis();
         if (known == null || known.value().failed() || Math.abs(now - known.millis()) > VALID_MILLIS) {
             if (open == MAX_OPEN) {
                 return Future.failedFuture("the history answers " + MAX_OPEN + " such requests already");
             }
             open++;
-            answers.remove(question);
+            answers.remove(query);
             Answer<A> asked = new Answer<>(now, ask.get(), 0);
-            answers.put(question, asked);
+            answers.put(query, asked);
             return asked.value()
                     .onSuccess(value ->
-                            answers.replace(question, asked, new Answer<>(now, asked.value(), rows.applyAsInt(value))))
+                            answers.replace(query, asked, new Answer<>(now, asked.value(), rows.applyAsInt(value))))
                     .onComplete(answered -> {
                         open--;
                         forgetOldest();

@@ -72,7 +72,7 @@ final class RecordedDays implements BatchRows.Filter {
         Map<String, long[]> found = new HashMap<>();
         LocalDate first = LocalDate.ofEpochDay(block * BLOCK);
         String sql = "SELECT symbol, day - DATE '" + first + "', epoch_ms(max(time)) FROM "
-                + (table == HistoryTable.TICKS ? TickSql.RAW : table.word())
+                + (table == HistoryTable.TICKS ? TickSql.RAW : table.wireName())
                 + " WHERE day BETWEEN DATE '" + first + "' AND DATE '" + first.plusDays(BLOCK - 1L)
                 + "' GROUP BY symbol, day";
         database.query(sql, LIMITS, new RowWriter() {

@@ -126,7 +126,7 @@ final class Recorders {
                         "Batches of the analysis that are not recorded yet",
                         recorder::lag,
                         "table",
-                        table.word());
+                        table.wireName());
         logs.add(recorder);
     }
 

@@ -45,7 +45,7 @@ public final class TableRecorder implements Closeable {
         this.table = table;
         this.journal = Journal.open(history, table);
         this.flushNanos = flush.toNanos();
-        this.rows = telemetry.counter("history.rows", "Rows written to the history", "table", table.word());
+        this.rows = telemetry.counter("history.rows", "Rows written to the history", "table", table.wireName());
         this.failures = failures(telemetry);
     }
 
@@ -74,7 +74,7 @@ public final class TableRecorder implements Closeable {
             retryAt = nanoTime.getAsLong() + RETRY_NANOS;
             failures.increment();
             throw new IOException(
-                    "cannot write to the history of " + table.word() + ": " + failure.getMessage(), failure);
+                    "cannot write to the history of " + table.wireName() + ": " + failure.getMessage(), failure);
         }
     }
 
@@ -102,7 +102,7 @@ public final class TableRecorder implements Closeable {
             journal.roll();
         } catch (IOException failure) {
             failures.increment();
-            LOG.warn("history: cannot begin a new file of {}, retrying at the next flush", table.word(), failure);
+            LOG.warn("history: cannot begin a new file of {}, retrying at the next flush", table.wireName(), failure);
         }
     }
 

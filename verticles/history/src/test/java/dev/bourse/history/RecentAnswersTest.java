@@ -13,9 +13,9 @@ class RecentAnswersTest {
         RecentAnswers<String, Integer> answers = new RecentAnswers<>(() -> 0, rows -> rows);
         List<String> asked = new ArrayList<>();
 
-        for (String question : List.of("a", "b", "a", "c", "b", "c", "a")) {
-            answers.get(question, () -> {
-                asked.add(question);
+        for (String query : List.of("a", "b", "a", "c", "b", "c", "a")) {
+            answers.get(query, () -> {
+                asked.add(query);
                 return Future.succeededFuture(RecentAnswers.MAX_ROWS / 2);
             });
         }

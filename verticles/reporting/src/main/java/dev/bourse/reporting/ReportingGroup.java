@@ -130,7 +130,7 @@ public final class ReportingGroup extends ServiceGroup {
         ReportingReader reader = ReportingReader.of(outputs, writer, node.clock(), options.acceptedGap());
         Reports reports = new Reports(database.pool(), options.calendar());
         Reconciliation reconciliation = new Reconciliation(vertx, outputs, reports);
-        RegularReconciliation regular = new RegularReconciliation(
+        PeriodicReconciliation regular = new PeriodicReconciliation(
                 reconciliation::compareInBackground, writer::isOpen, RECONCILE_INTERVAL, System::nanoTime);
         needed = writer::output;
         onStop(writer::stop);

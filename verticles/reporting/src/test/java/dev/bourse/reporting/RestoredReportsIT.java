@@ -237,7 +237,7 @@ class RestoredReportsIT {
             running.awaitAll();
         }
         AtomicLong now = new AtomicLong();
-        RegularReconciliation regular = new RegularReconciliation(
+        PeriodicReconciliation regular = new PeriodicReconciliation(
                 reconciliation()::compareInBackground, () -> true, Duration.ofMinutes(15), now::get);
         texts("DELETE FROM reporting.executions WHERE output = "
                 + exchange.trades().getFirst());

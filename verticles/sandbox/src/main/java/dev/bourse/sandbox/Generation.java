@@ -22,7 +22,7 @@ import dev.bourse.sandbox.front.Backends;
 import dev.bourse.sandbox.front.FaultMarket;
 import dev.bourse.sandbox.market.HouseFaults;
 import dev.bourse.sandbox.market.MarketBlueprint;
-import dev.bourse.sandbox.market.MarketCourse;
+import dev.bourse.sandbox.market.MarketInputLog;
 import dev.bourse.sandbox.market.MarketPace;
 import dev.bourse.sandbox.market.SandboxMarket;
 import dev.bourse.sandbox.page.SandboxPage;
@@ -83,18 +83,18 @@ final class Generation implements Backends {
     }
 
     /** The saved state from which a generation starts. */
-    record Saved(MarketCourse course, MarketPace pace, MemoryStores stores) {}
+    record Saved(MarketInputLog inputLog, MarketPace pace, MemoryStores stores) {}
 
     private Generation(Shared shared, SandboxMarket market) {
         this.shared = shared;
         this.market = market;
     }
 
-    /** Completes when all APIs show the market at the end of its course. Call it on the sandbox's context. */
+    /** Completes when all APIs show the market at the end of its input log. Call it on the sandbox's context. */
     static Future<Generation> start(Shared shared, Saved from) {
         return shared.vertx()
                 .executeBlocking(() ->
-                        new Generation(shared, new SandboxMarket(shared.blueprint(), from.course(), Clock.SYSTEM)))
+                        new Generation(shared, new SandboxMarket(shared.blueprint(), from.inputLog(), Clock.SYSTEM)))
                 .compose(generation -> generation.deploy(from).map(generation).onFailure(failure -> generation.stop()));
     }
 
@@ -135,7 +135,7 @@ final class Generation implements Backends {
         DialectServer server = DialectServer.start(
                 dialect.name(),
                 dialect.sandboxApi(),
-                gateway().parts(),
+                gateway().services(),
                 Clock.SYSTEM,
                 market.limits().past(),
                 telemetry);
@@ -162,7 +162,7 @@ final class Generation implements Backends {
     /** The present state, from which another generation can start. */
     Future<Saved> save() {
         return market.save()
-                .compose(course -> gateway().copyStores().map(stores -> new Saved(course, market.pace(), stores)));
+                .compose(inputLog -> gateway().copyStores().map(stores -> new Saved(inputLog, market.pace(), stores)));
     }
 
     @Override
@@ -191,7 +191,7 @@ final class Generation implements Backends {
     }
 
     private Future<Integer> startFix() {
-        FixGroup fix = new FixGroup(gateway().parts());
+        FixGroup fix = new FixGroup(gateway().services());
         Settings settings = Settings.of(
                 Map.of("fix.port", "0", "calendar", shared.blueprint().calendarSetting()));
         Future<Integer> port = fix.deploy(Clock.SYSTEM, telemetry, settings).map(_ -> fix.port());

@@ -1,6 +1,6 @@
 package dev.bourse.sandbox;
 
-import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
@@ -14,7 +14,7 @@ import dev.bourse.sandbox.control.ControlCalls;
 import dev.bourse.sandbox.control.SandboxControl;
 import dev.bourse.sandbox.front.Front;
 import dev.bourse.sandbox.market.MarketBlueprint;
-import dev.bourse.sandbox.market.MarketCourse;
+import dev.bourse.sandbox.market.MarketInputLog;
 import dev.bourse.sandbox.market.SandboxMarket;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import dev.bourse.simulator.crowd.DayShape;
@@ -76,7 +76,7 @@ public final class Sandbox implements SandboxControl {
         this.context = context;
         shared = Generation.Shared.of(
                 context.owner(),
-                new MarketBlueprint(options.scenario(), options.others(), this::credential),
+                new MarketBlueprint(options.scenario(), options.counterparties(), this::credential),
                 options.page());
         users = new MemoryStores(random).addOperator(OPERATOR);
         traders().forEach(each -> users.addTrader(each.name(), each.account(), each.key(), each.secret()));
@@ -167,8 +167,8 @@ public final class Sandbox implements SandboxControl {
     }
 
     /** The present gateway, whose model has the instruments, orders and balances. */
-    public GatewayParts gateway() {
-        return present().gateway().parts();
+    public GatewayServices gateway() {
+        return present().gateway().services();
     }
 
     @Override
@@ -245,7 +245,7 @@ public final class Sandbox implements SandboxControl {
                 .or(options.scenario()::start)
                 .map(DayShape::micros)
                 .orElseGet(() -> shared.blueprint().whenOpen(usual));
-        return new Generation.Saved(MarketCourse.fresh(seed, start), options.pace(), users);
+        return new Generation.Saved(MarketInputLog.fresh(seed, start), options.pace(), users);
     }
 
     private Future<Void> replace(Generation.Saved from) {

@@ -1,7 +1,7 @@
 package dev.bourse.sandbox;
 
 import dev.bourse.market.replay.MarketRecording;
-import dev.bourse.sandbox.market.MarketBlueprint.Others;
+import dev.bourse.sandbox.market.MarketBlueprint.Counterparties;
 import dev.bourse.sandbox.market.MarketPace;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import java.math.BigDecimal;
@@ -22,7 +22,7 @@ public record SandboxOptions(
         String host,
         int port,
         SandboxScenario scenario,
-        Others others,
+        Counterparties counterparties,
         OptionalLong seed,
         Optional<Instant> start,
         MarketPace pace,
@@ -33,7 +33,7 @@ public record SandboxOptions(
             "127.0.0.1",
             0,
             SandboxScenario.usual(),
-            new Others.OfCrowd(),
+            new Counterparties.OfCrowd(),
             OptionalLong.empty(),
             Optional.empty(),
             new MarketPace(false, BigDecimal.ONE),
@@ -50,53 +50,53 @@ public record SandboxOptions(
 
     /** Listens on another address than loopback. */
     public SandboxOptions withHost(String other) {
-        return new SandboxOptions(other, port, scenario, others, seed, start, pace, page);
+        return new SandboxOptions(other, port, scenario, counterparties, seed, start, pace, page);
     }
 
     /** Listens on fixed ports. */
     public SandboxOptions withPort(int other) {
-        return new SandboxOptions(host, other, scenario, others, seed, start, pace, page);
+        return new SandboxOptions(host, other, scenario, counterparties, seed, start, pace, page);
     }
 
     /** Begins with another scenario. */
     public SandboxOptions withScenario(SandboxScenario other) {
-        return new SandboxOptions(host, port, other, others, seed, start, pace, page);
+        return new SandboxOptions(host, port, other, counterparties, seed, start, pace, page);
     }
 
     /** Uses a market whose only orders are those of its clients. */
     public SandboxOptions withEmptyMarket() {
-        return new SandboxOptions(host, port, scenario, new Others.Absent(), seed, start, pace, page);
+        return new SandboxOptions(host, port, scenario, new Counterparties.Absent(), seed, start, pace, page);
     }
 
     /** Plays a recording, which the caller closes after the sandbox has stopped. */
     public SandboxOptions withRecording(MarketRecording recording) {
-        return new SandboxOptions(host, port, scenario, new Others.Recorded(recording), seed, start, pace, page);
+        return new SandboxOptions(host, port, scenario, new Counterparties.Recorded(recording), seed, start, pace, page);
     }
 
     /** Begins with a known seed. */
     public SandboxOptions withSeed(long other) {
-        return new SandboxOptions(host, port, scenario, others, OptionalLong.of(other), start, pace, page);
+        return new SandboxOptions(host, port, scenario, counterparties, OptionalLong.of(other), start, pace, page);
     }
 
     /** Begins at a fixed time, also after a reset. */
     public SandboxOptions withStart(Instant time) {
-        return new SandboxOptions(host, port, scenario, others, seed, Optional.of(time), pace, page);
+        return new SandboxOptions(host, port, scenario, counterparties, seed, Optional.of(time), pace, page);
     }
 
     /** Sets the market's seconds for each real second. */
     public SandboxOptions withSpeed(BigDecimal speed) {
         return new SandboxOptions(
-                host, port, scenario, others, seed, start, new MarketPace(pace.paused(), speed), page);
+                host, port, scenario, counterparties, seed, start, new MarketPace(pace.paused(), speed), page);
     }
 
     /** Starts with the clock paused. */
     public SandboxOptions withPaused(boolean paused) {
         return new SandboxOptions(
-                host, port, scenario, others, seed, start, new MarketPace(paused, pace.speed()), page);
+                host, port, scenario, counterparties, seed, start, new MarketPace(paused, pace.speed()), page);
     }
 
     /** Serves the page. */
     public SandboxOptions withPage(boolean served) {
-        return new SandboxOptions(host, port, scenario, others, seed, start, pace, served);
+        return new SandboxOptions(host, port, scenario, counterparties, seed, start, pace, served);
     }
 }

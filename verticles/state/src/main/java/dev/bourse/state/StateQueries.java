@@ -151,9 +151,9 @@ final class StateQueries {
         return new JsonObject().put("bars", BarJson.encode(bars));
     }
 
-    private static BarSize size(String word) {
+    private static BarSize size(String text) {
         try {
-            return BarSize.parse(word);
+            return BarSize.parse(text);
         } catch (IllegalArgumentException invalid) {
             throw new Rejection(400, "period: " + invalid.getMessage());
         }

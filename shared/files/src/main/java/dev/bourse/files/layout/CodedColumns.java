@@ -35,13 +35,13 @@ final class CodedColumns {
     private final Consumer<String> notes;
 
     /** These columns have few different values, so most rows need no new text. */
-    private final @Nullable Word[] recent = new Word[256];
+    private final @Nullable CachedText[] recent = new CachedText[256];
 
-    private static final class Word {
+    private static final class CachedText {
         private final byte[] written;
         private final String lowerCase;
 
-        Word(String text) {
+        CachedText(String text) {
             written = text.getBytes(StandardCharsets.UTF_8);
             lowerCase = text.toLowerCase(Locale.ROOT).intern();
         }
@@ -58,7 +58,7 @@ final class CodedColumns {
     }
 
     private int namedKind(Row row) {
-        return switch (word(row, ColumnRole.KIND)) {
+        return switch (lowerCase(row, ColumnRole.KIND)) {
             case "",
                     "trade",
                     "t",
@@ -113,7 +113,7 @@ final class CodedColumns {
 
     private int changes(Row row) {
         try {
-            return Integer.parseInt(word(row, ColumnRole.CHANGE_MASK));
+            return Integer.parseInt(lowerCase(row, ColumnRole.CHANGE_MASK));
         } catch (NumberFormatException invalid) {
             throw unknown(row, ColumnRole.CHANGE_MASK, "a whole number");
         }
@@ -125,7 +125,7 @@ final class CodedColumns {
     }
 
     private boolean isCorrection(Row row) {
-        return switch (word(row, ColumnRole.CORRECTION)) {
+        return switch (lowerCase(row, ColumnRole.CORRECTION)) {
             case "", "0", "00", "1", "01" -> false;
             case "7", "07", "8", "08", "10", "11", "12" -> true;
             default -> throw unknown(row, ColumnRole.CORRECTION, "0, 1, 7, 8, 10, 11 or 12");
@@ -137,7 +137,7 @@ final class CodedColumns {
     }
 
     private boolean isTrue(Row row, ColumnRole role) {
-        return switch (word(row, role)) {
+        return switch (lowerCase(row, role)) {
             case "", "0", "false", "f", "no", "n" -> false;
             case "1", "true", "t", "yes", "y" -> true;
             default -> throw unknown(row, role, "true or false");
@@ -151,7 +151,7 @@ final class CodedColumns {
     }
 
     int venue(Row row) {
-        return word(row, ColumnRole.VENUE).hashCode();
+        return lowerCase(row, ColumnRole.VENUE).hashCode();
     }
 
     static long atVenue(long id, int venue) {
@@ -188,7 +188,7 @@ final class CodedColumns {
     }
 
     private int side(Row row, ColumnRole role) {
-        return switch (word(row, role)) {
+        return switch (lowerCase(row, role)) {
             case "buy", "b", "bid", "buyer", "1", "true" -> TickFlags.BUY;
             case "sell", "s", "ask", "a", "seller", "-1", "2", "false" -> TickFlags.SELL;
             case "", "unknown", "n", "-" -> 0;
@@ -206,7 +206,7 @@ final class CodedColumns {
     private int conditions(Row row) {
         if (!isNull(row, layout.column(ColumnRole.CONDITION_MASK))) {
             try {
-                return SaleConditions.ofMask(Integer.parseUnsignedInt(word(row, ColumnRole.CONDITION_MASK), 16));
+                return SaleConditions.ofMask(Integer.parseUnsignedInt(lowerCase(row, ColumnRole.CONDITION_MASK), 16));
             } catch (NumberFormatException invalid) {
                 throw unknown(row, ColumnRole.CONDITION_MASK, "a hexadecimal number");
             }
@@ -240,7 +240,7 @@ final class CodedColumns {
         return codes == 0 || (letters > 0 && codes <= 4);
     }
 
-    private String word(Row row, ColumnRole role) {
+    private String lowerCase(Row row, ColumnRole role) {
         int column = layout.column(role);
         if (isNull(row, column)) {
             return "";
@@ -249,12 +249,12 @@ final class CodedColumns {
         int from = row.from(column);
         int to = row.to(column);
         int slot = (bytes[from] * 31 + bytes[to - 1] + to - from) & (recent.length - 1);
-        Word word = recent[slot];
-        if (word == null || !Arrays.equals(word.written, 0, word.written.length, bytes, from, to)) {
-            word = new Word(row.text(column));
-            recent[slot] = word;
+        CachedText cached = recent[slot];
+        if (cached == null || !Arrays.equals(cached.written, 0, cached.written.length, bytes, from, to)) {
+            cached = new CachedText(row.text(column));
+            recent[slot] = cached;
         }
-        return word.lowerCase;
+        return cached.lowerCase;
     }
 
     private InvalidRow unknown(Row row, ColumnRole role, String allowed) {

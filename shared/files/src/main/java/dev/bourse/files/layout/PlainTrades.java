@@ -36,15 +36,15 @@ public final class PlainTrades {
 
     private final Layout layout;
     private final TimeText times;
-    private final SameSecond seconds;
+    private final SameSecondParser seconds;
     private final Cell[] cells;
     private final Cell time;
     private final Cell price;
     private final Cell size;
     private final Cell id;
-    private final Words symbols;
-    private final @Nullable Words venues;
-    private final Words[] coded;
+    private final MeaningCache symbols;
+    private final @Nullable MeaningCache venues;
+    private final MeaningCache[] coded;
     private final Supplier<Row> timeAsRow;
     private final ObjLongConsumer<FileTick> sink;
     private final FileTick tick = new FileTick();
@@ -58,7 +58,7 @@ public final class PlainTrades {
             ObjLongConsumer<FileTick> sink) {
         this.layout = layout;
         this.times = times;
-        this.seconds = new SameSecond(times, layout.column(ColumnRole.TIME));
+        this.seconds = new SameSecondParser(times, layout.column(ColumnRole.TIME));
         this.sink = sink;
         this.cells = new Cell[layout.names().size()];
         Arrays.setAll(cells, column -> new Cell(Cell.Use.NONE));
@@ -67,14 +67,14 @@ public final class PlainTrades {
         this.size = use(ColumnRole.SIZE, Cell.Use.AMOUNT);
         this.id = use(ColumnRole.ID, Cell.Use.ID);
         this.timeAsRow = () -> rowWithOnly(time, ColumnRole.TIME);
-        this.symbols = new Words(ColumnRole.SYMBOL, symbol);
+        this.symbols = new MeaningCache(ColumnRole.SYMBOL, symbol);
         this.venues = layout.has(ColumnRole.VENUE)
-                ? new Words(ColumnRole.VENUE, row -> Integer.toUnsignedLong(codes.venue(row)))
+                ? new MeaningCache(ColumnRole.VENUE, row -> Integer.toUnsignedLong(codes.venue(row)))
                 : null;
         this.coded = CODED.stream()
                 .filter(layout::has)
-                .map(role -> new Words(role, row -> flags(codes, row)))
-                .toArray(Words[]::new);
+                .map(role -> new MeaningCache(role, row -> flags(codes, row)))
+                .toArray(MeaningCache[]::new);
     }
 
     /** Whether the shortcut supports a layout: it has trades, and each of its columns can be read on its own. */
@@ -130,7 +130,7 @@ public final class PlainTrades {
 
     private boolean readAllButSymbol() {
         tick.flags = 0;
-        for (Words column : coded) {
+        for (MeaningCache column : coded) {
             tick.flags |= (int) column.meaning();
             if (tick.flags < 0) {
                 return false;
@@ -185,13 +185,13 @@ public final class PlainTrades {
         return new Row(0, layout.names(), joined);
     }
 
-    /** A text and what it means. Words with the same hash form a chain. */
+    /** A text and what it means. Entries with the same hash form a chain. */
     @SuppressWarnings("ArrayRecordComponent") // never compared
-    private record Word(
-            long head, byte[] text, long meaning, @Nullable Word next) {}
+    private record CacheEntry(
+            long head, byte[] text, long meaning, @Nullable CacheEntry next) {}
 
     /** Remembers the meanings of a column's texts, in bounded memory. */
-    private final class Words {
+    private final class MeaningCache {
         private static final int SLOTS = 1 << 14;
         private static final int MAX_CHAIN = 4;
         private static final int MAX_BYTES = 64;
@@ -199,9 +199,9 @@ public final class PlainTrades {
         private final ColumnRole role;
         private final Cell cell;
         private final ToLongFunction<Row> reader;
-        private final @Nullable Word[] slots = new Word[SLOTS];
+        private final @Nullable CacheEntry[] slots = new CacheEntry[SLOTS];
 
-        Words(ColumnRole role, ToLongFunction<Row> reader) {
+        MeaningCache(ColumnRole role, ToLongFunction<Row> reader) {
             this.role = role;
             this.cell = use(role, Cell.Use.WORD);
             this.reader = reader;
@@ -213,17 +213,17 @@ public final class PlainTrades {
             long tail = length > Long.BYTES ? ByteSearch.head(cell.bytes, cell.to - Long.BYTES, cell.to) : 0;
             int slot = ByteSearch.hash(head + 31 * tail) & (SLOTS - 1);
             int chain = 0;
-            for (Word word = slots[slot]; word != null; word = word.next, chain++) {
-                if (word.head == head
-                        && word.text.length == length
+            for (CacheEntry entry = slots[slot]; entry != null; entry = entry.next, chain++) {
+                if (entry.head == head
+                        && entry.text.length == length
                         && (length <= Long.BYTES
-                                || Arrays.equals(word.text, 0, length, cell.bytes, cell.from, cell.to))) {
-                    return word.meaning;
+                                || Arrays.equals(entry.text, 0, length, cell.bytes, cell.from, cell.to))) {
+                    return entry.meaning;
                 }
             }
             long meaning = read();
             if (chain < MAX_CHAIN && length <= MAX_BYTES) {
-                slots[slot] = new Word(head, Arrays.copyOfRange(cell.bytes, cell.from, cell.to), meaning, slots[slot]);
+                slots[slot] = new CacheEntry(head, Arrays.copyOfRange(cell.bytes, cell.from, cell.to), meaning, slots[slot]);
             }
             return meaning;
         }

@@ -46,11 +46,11 @@ public record ReadHints(
         NS(0, "nanoseconds");
 
         final long nanos;
-        final String word;
+        final String label;
 
-        Unit(int zeros, String word) {
+        Unit(int zeros, String label) {
             this.nanos = Decimals.power(zeros);
-            this.word = word;
+            this.label = label;
         }
     }
 

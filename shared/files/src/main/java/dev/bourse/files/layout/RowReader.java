@@ -38,7 +38,7 @@ public final class RowReader {
         private final List<String> names;
         private final Layout layout;
         private final TimeText times;
-        private final SameSecond shortcut;
+        private final SameSecondParser shortcut;
         private final RowTicks ticks;
         private final boolean hasReceiveTime;
         private final boolean hasBarsOrSplits;
@@ -53,7 +53,7 @@ public final class RowReader {
             names = first.names();
             layout = survey.layoutOf(first);
             times = survey.times(layout);
-            shortcut = new SameSecond(times, layout.column(ColumnRole.TIME));
+            shortcut = new SameSecondParser(times, layout.column(ColumnRole.TIME));
             ticks = new RowTicks(layout, new NumberText(survey.mark()), notes);
             adjusted = layout.has(ColumnRole.DIVIDEND) ? Layout.NONE : layout.unused("adj(usted)?close");
             hasReceiveTime =

@@ -201,7 +201,7 @@ final class TimeText {
             at = end;
             return inZone(row, day, nanos);
         }
-        form = used.word;
+        form = used.label;
         return nanos;
     }
 

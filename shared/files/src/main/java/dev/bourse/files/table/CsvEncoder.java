@@ -178,8 +178,8 @@ final class CsvEncoder implements AutoCloseable {
 
     /** The number of decimal digits. 1233/4096 approximates log10(2). */
     private static int length(long number) {
-        int least = ((Long.SIZE - Long.numberOfLeadingZeros(number)) * 1233) >>> 12;
-        return number >= POWERS[least] ? least + 1 : least;
+        int minDigits = ((Long.SIZE - Long.numberOfLeadingZeros(number)) * 1233) >>> 12;
+        return number >= POWERS[minDigits] ? minDigits + 1 : minDigits;
     }
 
     private void flush() throws IOException {

@@ -26,16 +26,16 @@ public enum Period {
 
     private static final long MICROS = 1_000_000;
 
-    private final String word;
+    private final String wireName;
     private final int seconds;
 
     @SuppressWarnings("ImmutableEnumChecker") // BarSize is a record of immutable values.
     private final BarSize size;
 
-    Period(String word, int seconds) {
-        this.word = word;
+    Period(String wireName, int seconds) {
+        this.wireName = wireName;
         this.seconds = seconds;
-        size = BarSize.parse(word);
+        size = BarSize.parse(wireName);
     }
 
     /** The period with this resolution in seconds, if there is one. */
@@ -46,15 +46,15 @@ public enum Period {
     }
 
     /** The period with this name, such as {@code 5m}, if there is one. */
-    public static Optional<Period> ofWord(String word) {
+    public static Optional<Period> ofWireName(String wireName) {
         return Arrays.stream(values())
-                .filter(period -> period.word.equals(word))
+                .filter(period -> period.wireName.equals(wireName))
                 .findFirst();
     }
 
     /** The name of the period: 1s, 1m, 5m, 1h, 1d, 1w or 1mo. */
-    public String word() {
-        return word;
+    public String wireName() {
+        return wireName;
     }
 
     /** The resolution in seconds. */

@@ -34,11 +34,11 @@ public record Indicator(IndicatorKind kind, List<Double> parameters) {
     public static Indicator parse(String text) {
         String[] words = text.split(":", -1);
         IndicatorKind kind = Arrays.stream(IndicatorKind.values())
-                .filter(each -> each.word().equals(words[0]))
+                .filter(each -> each.wireName().equals(words[0]))
                 .findFirst()
                 .orElseThrow(() -> new IllegalArgumentException("'" + text + "' must start with one of "
                         + Arrays.stream(IndicatorKind.values())
-                                .map(IndicatorKind::word)
+                                .map(IndicatorKind::wireName)
                                 .collect(Collectors.joining(", "))));
         List<IndicatorKind.Parameter> expected = kind.parameters();
         List<Double> standard =
@@ -77,7 +77,7 @@ public record Indicator(IndicatorKind kind, List<Double> parameters) {
     /** The name of each line, such as {@code macd_signal_12_26_9}. A decimal point becomes {@code p}. */
     public List<String> columns() {
         String suffix = joined("_").replace('.', 'p');
-        return kind.lines().stream().map(line -> kind.word() + line + suffix).toList();
+        return kind.lines().stream().map(line -> kind.wireName() + line + suffix).toList();
     }
 
     int bars(int parameter) {
@@ -98,6 +98,6 @@ public record Indicator(IndicatorKind kind, List<Double> parameters) {
     /** The text that {@link #parse} reads. */
     @Override
     public String toString() {
-        return kind.word() + joined(":");
+        return kind.wireName() + joined(":");
     }
 }

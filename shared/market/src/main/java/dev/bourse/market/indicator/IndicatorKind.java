@@ -60,7 +60,7 @@ public enum IndicatorKind {
     }
 
     /** The name in settings and columns. */
-    public String word() {
+    public String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
@@ -68,7 +68,7 @@ public enum IndicatorKind {
         return unit;
     }
 
-    /** For each line, the text that follows the {@link #word} in the name of its column. */
+    /** For each line, the text that follows the {@link #wireName} in the name of its column. */
     public List<String> lines() {
         return lines;
     }

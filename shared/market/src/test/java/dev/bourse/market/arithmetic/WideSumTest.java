@@ -104,8 +104,8 @@ class WideSumTest {
             @ForAll @LongRange(min = 1, max = 1_000_000_000L) long factor,
             @ForAll @LongRange(min = 1, max = Long.MAX_VALUE) long seed) {
         BigInteger product = BigInteger.valueOf(value).multiply(BigInteger.valueOf(factor));
-        long least = product.divide(BigInteger.valueOf(Long.MAX_VALUE)).longValue() + 1;
-        long divisor = Math.max(seed, least);
+        long minDivisor = product.divide(BigInteger.valueOf(Long.MAX_VALUE)).longValue() + 1;
+        long divisor = Math.max(seed, minDivisor);
         assertThat(WideDivision.divide(Math.multiplyHigh(value, factor), value * factor, divisor))
                 .isEqualTo(product.divide(BigInteger.valueOf(divisor)).longValueExact());
     }

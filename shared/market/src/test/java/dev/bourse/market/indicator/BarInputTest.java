@@ -12,7 +12,7 @@ class BarInputTest {
     @EnumSource(IndicatorKind.class)
     void eachColumnNamesItsIndicator(IndicatorKind kind) {
         for (String size : new String[] {"5m", "session", "2.5v", "1mo"}) {
-            BarIndicator indicator = BarIndicator.parse(kind.word() + "@" + size);
+            BarIndicator indicator = BarIndicator.parse(kind.wireName() + "@" + size);
 
             assertThat(indicator.columns())
                     .allSatisfy(column -> assertThat(BarInput.named(column)).contains(indicator));

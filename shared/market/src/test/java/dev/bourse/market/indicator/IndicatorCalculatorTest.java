@@ -53,7 +53,7 @@ class IndicatorCalculatorTest {
     private static final int SETTLED = 350;
 
     private static final List<Indicator> ALL = Arrays.stream(IndicatorKind.values())
-            .map(kind -> Indicator.parse(kind.word()))
+            .map(kind -> Indicator.parse(kind.wireName()))
             .toList();
     private static final List<Bar> BARS = randomWalk();
 

@@ -32,7 +32,7 @@ public record AccessToken(
     /** The signed token as text. */
     public String write(SigningKey key) {
         return FORM.write(
-                "{\"iss\":\"" + issuer + "\",\"sub\":\"" + user + "\",\"role\":\"" + role.word() + "\",\"sid\":\""
+                "{\"iss\":\"" + issuer + "\",\"sub\":\"" + user + "\",\"role\":\"" + role.wireName() + "\",\"sid\":\""
                         + session + "\",\"iat\":" + issuedSeconds + ",\"exp\":" + expiresSeconds + ",\"verified\":"
                         + verified + "}",
                 key);

@@ -24,14 +24,14 @@ public enum Role {
     }
 
     /** The role's name in the protocol, such as {@code trader}. */
-    public String word() {
+    public String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** The role with this name in the protocol. Empty if a user cannot have it. */
-    public static Optional<Role> ofUser(String word) {
+    public static Optional<Role> ofUser(String wireName) {
         for (Role role : values()) {
-            if (role != PUBLIC && !role.isService() && role.word().equals(word)) {
+            if (role != PUBLIC && !role.isService() && role.wireName().equals(wireName)) {
                 return Optional.of(role);
             }
         }

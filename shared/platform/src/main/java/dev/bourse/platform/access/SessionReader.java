@@ -49,7 +49,7 @@ public final class SessionReader {
     public record Live(AccessToken token) implements Known {}
 
     /** The token is invalid or has expired, or its session has ended. */
-    public record Nobody() implements Known {}
+    public record Unauthenticated() implements Known {}
 
     /** The token cannot be checked now. */
     public record Unknown(String reason) implements Known {}
@@ -120,7 +120,7 @@ public final class SessionReader {
     public Known bearer(@Nullable String authorization, long nowMillis) {
         return authorization != null && authorization.startsWith(BEARER)
                 ? token(authorization.substring(BEARER.length()), nowMillis)
-                : new Nobody();
+                : new Unauthenticated();
     }
 
     /** Returns true if the token in an {@code Authorization} header was checked before, so that it is cheap now. */
@@ -131,7 +131,7 @@ public final class SessionReader {
     /** Checks a token. */
     public Known token(String text, long nowMillis) {
         if (!AccessToken.isLike(text)) {
-            return new Nobody();
+            return new Unauthenticated();
         }
         VerifyingKey known = key;
         if (known == null) {
@@ -141,19 +141,19 @@ public final class SessionReader {
         if (token == null) {
             token = AccessToken.read(text, known, nowMillis / 1_000).orElse(null);
             if (token == null) {
-                return new Nobody();
+                return new Unauthenticated();
             }
             verified.put(text, token);
         }
         if (nowMillis / 1_000 >= token.expiresSeconds()) {
             verified.remove(text);
-            return new Nobody();
+            return new Unauthenticated();
         }
         if (!isCurrent(nowMillis)) {
             return new Unknown("sessions cannot be checked, because the gateway has not answered for "
                     + MAX_AGE.toSeconds() + " s: " + fault);
         }
-        return token.issuer().equals(issuer) && !ended.containsKey(token.session()) ? new Live(token) : new Nobody();
+        return token.issuer().equals(issuer) && !ended.containsKey(token.session()) ? new Live(token) : new Unauthenticated();
     }
 
     /** Whether the newest list is recent enough to check tokens. */

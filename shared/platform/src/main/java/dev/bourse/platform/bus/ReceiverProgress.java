@@ -35,7 +35,7 @@ public final class ReceiverProgress {
 
     /** The last processed sequence of a stage, by partition. */
     public Map<Integer, Long> of(Stage stage) {
-        String beginning = stage.word() + '.';
+        String beginning = stage.wireName() + '.';
         Map<Integer, Long> sequences = new TreeMap<>();
         applied.forEach((address, sequence) -> {
             if (address.startsWith(beginning)) {

@@ -35,13 +35,13 @@ public record Retry(Duration first, Duration max, int attempts) {
     }
 
     /** Polls a condition with pauses until it is true, without a timeout. Fails if the check fails. */
-    public static Future<Void> until(Vertx vertx, Duration pause, Supplier<Future<Boolean>> question) {
+    public static Future<Void> until(Vertx vertx, Duration pause, Supplier<Future<Boolean>> condition) {
         Throwable notYet = new IllegalStateException("not yet");
         return new Retry(pause, pause, Integer.MAX_VALUE)
                 .call(
                         vertx,
                         notYet::equals,
-                        () -> question.get()
+                        () -> condition.get()
                                 .compose(yes -> yes ? Future.succeededFuture() : Future.failedFuture(notYet)));
     }
 

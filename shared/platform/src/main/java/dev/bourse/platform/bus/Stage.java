@@ -9,15 +9,15 @@ public enum Stage {
     /** Signals: classification to web. */
     SIGNALS("signals");
 
-    private final String word;
+    private final String wireName;
 
-    Stage(String word) {
-        this.word = word;
+    Stage(String wireName) {
+        this.wireName = wireName;
     }
 
     /** Address of a partition's batches, such as {@code ticks.7}. */
     public String address(int partition) {
-        return word + '.' + partition;
+        return wireName + '.' + partition;
     }
 
     /** Address at which the sender of a partition's batches takes requests, such as {@code ticks.7.control}. */
@@ -49,7 +49,7 @@ public enum Stage {
     }
 
     /** The name of this stage in addresses and metric labels. */
-    public String word() {
-        return word;
+    public String wireName() {
+        return wireName;
     }
 }

@@ -46,7 +46,7 @@ public record TradeCandleRequest(
         sent.fieldNames().forEach(output -> factors.put(Long.valueOf(output), sent.getInteger(output)));
         return new TradeCandleRequest(
                 message.getString("symbol"),
-                Period.ofWord(message.getString("period")).orElseThrow(),
+                Period.ofWireName(message.getString("period")).orElseThrow(),
                 message.getLong("from"),
                 message.getLong("to"),
                 message.getInteger("limit"),
@@ -64,7 +64,7 @@ public record TradeCandleRequest(
     public JsonObject json() {
         JsonObject sent = new JsonObject();
         factors.forEach((output, factor) -> sent.put(output.toString(), factor));
-        return JsonObject.of("symbol", symbol, "period", period.word(), "from", from, "to", to, "limit", limit)
+        return JsonObject.of("symbol", symbol, "period", period.wireName(), "from", from, "to", to, "limit", limit)
                 .put("factors", sent)
                 .put("formerSymbols", new JsonArray(formerSymbols))
                 .put(

@@ -96,13 +96,13 @@ public record ClusterOptions(
 
     /** Reads the highest version of rules and formats that this process agrees to. */
     public static int maxVersion(Settings settings) {
-        int most = settings.integer("cluster.max-version", 0, 0, MAX_VERSION);
-        if (most != 0 && most < DataVersion.OLDEST) {
+        int max = settings.integer("cluster.max-version", 0, 0, MAX_VERSION);
+        if (max != 0 && max < DataVersion.OLDEST) {
             settings.fault(
                     "cluster.max-version",
-                    "must be 0 for any version, or at least " + DataVersion.OLDEST + ", but is " + most);
+                    "must be 0 for any version, or at least " + DataVersion.OLDEST + ", but is " + max);
         }
-        return most < DataVersion.OLDEST ? DataVersion.NEWEST : Math.min(most, DataVersion.NEWEST);
+        return max < DataVersion.OLDEST ? DataVersion.NEWEST : Math.min(max, DataVersion.NEWEST);
     }
 
     /** Without a cluster, the process works alone. */

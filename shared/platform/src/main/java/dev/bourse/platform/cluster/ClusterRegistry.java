@@ -95,7 +95,7 @@ public final class ClusterRegistry {
                 : Future.succeededFuture(Optional.empty());
     }
 
-    private void answer(Message<JsonObject> question) {
+    private void answer(Message<JsonObject> query) {
         ReceiverProgress progress = ReceiverProgress.of(node.vertx());
         JsonObject failovers = new JsonObject();
         ownership
@@ -109,7 +109,7 @@ public final class ClusterRegistry {
                                 .put("durationMicros", failover.millis() * 1_000)));
         JsonObject held = new JsonObject();
         ownership.groups().forEach(group -> held.put(group, sequences(ownership.held(group))));
-        question.reply(new JsonObject()
+        query.reply(new JsonObject()
                 .put("held", held)
                 .put("ticks", sequences(progress.of(Stage.TICKS)))
                 .put("states", sequences(progress.of(Stage.STATES)))

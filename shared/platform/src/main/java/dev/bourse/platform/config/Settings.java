@@ -131,14 +131,14 @@ public final class Settings {
     public <E extends Enum<E>> E choice(String key, E fallback) {
         Class<E> type = fallback.getDeclaringClass();
         String allowed =
-                Arrays.stream(type.getEnumConstants()).map(Settings::word).collect(Collectors.joining(", "));
+                Arrays.stream(type.getEnumConstants()).map(Settings::wireName).collect(Collectors.joining(", "));
         return read(
                 key,
                 fallback,
                 false,
-                Settings::word,
+                Settings::wireName,
                 text -> Arrays.stream(type.getEnumConstants())
-                        .filter(constant -> word(constant).equals(text.toLowerCase(Locale.ROOT)))
+                        .filter(constant -> wireName(constant).equals(text.toLowerCase(Locale.ROOT)))
                         .findFirst()
                         .orElseThrow(IllegalArgumentException::new),
                 "one of " + allowed);
@@ -320,7 +320,7 @@ public final class Settings {
         return value;
     }
 
-    private static String word(Enum<?> constant) {
+    private static String wireName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -110,7 +110,7 @@ public final class ReadAdmission {
 
     private static Api.ReportedRead ended(Api.ReportedRead read, @Nullable Throwable failure) {
         ErrorCode code = failure instanceof Problem problem ? problem.code() : ErrorCode.INTERNAL;
-        return failure == null ? read.status(200) : read.status(code.status()).code(code.word());
+        return failure == null ? read.status(200) : read.status(code.status()).code(code.wireName());
     }
 
     /**

@@ -85,7 +85,7 @@ public interface ReadLog {
         JsonObject refusal = body.toJsonObject();
         ErrorCode code = ErrorCode.AUDIT_UNAVAILABLE;
         for (ErrorCode known : ErrorCode.values()) {
-            if (known.status() < 500 && known.word().equals(refusal.getString("code"))) {
+            if (known.status() < 500 && known.wireName().equals(refusal.getString("code"))) {
                 code = known;
             }
         }

@@ -97,7 +97,7 @@ public final class Responses {
                 .type("about:blank")
                 .title(HttpResponseStatus.valueOf(status).reasonPhrase())
                 .status(status)
-                .code(problem.code().word())
+                .code(problem.code().wireName())
                 .detail(problem.detail())
                 .field(problem.field())
                 .allowed(problem.allowed())

@@ -36,31 +36,31 @@ public enum FlowHop {
         TOTAL
     }
 
-    private final String word;
+    private final String wireName;
     private final Flow flow;
     private final Kind kind;
     private final String meaning;
 
-    FlowHop(String word, Flow flow, Kind kind, String meaning) {
-        this.word = word;
+    FlowHop(String wireName, Flow flow, Kind kind, String meaning) {
+        this.wireName = wireName;
         this.flow = flow;
         this.kind = kind;
         this.meaning = meaning;
     }
 
     /** The hop with a name. It is empty for other measured times, such as that of a checkpoint. */
-    public static Optional<FlowHop> of(String word) {
-        return Arrays.stream(values()).filter(hop -> hop.word.equals(word)).findFirst();
+    public static Optional<FlowHop> of(String wireName) {
+        return Arrays.stream(values()).filter(hop -> hop.wireName.equals(wireName)).findFirst();
     }
 
     /** The names of all hops, for error messages. */
     public static String words() {
-        return Arrays.stream(values()).map(FlowHop::word).collect(Collectors.joining(", "));
+        return Arrays.stream(values()).map(FlowHop::wireName).collect(Collectors.joining(", "));
     }
 
     /** The name in metrics, settings and calls. */
-    public String word() {
-        return word;
+    public String wireName() {
+        return wireName;
     }
 
     public Flow flow() {

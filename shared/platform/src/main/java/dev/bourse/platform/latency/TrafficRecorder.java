@@ -112,7 +112,7 @@ public final class TrafficRecorder {
         }
         Breach.Passage message = new Breach.Passage(
                 ring.get(slot + TIME) / 1_000,
-                HOPS.get((int) ring.get(slot + HOP)).word(),
+                HOPS.get((int) ring.get(slot + HOP)).wireName(),
                 ring.get(slot + NANOS),
                 (int) ring.get(slot + ITEMS),
                 (int) ring.get(slot + PARTITION),

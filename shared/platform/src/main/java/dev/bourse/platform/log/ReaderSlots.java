@@ -80,10 +80,10 @@ final class ReaderSlots {
     }
 
     private long read(long maxSilentMillis) {
-        long least = Long.MAX_VALUE;
+        long min = Long.MAX_VALUE;
         for (Slot slot : slots.values()) {
-            least = slot.silentMillis() < maxSilentMillis ? Math.min(least, slot.after()) : least;
+            min = slot.silentMillis() < maxSilentMillis ? Math.min(min, slot.after()) : min;
         }
-        return least;
+        return min;
     }
 }

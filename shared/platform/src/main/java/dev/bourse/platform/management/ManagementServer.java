@@ -108,11 +108,11 @@ public final class ManagementServer {
         boolean up = allUp(checks);
         JsonObject body = new JsonObject();
         checks.forEach((name, status) ->
-                body.put(name, new JsonObject().put("status", word(status.up())).put("reason", status.reason())));
+                body.put(name, new JsonObject().put("status", wireName(status.up())).put("reason", status.reason())));
         Responses.send(
                 call,
                 new Reply(
-                        up ? 200 : 503, new JsonObject().put("status", word(up)).put("checks", body)));
+                        up ? 200 : 503, new JsonObject().put("status", wireName(up)).put("checks", body)));
     }
 
     private void scrape(RoutingContext call) {
@@ -124,7 +124,7 @@ public final class ManagementServer {
                 .onFailure(call::fail);
     }
 
-    private static String word(boolean up) {
+    private static String wireName(boolean up) {
         return up ? "up" : "down";
     }
 }

@@ -54,7 +54,7 @@ public final class LatencyMonitor {
     public List<LatencyReport.HopLatency> latencies(Duration recent) {
         return hops.values().stream()
                 .map(watched -> new LatencyReport.HopLatency(
-                        watched.hop.word(),
+                        watched.hop.wireName(),
                         watched.histogram.read(recent.toNanos()).recent(),
                         watched.thresholdNanos,
                         watched.late.count()))
@@ -83,9 +83,9 @@ public final class LatencyMonitor {
 
         WatchedHop(FlowHop hop) {
             this.hop = hop;
-            histogram = summaries.hop(hop.word());
+            histogram = summaries.hop(hop.wireName());
             late = telemetry.counter(
-                    "hop.late", "Messages that took longer than the threshold of their hop", "hop", hop.word());
+                    "hop.late", "Messages that took longer than the threshold of their hop", "hop", hop.wireName());
             thresholdNanos = thresholds.nanos(hop);
         }
 

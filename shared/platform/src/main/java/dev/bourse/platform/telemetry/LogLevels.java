@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record LogLevels(Level all, Map<String, Level> single) {
     /** The levels in settings. */
-    private enum Word {
+    private enum LevelName {
         ERROR,
         WARN,
         INFO,
@@ -38,6 +38,6 @@ public record LogLevels(Level all, Map<String, Level> single) {
             }
         }
         return new LogLevels(
-                Level.toLevel(settings.choice("log.level", Word.INFO).name()), Map.copyOf(levels));
+                Level.toLevel(settings.choice("log.level", LevelName.INFO).name()), Map.copyOf(levels));
     }
 }

@@ -158,7 +158,7 @@ public final class PrometheusTelemetry implements Telemetry, AutoCloseable {
 
         CountedFlow(Telemetry telemetry) {
             for (Stage stage : Stage.values()) {
-                String[] tags = {"stage", stage.word()};
+                String[] tags = {"stage", stage.wireName()};
                 duplicates.put(
                         stage, telemetry.counter("batches.duplicate", "Repeated batches, which were dropped", tags));
                 stale.put(

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.platform.access.SessionReader.Live;
-import dev.bourse.platform.access.SessionReader.Nobody;
+import dev.bourse.platform.access.SessionReader.Unauthenticated;
 import dev.bourse.platform.access.SessionReader.Unknown;
 import java.util.Base64;
 import java.util.List;
@@ -32,7 +32,7 @@ class SessionReaderTest {
         assertThat(reader.bearer("Bearer " + token, NOW)).isEqualTo(new Live(OPERATOR));
         receive("run-1", 0, 0, NOW + 299_000);
         assertThat(reader.token(token, NOW + 299_999)).isEqualTo(new Live(OPERATOR));
-        assertThat(reader.token(token, NOW + 300_000)).isEqualTo(new Nobody());
+        assertThat(reader.token(token, NOW + 300_000)).isEqualTo(new Unauthenticated());
     }
 
     @Test
@@ -43,7 +43,7 @@ class SessionReaderTest {
         assertThat(reader.isCurrent(earlier)).isFalse();
         receive("run-1", 0, 1, earlier, "s1");
         assertThat(reader.isCurrent(earlier)).isTrue();
-        assertThat(reader.token(OPERATOR.write(KEY), earlier)).isEqualTo(new Nobody());
+        assertThat(reader.token(OPERATOR.write(KEY), earlier)).isEqualTo(new Unauthenticated());
     }
 
     @Test
@@ -66,7 +66,7 @@ class SessionReaderTest {
             parts[0] + "." + parts[1],
             list
         }) {
-            assertThat(reader.token(forged, NOW)).as(forged).isEqualTo(new Nobody());
+            assertThat(reader.token(forged, NOW)).as(forged).isEqualTo(new Unauthenticated());
         }
     }
 
@@ -77,14 +77,14 @@ class SessionReaderTest {
         receive("run-1", 0, 0, NOW);
         assertThat(reader.token(token, NOW)).isInstanceOf(Live.class);
         receive("run-1", 0, 1, NOW + 1_000, "s1");
-        assertThat(reader.token(token, NOW + 1_000)).isEqualTo(new Nobody());
+        assertThat(reader.token(token, NOW + 1_000)).isEqualTo(new Unauthenticated());
         receive("run-1", 1, 1, NOW + 2_000);
-        assertThat(reader.token(token, NOW + 2_000)).isEqualTo(new Nobody());
+        assertThat(reader.token(token, NOW + 2_000)).isEqualTo(new Unauthenticated());
 
         receive("run-2", 0, 0, NOW + 3_000);
         String other =
                 new AccessToken("bob", Role.TRADER, true, "s2", "run-1", NOW / 1_000, NOW / 1_000 + 300).write(KEY);
-        assertThat(reader.token(other, NOW + 3_000)).isEqualTo(new Nobody());
+        assertThat(reader.token(other, NOW + 3_000)).isEqualTo(new Unauthenticated());
     }
 
     @Test
@@ -98,7 +98,7 @@ class SessionReaderTest {
                         unknown -> assertThat(unknown.reason())
                                 .contains("has not answered")
                                 .contains("connection refused"));
-        assertThat(reader.token("an API key", NOW)).isEqualTo(new Nobody());
+        assertThat(reader.token("an API key", NOW)).isEqualTo(new Unauthenticated());
 
         receive("run-1", 0, 0, NOW);
         assertThat(reader.token(token, NOW + 4_000)).isInstanceOf(Live.class);
@@ -133,7 +133,7 @@ class SessionReaderTest {
                 .hasMessageContaining("sessions.gateway-key");
         pinned.update(KEY.verifying().text(), new EndedSessions("run-1", 0, 0, NOW, List.of()).write(KEY), NOW);
         assertThat(pinned.token(OPERATOR.write(KEY), NOW)).isInstanceOf(Live.class);
-        assertThat(pinned.token(OPERATOR.write(OTHER), NOW)).isEqualTo(new Nobody());
+        assertThat(pinned.token(OPERATOR.write(OTHER), NOW)).isEqualTo(new Unauthenticated());
     }
 
     private void receive(String issuer, long after, long number, long now, String... ended) {

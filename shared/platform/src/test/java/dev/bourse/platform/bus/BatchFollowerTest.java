@@ -62,10 +62,10 @@ class BatchFollowerTest {
                 since -> batch(this.newest));
         BatchMessageCodec.register(vertx.eventBus());
         on(() -> vertx.eventBus()
-                        .<JsonObject>consumer(Stage.SIGNALS.query(0), question -> {
-                            owner.takes(question);
-                            if ("observe".equals(question.body().getString("op"))) {
-                                observers.add(question.body().getString("observer"));
+                        .<JsonObject>consumer(Stage.SIGNALS.query(0), request -> {
+                            owner.takes(request);
+                            if ("observe".equals(request.body().getString("op"))) {
+                                observers.add(request.body().getString("observer"));
                                 observed.tryComplete();
                             }
                         })

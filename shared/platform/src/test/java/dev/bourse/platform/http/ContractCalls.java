@@ -133,12 +133,12 @@ public final class ContractCalls {
     /**
      * Sends all invalid variants without a body. Returns those that got another error than expected, with that error.
      */
-    public static Map<String, String> unexpectedErrors(JsonObject document, SurveyQuery question) throws Exception {
+    public static Map<String, String> unexpectedErrors(JsonObject document, SurveyQuery survey) throws Exception {
         Map<String, String> unexpected = new LinkedHashMap<>();
         for (Made made : all(document)) {
             for (Map.Entry<String, Made> slip : made.slips().entrySet()) {
                 if (made.method().equals("GET") && slip.getValue().body() == null) {
-                    JsonObject problem = question.ask(slip.getValue().target());
+                    JsonObject problem = survey.ask(slip.getValue().target());
                     String actual = "%s %s %s"
                             .formatted(problem.getValue("status"), problem.getValue("code"), problem.getValue("field"));
                     if (!actual.equals(slip.getKey())) {

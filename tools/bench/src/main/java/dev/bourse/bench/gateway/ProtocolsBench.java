@@ -100,7 +100,7 @@ public final class ProtocolsBench implements Callable<Integer> {
                     .flatMapToLong(runs -> runs.get(protocols.indexOf(protocol)).micros());
             System.out.printf(
                     ROW,
-                    Stream.concat(Stream.of(Fields.word(protocol)), figures.boxed())
+                    Stream.concat(Stream.of(Fields.wireName(protocol)), figures.boxed())
                             .toArray());
         }
         return 0;

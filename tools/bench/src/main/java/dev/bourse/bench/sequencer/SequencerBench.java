@@ -97,7 +97,7 @@ public final class SequencerBench implements Callable<Integer> {
     private void measureAll() throws IOException, InterruptedException {
         for (Service service : sizes.contains(1) ? services : List.<Service>of()) {
             if (service == Service.ALONE) {
-                ServiceAlone.run(this::flow, ALONE_SECONDS);
+                IsolatedService.run(this::flow, ALONE_SECONDS);
             } else {
                 oneNode(BenchNode.Kind.valueOf(service.name()));
             }

@@ -32,7 +32,7 @@ final class StrategyAgainstSocket {
 
             class Measured(Strategy):
                 def on_start(self):
-                    self.run, self.began, self.last = self._desk.market, time.perf_counter(), 0.0
+                    self.run, self.began, self.last = self._runtime.market, time.perf_counter(), 0.0
 
                 def heard(self, value):
                     self.last = value

@@ -71,7 +71,7 @@ final class CountingTelemetry implements Telemetry, FlowCounters {
 
     @Override
     public void duplicate(Stage stage) {
-        world.count("repeated batch of " + stage.word());
+        world.count("repeated batch of " + stage.wireName());
     }
 
     @Override
@@ -81,7 +81,7 @@ final class CountingTelemetry implements Telemetry, FlowCounters {
 
     @Override
     public void gap(Stage stage) {
-        world.count("gap in the " + stage.word());
+        world.count("gap in the " + stage.wireName());
     }
 
     /**
@@ -90,7 +90,7 @@ final class CountingTelemetry implements Telemetry, FlowCounters {
      */
     @Override
     public void lost(Stage stage, long batches) {
-        world.check(stage == Stage.STATES, () -> batches + " batches of " + stage.word() + " are lost");
+        world.check(stage == Stage.STATES, () -> batches + " batches of " + stage.wireName() + " are lost");
     }
 
     @Override

@@ -130,7 +130,7 @@ final class NodesAsSource implements FollowedOutputs.Source {
 
         @Override
         public JournalAnswer ask(JournalQuery.Kind kind, long output) {
-            PartedAnswer answer = new PartedAnswer(node.process());
+            MultipartAnswer answer = new MultipartAnswer(node.process());
             if (!raft.isServing(node)) {
                 answer.add(Part.BUSY, "it does not serve");
             } else if (kind == JournalQuery.Kind.TIMELINES) {
@@ -141,7 +141,7 @@ final class NodesAsSource implements FollowedOutputs.Source {
             return answer;
         }
 
-        private void addPast(PartedAnswer answer, JournalQuery.Kind kind, long output) {
+        private void addPast(MultipartAnswer answer, JournalQuery.Kind kind, long output) {
             List<Saved> known = (raft.hasArchive ? raft.log.snapshots() : node.snapshots())
                     .stream().filter(saved -> saved.entries() <= node.applied()).toList();
             boolean after = kind == JournalQuery.Kind.STATE_AFTER;
@@ -207,12 +207,12 @@ final class NodesAsSource implements FollowedOutputs.Source {
 
     private record Sent(Part part, DirectBuffer content) {}
 
-    private final class PartedAnswer implements JournalAnswer {
+    private final class MultipartAnswer implements JournalAnswer {
         final Queue<Sent> parts = new ArrayDeque<>();
         private final SimulatedProcess sender;
         private DirectBuffer content = new UnsafeBuffer(new byte[0]);
 
-        PartedAnswer(SimulatedProcess sender) {
+        MultipartAnswer(SimulatedProcess sender) {
             this.sender = sender;
         }
 

@@ -111,8 +111,8 @@ final class SimulatedHistory extends FollowingGroup implements MarketRecorder.Co
     }
 
     private List<Path> files(HistoryTable table) {
-        return folder().journalNames(table.word()).stream()
-                .map(folder().journal(table.word())::resolve)
+        return folder().journalNames(table.wireName()).stream()
+                .map(folder().journal(table.wireName())::resolve)
                 .toList();
     }
 

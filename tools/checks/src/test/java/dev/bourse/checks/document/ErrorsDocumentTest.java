@@ -12,7 +12,7 @@ class ErrorsDocumentTest {
     void theTableMatchesTheCode() throws Exception {
         String table = Arrays.stream(ErrorCode.values())
                 .sorted(Comparator.comparingInt(ErrorCode::status))
-                .map(code -> "| %d | `%s` | %s |%n".formatted(code.status(), code.word(), code.meaning()))
+                .map(code -> "| %d | `%s` | %s |%n".formatted(code.status(), code.wireName(), code.meaning()))
                 .collect(Collectors.joining("", "\n| status | code | meaning |\n|---|---|---|\n", ""));
 
         new GeneratedTables("docs/reference/protocol/errors.md", "<!-- Table from ErrorCode -->").assertEqual(table);

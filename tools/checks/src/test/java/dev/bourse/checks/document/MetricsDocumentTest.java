@@ -59,7 +59,7 @@ class MetricsDocumentTest {
 
         assertThat(SystemMap.METERS.stream().map(name -> "bourse_" + name.replace('.', '_')))
                 .allMatch(name -> known.contains(name) || known.contains(name + "_total"));
-        assertThat(FlowHop.values()).extracting(FlowHop::word).isSubsetOf(known);
+        assertThat(FlowHop.values()).extracting(FlowHop::wireName).isSubsetOf(known);
     }
 
     private static String tables(Collection<Metric> metrics) {

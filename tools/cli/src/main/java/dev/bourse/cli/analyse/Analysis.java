@@ -146,7 +146,7 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
             state.computeBarsOnly();
         }
         state.bars()
-                .onEviction(new LaterSplits(
+                .onEviction(new SplitAdjuster(
                         state,
                         Instrument.isDerived(instrument.symbol()) ? List.of() : recording.splits(instrument),
                         rules.bars().indicators(),

@@ -37,10 +37,10 @@ final class RecordingSurvey {
     private final Recording recording;
     private final TradingCalendar calendar;
     private final List<@Nullable Seen> byId = new ArrayList<>();
-    private final Map<Doubt, Found> doubts = new EnumMap<>(Doubt.class);
+    private final Map<Anomaly, Found> anomalies = new EnumMap<>(Anomaly.class);
     private long end;
 
-    private enum Doubt {
+    private enum Anomaly {
         JUMP("Jumps of the price by a factor of 1.45 or more, as from a missing split or a wrong price"),
         ZERO("Trades and quotes at a price of 0, which fill nothing"),
         CROSSED("Quotes with a bid above the ask, which fill nothing"),
@@ -52,7 +52,7 @@ final class RecordingSurvey {
 
         private final String text;
 
-        Doubt(String text) {
+        Anomaly(String text) {
             this.text = text;
         }
     }
@@ -131,7 +131,7 @@ final class RecordingSurvey {
         });
         report.rejected()
                 .forEach((verdict, count) -> warnings.add(rejected(verdict) + ": " + count + ". See rejects.csv."));
-        doubts.forEach((doubt, found) -> warnings.add(doubt.text + ": " + found.count + " ("
+        anomalies.forEach((anomaly, found) -> warnings.add(anomaly.text + ": " + found.count + " ("
                 + String.join("; ", found.examples) + (found.more ? "; ...)." : ").")));
         return warnings;
     }
@@ -206,14 +206,14 @@ final class RecordingSurvey {
         seen.hasVolume |= trade && tick.size > 0;
         seen.hasTrades |= trade;
         if (end - seen.lastTime > Math.max(GAP, 3 * seen.barLength)) {
-            note(Doubt.GAP, 1, () -> seen.instrument.symbol() + " from " + date(seen.lastTime) + " to " + date(end));
+            note(Anomaly.GAP, 1, () -> seen.instrument.symbol() + " from " + date(seen.lastTime) + " to " + date(end));
         }
         seen.lastTime = end;
         if (trade || (!seen.hasTrades && TickFlags.kind(tick.flags) == TickFlags.BID)) {
             double price = (double) tick.price;
             if (seen.last > 0 && price > 0 && (price >= JUMP * seen.last || seen.last >= JUMP * price)) {
                 note(
-                        Doubt.JUMP,
+                        Anomaly.JUMP,
                         1,
                         () -> seen.instrument.symbol() + " on " + date(end) + " from "
                                 + price(seen, Math.round(seen.last)) + " to " + price(seen, tick.price));
@@ -225,27 +225,27 @@ final class RecordingSurvey {
     private void conclude(Seen seen) {
         String symbol = seen.instrument.symbol();
         if (seen.lowest > 0 && seen.zeros > 0) {
-            note(Doubt.ZERO, seen.zeros, () -> symbol + " first on " + date(seen.firstZero));
+            note(Anomaly.ZERO, seen.zeros, () -> symbol + " first on " + date(seen.firstZero));
         }
         if (seen.crossed > 0) {
-            note(Doubt.CROSSED, seen.crossed, () -> symbol + " first on " + date(seen.firstCrossed));
+            note(Anomaly.CROSSED, seen.crossed, () -> symbol + " first on " + date(seen.firstCrossed));
         }
         if (seen.lowest < 0) {
-            note(Doubt.NEGATIVE, 1, () -> symbol + " down to " + price(seen, seen.lowest));
+            note(Anomaly.NEGATIVE, 1, () -> symbol + " down to " + price(seen, seen.lowest));
         }
         if (seen.hasVolume && seen.emptyBars > 0) {
-            note(Doubt.EMPTY_BAR, seen.emptyBars, () -> symbol + " first on " + date(seen.firstEmptyBar));
+            note(Anomaly.EMPTY_BAR, seen.emptyBars, () -> symbol + " first on " + date(seen.firstEmptyBar));
         }
         if (!seen.hasSizes && seen.firstPrice != 0) {
-            note(Doubt.NO_VOLUME, 1, () -> symbol);
+            note(Anomaly.NO_VOLUME, 1, () -> symbol);
         }
         if (end - seen.lastTime > Math.max(GAP, 3 * seen.barLength)) {
-            note(Doubt.ENDED, 1, () -> symbol + " on " + date(seen.lastTime));
+            note(Anomaly.ENDED, 1, () -> symbol + " on " + date(seen.lastTime));
         }
     }
 
-    private void note(Doubt doubt, long count, Supplier<String> example) {
-        Found found = doubts.computeIfAbsent(doubt, first -> new Found());
+    private void note(Anomaly anomaly, long count, Supplier<String> example) {
+        Found found = anomalies.computeIfAbsent(anomaly, first -> new Found());
         found.count += count;
         found.more = found.examples.size() == MAX_EXAMPLES;
         if (!found.more) {

@@ -47,7 +47,7 @@ final class SignalReplay implements StateReplay.Listener {
     private final ReplayedEngines engines;
     private final List<Runnable> waiting = new ArrayList<>();
     private final Deque<Signal> signals = new ArrayDeque<>();
-    private final BarParts parts = new BarParts();
+    private final BarAssembler assembler = new BarAssembler();
     private @Nullable BigDecimal last;
     private final Map<String, Long> barStarts = new HashMap<>();
     private final Map<String, List<BigDecimal>> bids = new HashMap<>();
@@ -62,7 +62,7 @@ final class SignalReplay implements StateReplay.Listener {
     }
 
     /** Combines the consecutive ticks that close a bar of a file into one closed bar. */
-    private static final class BarParts {
+    private static final class BarAssembler {
         private int instrument;
         private long nanos = -1;
         private long open;
@@ -144,14 +144,14 @@ final class SignalReplay implements StateReplay.Listener {
                 barStarts.put(instrument.symbol(), time);
             });
         } else if (TickFlags.closesBar(tick.flags)) {
-            ClosedBar bar = parts.close(tick);
+            ClosedBar bar = assembler.close(tick);
             waiting.add(() -> {
                 at(time).barCloses(instrument, time, bar);
                 chart(instrument, time, price(instrument, price));
                 passBar(instrument, time, bar);
             });
         } else if (TickFlags.isTrade(tick.flags) && TickFlags.isBarPart(tick.flags)) {
-            parts.add(tick);
+            assembler.add(tick);
         } else if (!TickFlags.isBarPart(tick.flags)) {
             addTick(instrument, time, price, tick.size, tick.flags);
         }

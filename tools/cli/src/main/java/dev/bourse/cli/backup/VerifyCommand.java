@@ -87,7 +87,7 @@ public final class VerifyCommand implements Callable<Integer> {
     private void read(Backup backup, Store store) throws IOException {
         switch (store) {
             case EXCHANGE -> {
-                List<ArchiveReplay.Stretch> proven = journal(backup.archive());
+                List<ArchiveReplay.ReplayedRange> proven = journal(backup.archive());
                 long output = backup.manifest().number("output");
                 if (proven.isEmpty() || proven.getLast().last().output() != output) {
                     faults.add("the journal does not end at sequence " + output + ", as it did in the backup");
@@ -105,11 +105,11 @@ public final class VerifyCommand implements Callable<Integer> {
         }
     }
 
-    private List<ArchiveReplay.Stretch> journal(Path archive) throws IOException {
+    private List<ArchiveReplay.ReplayedRange> journal(Path archive) throws IOException {
         ArchiveContents contents = ArchiveContents.read(archive);
         ArchiveContents intact = contents.intact(List.of(), faults::add);
-        List<ArchiveReplay.Stretch> proven = ArchiveReplay.prove(intact, faults::add);
-        for (ArchiveReplay.Stretch stretch : proven) {
+        List<ArchiveReplay.ReplayedRange> proven = ArchiveReplay.prove(intact, faults::add);
+        for (ArchiveReplay.ReplayedRange stretch : proven) {
             JournalPoint first = stretch.first();
             say(
                     Store.EXCHANGE,

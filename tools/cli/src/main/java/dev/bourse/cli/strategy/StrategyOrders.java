@@ -30,18 +30,18 @@ import org.jspecify.annotations.Nullable;
  * reads them, so they have the fields and the errors of {@code POST /v1/order}.
  */
 final class StrategyOrders {
-    private static final String CHANGE_REJECTED = Fields.word(OrderStatus.Event.CHANGE_REJECTED);
+    private static final String CHANGE_REJECTED = Fields.wireName(OrderStatus.Event.CHANGE_REJECTED);
     private static final List<String> OF_PLACE = Stream.concat(
                     Stream.of("symbol", "clientOrderId"),
-                    OrderField.OF_CLIENTS.stream().map(OrderField::word))
+                    OrderField.OF_CLIENTS.stream().map(OrderField::wireName))
             .toList();
     private static final List<String> OF_REPLACE = Stream.concat(
                     Stream.of("price", "quantity", "stopPrice"),
-                    OrderChange.FIELDS.stream().map(OrderField::word))
+                    OrderChange.FIELDS.stream().map(OrderField::wireName))
             .toList();
 
     private static final Map<String, RejectReason> REASONS =
-            Stream.of(RejectReason.values()).collect(Collectors.toMap(Fields::word, reason -> reason));
+            Stream.of(RejectReason.values()).collect(Collectors.toMap(Fields::wireName, reason -> reason));
 
     private final Broker broker;
     private final StrategyEvents events;
@@ -74,12 +74,12 @@ final class StrategyOrders {
         Steps instrument = steps(broker.instrumentId(String.valueOf(body.get("symbol"))));
         try {
             Fields fields = known(body, OF_PLACE);
-            boolean mayGoShort = fields.flag(OrderField.SELL_SHORT.word());
+            boolean mayGoShort = fields.flag(OrderField.SELL_SHORT.wireName());
             for (OrderField money : List.of(OrderField.AMOUNT, OrderField.FUNDS)) {
                 // Every value of a trade is a multiple of this step, so a remainder could buy nothing.
                 BigDecimal step = instrument.step(money).size();
                 body.computeIfPresent(
-                        money.word(),
+                        money.wireName(),
                         (field, value) -> Step.number(field, value)
                                 .divide(step, 0, RoundingMode.DOWN)
                                 .multiply(step));
@@ -137,7 +137,7 @@ final class StrategyOrders {
     }
 
     private static String text(Problem problem) {
-        return problem.code().word() + ": " + problem.detail();
+        return problem.code().wireName() + ": " + problem.detail();
     }
 
     /** A rejection is explained as a running Bourse does it. */
@@ -190,7 +190,7 @@ final class StrategyOrders {
             own = note(new Own("#" + status.number(), status.number(), steps(order.instrumentId())));
         }
         FlowInstrument listed = own.instrument().listed();
-        String side = Fields.word(order.side());
+        String side = Fields.wireName(order.side());
         BigDecimal remaining = listed.quantity(status.remaining());
         if (status.event() == OrderStatus.Event.FILLED) {
             Fill traded = Objects.requireNonNull(fill);
@@ -203,7 +203,7 @@ final class StrategyOrders {
                     .flag(traded.maker());
         } else {
             begin("order", own.name(), listed.symbol(), status.time())
-                    .text(Fields.word(status.event()))
+                    .text(Fields.wireName(status.event()))
                     .text(reason(status));
         }
         if (status.event() == OrderStatus.Event.ACCEPTED || status.event() == OrderStatus.Event.REPLACED) {

@@ -125,7 +125,7 @@ class AnalyseUsTradesTest {
                 trades.stream().filter(UsTrades.Trade::counts).toList()) {
             for (String period : PERIODS) {
                 bySymbol.computeIfAbsent(trade.symbol(), symbol -> new HashMap<>())
-                        .computeIfAbsent(period, word -> new TreeMap<>())
+                        .computeIfAbsent(period, _ -> new TreeMap<>())
                         .computeIfAbsent(start(period, trade.time(), zone), start -> new ArrayList<>())
                         .add(trade);
             }

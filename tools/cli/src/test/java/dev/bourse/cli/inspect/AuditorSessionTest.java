@@ -28,6 +28,6 @@ class AuditorSessionTest {
                         live -> assertThat(live.token())
                                 .extracting(AccessToken::role)
                                 .isEqualTo(Role.AUDITOR));
-        assertThat(reader.token(AuditorSession.open(Clock.SYSTEM).token(), now)).isEqualTo(new SessionReader.Nobody());
+        assertThat(reader.token(AuditorSession.open(Clock.SYSTEM).token(), now)).isEqualTo(new SessionReader.Unauthenticated());
     }
 }

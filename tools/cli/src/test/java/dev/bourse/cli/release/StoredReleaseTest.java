@@ -309,7 +309,7 @@ class StoredReleaseTest {
 
     private static Stream<String> historyColumns() {
         return Stream.of(HistoryTable.values())
-                .map(table -> table.word() + ": "
+                .map(table -> table.wireName() + ": "
                         + table.columns().stream()
                                 .map(column -> column.name() + " " + column.type())
                                 .collect(Collectors.joining(", ")));

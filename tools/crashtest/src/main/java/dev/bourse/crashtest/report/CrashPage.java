@@ -66,7 +66,7 @@ final class CrashPage {
         page.add("<h2>Faults that the program has met</h2><ul>");
         report.coverage()
                 .forEach((kind, times) ->
-                        page.add("<li class=\"{}\">{} <b>{}</b></li>", times > 0 ? "met" : "", kind.word(), times));
+                        page.add("<li class=\"{}\">{} <b>{}</b></li>", times > 0 ? "met" : "", kind.wireName(), times));
         page.add("</ul><p><small>The test says nothing about a fault that was never met.</small></p></html>");
         return page.html.toString();
     }

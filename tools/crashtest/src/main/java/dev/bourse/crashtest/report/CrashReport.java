@@ -74,7 +74,7 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
         List<String> missed = new ArrayList<>();
         coverage()
                 .forEach((kind, times) ->
-                        (times > 0 ? met : missed).add(kind.word() + (times > 1 ? " " + times + "x" : "")));
+                        (times > 0 ? met : missed).add(kind.wireName() + (times > 1 ? " " + times + "x" : "")));
         String first = "Faults met: " + (met.isEmpty() ? "none" : String.join(", ", met)) + ".";
         return missed.isEmpty()
                 ? List.of(first)
@@ -101,7 +101,7 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
 
     /** The result of a seed in a line. */
     public static String line(SeedResult seed) {
-        String faults = seed.met().stream().map(fault -> fault.kind().word()).collect(Collectors.joining(", "));
+        String faults = seed.met().stream().map(fault -> fault.kind().wireName()).collect(Collectors.joining(", "));
         return seed.failure()
                 .map(ShrunkFailure::sentence)
                 .orElseGet(() -> "Seed " + seed.seed()

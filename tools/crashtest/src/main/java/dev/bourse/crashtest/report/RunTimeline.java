@@ -78,20 +78,20 @@ final class RunTimeline {
             case Reported report -> lines.add(line(report));
             case Connected opened ->
                 lines.add(new Line(
-                        at, Lane.SENT, "connects to " + opened.protocol().word(), ""));
+                        at, Lane.SENT, "connects to " + opened.protocol().wireName(), ""));
             case Disconnected closed ->
                 lines.add(new Line(
                         at,
                         closed.byClient() ? Lane.SENT : Lane.TROUBLE,
                         (closed.byClient() ? "closes " : "loses ")
-                                + closed.protocol().word(),
+                                + closed.protocol().wireName(),
                         ""));
             case Fired fired ->
                 lines.add(new Line(
                         at,
                         Lane.FAULT,
                         fired.fault().phrase(),
-                        fired.fault().kind().word()));
+                        fired.fault().kind().wireName()));
         }
     }
 

@@ -42,7 +42,7 @@ public final class AccountRecorder {
     private final LongSupplier wallMicros;
     private final LongFunction<Map<String, String>> dialectIds;
     private final ReadModel model = new ReadModel(SHORT_MEMORY, this::onEvent);
-    private final Map<String, Stake> stakes = new TreeMap<>();
+    private final Map<String, TrackedPosition> trackedPositions = new TreeMap<>();
     private final Map<Long, TrueOrder> orders = new LinkedHashMap<>();
     private final List<Moment> moments = new ArrayList<>(List.of(new Moment(0, List.of(), List.of())));
     private final Map<String, BigDecimal> highestLosses = new HashMap<>();
@@ -51,13 +51,13 @@ public final class AccountRecorder {
     private long changedMicros;
     private boolean changed;
 
-    private static final class Stake {
+    private static final class TrackedPosition {
         final ListedInstrument instrument;
         final Set<Long> openOrders = new HashSet<>();
         BigDecimal position = BigDecimal.ZERO;
         BigDecimal paid = BigDecimal.ZERO;
 
-        Stake(ListedInstrument instrument) {
+        TrackedPosition(ListedInstrument instrument) {
             this.instrument = instrument;
         }
 
@@ -110,26 +110,26 @@ public final class AccountRecorder {
         Order order = event.order();
         boolean own = order.account() == account;
         if (own) {
-            apply(event, stakes.computeIfAbsent(order.instrument().symbol(), _ -> new Stake(order.instrument())));
+            apply(event, trackedPositions.computeIfAbsent(order.instrument().symbol(), _ -> new TrackedPosition(order.instrument())));
         }
         if (own
                 || (event instanceof AccountEvent.Executed
-                        && stakes.containsKey(order.instrument().symbol()))) {
+                        && trackedPositions.containsKey(order.instrument().symbol()))) {
             changed = true;
             changedMicros = wallMicros.getAsLong();
         }
     }
 
-    private void apply(AccountEvent event, Stake stake) {
+    private void apply(AccountEvent event, TrackedPosition tracked) {
         Order order = event.order();
         boolean open = order.status() == Order.Status.NEW;
         if (open) {
-            stake.openOrders.add(order.id());
+            tracked.openOrders.add(order.id());
         } else {
-            stake.openOrders.remove(order.id());
+            tracked.openOrders.remove(order.id());
         }
         if (event instanceof AccountEvent.Executed fill) {
-            stake.add(fill);
+            tracked.add(fill);
         }
         TrueOrder before = orders.get(order.id());
         long accepted = before == null ? wallMicros.getAsLong() : before.micros();
@@ -139,7 +139,7 @@ public final class AccountRecorder {
                 dialectIds.apply(order.id()),
                 order.clientOrderId(),
                 order.instrument().symbol(),
-                word(order.side()),
+                wireName(order.side()),
                 terms(order),
                 open,
                 order.filled() > 0);
@@ -174,7 +174,7 @@ public final class AccountRecorder {
     }
 
     private List<Exposure> exposures() {
-        return stakes.values().stream().map(Stake::exposure).toList();
+        return trackedPositions.values().stream().map(TrackedPosition::exposure).toList();
     }
 
     private static String describe(AccountEvent event) {
@@ -185,7 +185,7 @@ public final class AccountRecorder {
                 (fill.remaining() == 0 ? "filled: " : "partly filled: ")
                         + text(order.instrument().lot().times(fill.quantity())) + " at "
                         + text(fill.tick().times(fill.price()));
-            case AccountEvent.Cancelled cancel -> "cancelled: " + word(cancel.reason());
+            case AccountEvent.Cancelled cancel -> "cancelled: " + wireName(cancel.reason());
             case AccountEvent.Replaced _, AccountEvent.Adjusted _ -> "changed: " + terms(order);
             case AccountEvent.Triggered _ -> "triggered";
             case AccountEvent.Amended _ -> "had a trade amended";
@@ -193,7 +193,7 @@ public final class AccountRecorder {
     }
 
     private static String terms(Order order) {
-        return word(order.side()) + " " + text(order.instrument().lot().times(order.quantity())) + " "
+        return wireName(order.side()) + " " + text(order.instrument().lot().times(order.quantity())) + " "
                 + order.instrument().symbol()
                 + (order.price() == 0 ? "" : " at " + text(order.tick().times(order.price())))
                 + (order.stopPrice() == 0
@@ -201,7 +201,7 @@ public final class AccountRecorder {
                         : " with the stop " + text(order.tick().times(order.stopPrice())));
     }
 
-    private static String word(Enum<?> value) {
+    private static String wireName(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -83,7 +83,7 @@ class ShrunkFailureTest {
 
     private static TrialResult run(Trial trial, boolean fails) {
         ScriptedRun script = new ScriptedRun();
-        trial.faults().forEach(fault -> script.buys("", fault.kind().word()));
+        trial.faults().forEach(fault -> script.buys("", fault.kind().wireName()));
         TrialResult run = script.ends(fails ? 1 : 0);
         return new TrialResult(trial, run.took(), run.evidence(), run.findings(), run.baseline());
     }

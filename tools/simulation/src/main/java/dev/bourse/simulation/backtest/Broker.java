@@ -260,7 +260,7 @@ public final class Broker {
         }
         account.change(holding, () -> holding.split(newShares, oldShares));
         orders.cancelAll(instrumentId, CancelReason.CORPORATE_ACTION);
-        ended.forEach(order -> orders.end(order, Event.CANCELLED, OwnOrders.word(CancelReason.CORPORATE_ACTION)));
+        ended.forEach(order -> orders.end(order, Event.CANCELLED, OwnOrders.wireName(CancelReason.CORPORATE_ACTION)));
     }
 
     private void check(int instrumentId) {
@@ -277,7 +277,7 @@ public final class Broker {
                 number,
                 0,
                 Event.CHANGE_REJECTED,
-                OwnOrders.word(RejectReason.UNKNOWN_ORDER),
+                OwnOrders.wireName(RejectReason.UNKNOWN_ORDER),
                 order == null ? NewOrder.of(1).build() : order.terms,
                 order == null ? 0 : order.filled,
                 0,

@@ -84,10 +84,10 @@ final class CreditCheck {
         for (Map.Entry<Integer, Pending> each : pending.entrySet()) {
             Holding holding = account.holding(each.getKey());
             BigDecimal value = holding.worth(holding.position(), holding.price().abs());
-            BigDecimal most = value.add(each.getValue().buys)
+            BigDecimal maxExposure = value.add(each.getValue().buys)
                     .max(each.getValue().sells.subtract(value))
                     .max(value.abs());
-            free = free.subtract(holding.margin(most)).add(holding.margin(value));
+            free = free.subtract(holding.margin(maxExposure)).add(holding.margin(value));
         }
         return free;
     }

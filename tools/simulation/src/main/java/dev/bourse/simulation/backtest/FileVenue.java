@@ -321,7 +321,7 @@ final class FileVenue implements OrderRoute {
     private void auction(TimeInForce kind, Offer offer) {
         for (OwnOrder order : List.copyOf(open)) {
             if (order.terms.timeInForce() == kind && !meet(order, offer)) {
-                broker.orders().end(order, OrderStatus.Event.CANCELLED, OwnOrders.word(CancelReason.UNFILLED));
+                broker.orders().end(order, OrderStatus.Event.CANCELLED, OwnOrders.wireName(CancelReason.UNFILLED));
             }
         }
     }

@@ -148,7 +148,7 @@ final class OwnOrders extends OutputObserver implements OrderListener {
             for (OwnOrder order : List.copyOf(of(id)).reversed()) {
                 if (order.onlyCloses() && !order.isExit() && isOversold(id)) {
                     withdraw(order);
-                    end(order, Event.CANCELLED, word(CancelReason.EXIT_REACHED));
+                    end(order, Event.CANCELLED, wireName(CancelReason.EXIT_REACHED));
                 }
             }
         }
@@ -195,7 +195,7 @@ final class OwnOrders extends OutputObserver implements OrderListener {
     private void shrink(OwnOrder exit, long lots) {
         if (lots <= 0) {
             withdraw(exit);
-            end(exit, Event.CANCELLED, word(CancelReason.POSITION_CLOSED));
+            end(exit, Event.CANCELLED, wireName(CancelReason.POSITION_CLOSED));
         } else if (lots < exit.remaining) {
             resize(exit, lots);
         }
@@ -234,22 +234,22 @@ final class OwnOrders extends OutputObserver implements OrderListener {
      * order gets smaller, and any other order ends. Returns whether the order is still open.
      */
     boolean afford(OwnOrder order, BigDecimal price) {
-        long most = credit.affordable(order, price, byCoreId.values());
+        long maxLots = credit.affordable(order, price, byCoreId.values());
         long wanted = order.remaining == 0 && price.signum() != 0 ? lotsForAmount(order, price) : order.remaining;
-        if (wanted <= most) {
+        if (wanted <= maxLots) {
             return true;
         }
         if (!order.isTarget && !(order.accepted && order.isMarket())) {
             refuse(order, RejectReason.INSUFFICIENT_FUNDS);
             return false;
         }
-        cut += wanted - most > NOTABLE_CUT * (double) (order.filled + wanted) ? 1 : 0;
-        order.remaining = most;
-        order.set(OrderField.QUANTITY, order.filled + most);
-        if (most == 0) {
-            end(order, order.accepted ? Event.CANCELLED : Event.REJECTED, word(RejectReason.INSUFFICIENT_FUNDS));
+        cut += wanted - maxLots > NOTABLE_CUT * (double) (order.filled + wanted) ? 1 : 0;
+        order.remaining = maxLots;
+        order.set(OrderField.QUANTITY, order.filled + maxLots);
+        if (maxLots == 0) {
+            end(order, order.accepted ? Event.CANCELLED : Event.REJECTED, wireName(RejectReason.INSUFFICIENT_FUNDS));
         }
-        return most > 0;
+        return maxLots > 0;
     }
 
     /** The lots that the amount of an order buys at a price that is not 0. */
@@ -309,14 +309,14 @@ final class OwnOrders extends OutputObserver implements OrderListener {
 
     void cancel(OwnOrder order) {
         withdraw(order);
-        end(order, Event.CANCELLED, word(CancelReason.REQUESTED));
+        end(order, Event.CANCELLED, wireName(CancelReason.REQUESTED));
     }
 
     /** Ends all orders of an instrument. */
     void cancelAll(int instrumentId, CancelReason reason) {
         for (OwnOrder order : List.copyOf(of(instrumentId))) {
             withdraw(order);
-            end(order, Event.CANCELLED, word(reason));
+            end(order, Event.CANCELLED, wireName(reason));
         }
     }
 
@@ -334,7 +334,7 @@ final class OwnOrders extends OutputObserver implements OrderListener {
             refuseChange(order, RejectReason.EXCEEDS_POSITION, Optional.empty());
         } else if (quantity > 0 && open <= 0) {
             withdraw(order);
-            end(order, Event.CANCELLED, word(CancelReason.REPLACED_BELOW_FILLED));
+            end(order, Event.CANCELLED, wireName(CancelReason.REPLACED_BELOW_FILLED));
         } else if (order.isInCore()) {
             replaceInCore(order, price, quantity, stopPrice, further);
         } else if (order.refusal(price, quantity, stopPrice, further).isPresent()) {
@@ -399,17 +399,17 @@ final class OwnOrders extends OutputObserver implements OrderListener {
 
     private void refuse(OwnOrder order, RejectReason reason, Optional<BrokenRule> rule) {
         if (order.accepted && reason == RejectReason.INVALID_EXPIRE_TIME) {
-            end(order, Event.CANCELLED, word(CancelReason.EXPIRED));
+            end(order, Event.CANCELLED, wireName(CancelReason.EXPIRED));
         } else {
-            refusals.merge(word(reason), 1L, Long::sum);
+            refusals.merge(wireName(reason), 1L, Long::sum);
             forget(order);
             order.remaining = 0;
-            listener.ordered(status(order, order.accepted ? Event.CANCELLED : Event.REJECTED, word(reason), rule));
+            listener.ordered(status(order, order.accepted ? Event.CANCELLED : Event.REJECTED, wireName(reason), rule));
         }
     }
 
     private void refuseChange(OwnOrder order, RejectReason reason, Optional<BrokenRule> rule) {
-        listener.ordered(status(order, Event.CHANGE_REJECTED, word(reason), rule));
+        listener.ordered(status(order, Event.CHANGE_REJECTED, wireName(reason), rule));
     }
 
     void end(OwnOrder order, Event event, String reason) {
@@ -450,7 +450,7 @@ final class OwnOrders extends OutputObserver implements OrderListener {
                 rule);
     }
 
-    static String word(Enum<?> reason) {
+    static String wireName(Enum<?> reason) {
         return reason.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -605,7 +605,7 @@ final class OwnOrders extends OutputObserver implements OrderListener {
             if (routes.apply(order.instrumentId()).keeps(order, event.reason())) {
                 leaveCore(order);
             } else {
-                end(order, Event.CANCELLED, word(event.reason()));
+                end(order, Event.CANCELLED, wireName(event.reason()));
             }
         });
     }

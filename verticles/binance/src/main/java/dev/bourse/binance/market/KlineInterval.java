@@ -15,22 +15,22 @@ import java.util.stream.Stream;
 /**
  * The length of a kline in a time zone. Times are in microseconds.
  *
- * @param word such as {@code 15m}
+ * @param wireName such as {@code 15m}
  */
-record KlineInterval(String word, ZoneOffset zone) {
+record KlineInterval(String wireName, ZoneOffset zone) {
     static final long SECOND = 1_000_000;
 
-    private static final List<String> WORDS =
+    private static final List<String> WIRE_NAMES =
             List.of("1s", "1m", "3m", "5m", "15m", "30m", "1h", "2h", "4h", "6h", "8h", "12h", "1d", "3d", "1w", "1M");
     private static final Pattern ZONE = Pattern.compile("([+-]?)([0-9]{1,2})(?::([0-5][0-9]))?");
 
     /** 1970 began on a Thursday, and weeks begin on Mondays. */
     private static final long FIRST_MONDAY = TimeUnit.DAYS.toMicros(4);
 
-    static KlineInterval of(String word, String timeZone) {
-        if (!WORDS.contains(word)) {
+    static KlineInterval of(String wireName, String timeZone) {
+        if (!WIRE_NAMES.contains(wireName)) {
             throw BinanceError.of(-1120, "Invalid interval.")
-                    .because("interval must be one of " + String.join(", ", WORDS));
+                    .because("interval must be one of " + String.join(", ", WIRE_NAMES));
         }
         Matcher parts = ZONE.matcher(timeZone);
         if (parts.matches()) {
@@ -38,23 +38,23 @@ record KlineInterval(String word, ZoneOffset zone) {
             int minutes = 60 * Integer.parseInt(parts.group(2))
                     + Integer.parseInt(Objects.requireNonNullElse(parts.group(3), "0"));
             if (minutes <= (west ? 12 : 14) * 60) {
-                return new KlineInterval(word, ZoneOffset.ofTotalSeconds((west ? -60 : 60) * minutes));
+                return new KlineInterval(wireName, ZoneOffset.ofTotalSeconds((west ? -60 : 60) * minutes));
             }
         }
         throw BinanceError.invalid("timeZone").because("timeZone must be from -12:00 to +14:00");
     }
 
     /** The length of an interval such as {@code 4h}, in microseconds. Its unit can be a week at most. */
-    static long lengthOf(String word) {
-        Period unit = Period.ofWord("1" + word.substring(word.length() - 1)).orElseThrow();
-        return Long.parseLong(word.substring(0, word.length() - 1)) * unit.seconds() * SECOND;
+    static long lengthOf(String wireName) {
+        Period unit = Period.ofWireName("1" + wireName.substring(wireName.length() - 1)).orElseThrow();
+        return Long.parseLong(wireName.substring(0, wireName.length() - 1)) * unit.seconds() * SECOND;
     }
 
     /** The longest stored candle period from which these klines can be built. */
     Period parts() {
         return Stream.of(Period.DAY, Period.HOUR, Period.FIVE_MINUTES, Period.MINUTE)
                 .filter(period -> zone.getTotalSeconds() % period.seconds() == 0
-                        && (isMonth() || lengthOf(word) % (period.seconds() * SECOND) == 0))
+                        && (isMonth() || lengthOf(wireName) % (period.seconds() * SECOND) == 0))
                 .findFirst()
                 .orElse(Period.SECOND);
     }
@@ -69,12 +69,12 @@ record KlineInterval(String word, ZoneOffset zone) {
                             .toEpochSecond(zone)
                     * SECOND;
         }
-        long origin = (word.equals("1w") ? FIRST_MONDAY : 0) - zone.getTotalSeconds() * SECOND;
-        long length = lengthOf(word);
+        long origin = (wireName.equals("1w") ? FIRST_MONDAY : 0) - zone.getTotalSeconds() * SECOND;
+        long length = lengthOf(wireName);
         return time - Math.floorMod(time - origin, length) + later * length;
     }
 
     private boolean isMonth() {
-        return word.equals("1M");
+        return wireName.equals("1M");
     }
 }

@@ -59,7 +59,7 @@ public final class BinanceRoutes {
                 limits,
                 readers.clock(),
                 telemetry,
-                new BinanceSocket.Keeper(),
+                new BinanceSocket.SocketLifecycle(),
                 (connection, client, text) -> client.receive(text));
     }
 

@@ -34,7 +34,7 @@ abstract class BinanceSocket {
         return id == null || id instanceof String || (id instanceof BigDecimal number && number.scale() == 0);
     }
 
-    static final class Keeper implements SocketClients.Lifecycle<BinanceSocket> {
+    static final class SocketLifecycle implements SocketClients.Lifecycle<BinanceSocket> {
         @Override
         public void check(BinanceSocket client, long nowMillis) {
             client.check();

@@ -166,8 +166,8 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
         }
     }
 
-    private static void requireProperty(List<?> parameters, int most) {
-        if (parameters.size() > most) {
+    private static void requireProperty(List<?> parameters, int max) {
+        if (parameters.size() > max) {
             throw invalid("too many parameters");
         }
         if (parameters.isEmpty() || !(parameters.getFirst() instanceof String name)) {

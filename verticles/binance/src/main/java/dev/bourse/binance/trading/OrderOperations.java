@@ -108,10 +108,10 @@ public final class OrderOperations {
                 "cancelNewClientOrderId",
                 OrderLeg::isOpen);
         Action place = place(request);
-        return () -> Half.of(cancel)
+        return () -> StepResult.of(cancel)
                 .compose(cancelled -> (stops && !cancelled.succeeded()
-                                ? Future.succeededFuture(Half.NOT_ATTEMPTED)
-                                : Half.of(place))
+                                ? Future.succeededFuture(StepResult.NOT_ATTEMPTED)
+                                : StepResult.of(place))
                         .map(placed -> replaced(cancelled, placed)));
     }
 
@@ -217,7 +217,7 @@ public final class OrderOperations {
         return legs.size() == 1 ? report.apply(legs.getFirst()) : LegDocuments.list(legs, report);
     }
 
-    private static JsonObject replaced(Half cancel, Half place) {
+    private static JsonObject replaced(StepResult cancel, StepResult place) {
         JsonObject json = JsonObject.of("cancelResult", cancel.result(), "newOrderResult", place.result())
                 .put("cancelResponse", cancel.response())
                 .put("newOrderResponse", place.response());
@@ -232,17 +232,17 @@ public final class OrderOperations {
     }
 
     /** The outcome of the cancel or of the new order of a replace. */
-    private record Half(String result, @Nullable Object response) {
-        static final Half NOT_ATTEMPTED = new Half("NOT_ATTEMPTED", null);
+    private record StepResult(String result, @Nullable Object response) {
+        static final StepResult NOT_ATTEMPTED = new StepResult("NOT_ATTEMPTED", null);
 
         /** An unknown outcome is not a failure of this half, so it is thrown as the outcome of the whole request. */
-        static Future<Half> of(Action action) {
-            return action.run().map(response -> new Half("SUCCESS", response)).otherwise(failure -> {
+        static Future<StepResult> of(Action action) {
+            return action.run().map(response -> new StepResult("SUCCESS", response)).otherwise(failure -> {
                 BinanceError error = BinanceError.from(failure);
                 if (error.leavesOutcomeOpen()) {
                     throw error;
                 }
-                return new Half("FAILURE", error.body());
+                return new StepResult("FAILURE", error.body());
             });
         }
 

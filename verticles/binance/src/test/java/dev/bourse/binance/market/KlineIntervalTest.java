@@ -18,8 +18,8 @@ class KlineIntervalTest {
         "1M, 0, 2024-02-01T00:00:00Z, 2024-03-01T00:00:00Z, DAY",
         "1M, 8, 2024-02-29T16:00:00Z, 2024-03-31T16:00:00Z, HOUR"
     })
-    void aKlineFollowsTheCalendarOfItsTimeZone(String word, String zone, Instant start, Instant end, Period parts) {
-        KlineInterval interval = KlineInterval.of(word, zone);
+    void aKlineFollowsTheCalendarOfItsTimeZone(String wireName, String zone, Instant start, Instant end, Period parts) {
+        KlineInterval interval = KlineInterval.of(wireName, zone);
         long time = Instant.parse("2024-02-29T23:10:07.5Z").toEpochMilli() * 1_000;
 
         assertThat(Instant.ofEpochMilli(interval.start(time, 0) / 1_000)).isEqualTo(start);

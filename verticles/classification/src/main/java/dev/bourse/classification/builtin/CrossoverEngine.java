@@ -70,11 +70,11 @@ public final class CrossoverEngine extends ConfiguredEngine<CrossoverEngine.Sett
         return new Setting(shorter, longer);
     }
 
-    private static StateField average(String name, String word) {
-        StateField field = AVERAGES.get(word);
+    private static StateField average(String name, String text) {
+        StateField field = AVERAGES.get(text);
         if (field == null) {
             throw new IllegalArgumentException(
-                    name + " must be one of " + String.join(", ", AVERAGES.keySet()) + ", but is '" + word + "'");
+                    name + " must be one of " + String.join(", ", AVERAGES.keySet()) + ", but is '" + text + "'");
         }
         return field;
     }

@@ -7,31 +7,31 @@ import java.math.BigInteger;
 final class Parameters {
     private Parameters() {}
 
-    static int integer(String name, String text, int least, int most) {
+    static int integer(String name, String text, int min, int max) {
         try {
             int value = Integer.parseInt(text);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
         } catch (NumberFormatException notANumber) {
             // Falls through to the exception below.
         }
         throw new IllegalArgumentException(
-                name + " must be a whole number from " + least + " to " + most + ", but is '" + text + "'");
+                name + " must be a whole number from " + min + " to " + max + ", but is '" + text + "'");
     }
 
     /** A decimal number in 1/10,000. */
-    static long scaled(String name, String text, long least, long most) {
+    static long scaled(String name, String text, long min, long max) {
         try {
             long value = Decimals.parse(text, 4);
-            if (value >= least && value <= most) {
+            if (value >= min && value <= max) {
                 return value;
             }
         } catch (NumberFormatException notANumber) {
             // Falls through to the exception below.
         }
-        throw new IllegalArgumentException(name + " must be a number from " + Decimals.format(least, 4) + " to "
-                + Decimals.format(most, 4) + ", but is '" + text + "'");
+        throw new IllegalArgumentException(name + " must be a number from " + Decimals.format(min, 4) + " to "
+                + Decimals.format(max, 4) + ", but is '" + text + "'");
     }
 
     /**

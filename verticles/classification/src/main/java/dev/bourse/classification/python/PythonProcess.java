@@ -39,7 +39,7 @@ final class PythonProcess implements AutoCloseable {
             Pattern.compile("PATH|HOME|TMPDIR|LANG|LC_.*|LD_LIBRARY_PATH|VIRTUAL_ENV|CONDA_PREFIX|PYENV_.*|PYTHON.*");
 
     /** The time allowed for a Python process to print its stack trace, and for this process to read it. */
-    private static final Duration LAST_WORDS = Duration.ofSeconds(2);
+    private static final Duration EXIT_GRACE = Duration.ofSeconds(2);
 
     private static final int MAX_STACK_LINES = 200;
     private static final Pattern FRAME = Pattern.compile(" +File \"(.*)\", line (\\d+) in (.*)");
@@ -87,7 +87,7 @@ final class PythonProcess implements AutoCloseable {
             Process process = ChildProcess.withoutLog(command);
             closeAtExit(process, server, Duration.ZERO);
             SocketChannel socket = within(limit, process, server::accept);
-            closeAtExit(process, socket, LAST_WORDS);
+            closeAtExit(process, socket, EXIT_GRACE);
             return new PythonProcess(process, socket);
         } finally {
             Files.deleteIfExists(address);
@@ -135,7 +135,7 @@ final class PythonProcess implements AutoCloseable {
             if (isLate) {
                 // Process.destroy would also close the standard input, and Python would exit before printing its stack.
                 process.toHandle().destroy();
-                after(LAST_WORDS).execute(process::destroyForcibly);
+                after(EXIT_GRACE).execute(process::destroyForcibly);
             }
         });
         try {

@@ -135,15 +135,15 @@ class EngineLoaderTest {
         }
 
         @Override
-        public int read(byte[] target, int from, int most) {
+        public int read(byte[] target, int from, int max) {
             int count = 0;
-            while (count < most && (at < line.length || nextLine())) {
-                int part = Math.min(most - count, line.length - at);
+            while (count < max && (at < line.length || nextLine())) {
+                int part = Math.min(max - count, line.length - at);
                 System.arraycopy(line, at, target, from + count, part);
                 at += part;
                 count += part;
             }
-            return count == 0 && most > 0 ? -1 : count;
+            return count == 0 && max > 0 ? -1 : count;
         }
 
         /** Changes the digits in place, because a new text would take longer than parsing it. */

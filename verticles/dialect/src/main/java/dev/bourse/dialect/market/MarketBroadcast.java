@@ -1,6 +1,6 @@
 package dev.bourse.dialect.market;
 
-import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
@@ -46,7 +46,7 @@ public final class MarketBroadcast {
     }
 
     public MarketBroadcast(
-            GatewayParts gateway, PublicMarketHost host, Function<String, StreamDefinition> definitions, Clock clock) {
+            GatewayServices gateway, PublicMarketHost host, Function<String, StreamDefinition> definitions, Clock clock) {
         vertx = gateway.context().owner();
         exchange = gateway.exchange();
         this.host = host;

@@ -2,9 +2,9 @@ package dev.bourse.dialect.market;
 
 import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.marketdata.candle.CandlePast;
+import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
@@ -34,7 +34,7 @@ public final class PublicMarketHost {
     private record WaitingQuery(long output, Consumer<PublicMarket> query) {}
 
     /** @param name of its thread and its snapshots */
-    public PublicMarketHost(String name, GatewayParts gateway, CandlePast past, Clock clock) {
+    public PublicMarketHost(String name, GatewayServices gateway, CandleBackfill past, Clock clock) {
         context = gateway.context();
         exchange = gateway.exchange();
         host = new Host(name, gateway, past, clock);
@@ -79,7 +79,7 @@ public final class PublicMarketHost {
     private static final class Host extends ModelHost<PublicMarketModel> {
         private final Queue<WaitingQuery> waiting = new ArrayDeque<>();
 
-        Host(String name, GatewayParts gateway, CandlePast past, Clock clock) {
+        Host(String name, GatewayServices gateway, CandleBackfill past, Clock clock) {
             super(
                     gateway.outputs(),
                     new ModelSnapshots(name, gateway.snapshots()),

@@ -5,7 +5,7 @@ import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.snapshot.Snapshot;
-import dev.bourse.marketdata.candle.CandlePast;
+import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.marketdata.candle.Candles;
 import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.marketdata.market.MarketListener;
@@ -46,7 +46,7 @@ final class PublicMarketModel implements ExchangeModel, MarketListener {
 
     private final Map<Integer, List<BookChanges>> watchers = new HashMap<>();
 
-    PublicMarketModel(CandlePast past) {
+    PublicMarketModel(CandleBackfill past) {
         model = new MarketModel(LIMITS.withPast(past), this);
         market = new PublicMarket(model, takerBuys, watchers);
     }

@@ -4,9 +4,9 @@ package dev.bourse.dialect.wire;
  * A way in which a client can talk to the sandbox.
  *
  * @param api the name of a dialect, or {@code bourse} for Bourse's own protocols
- * @param word the name in documents, such as {@code binance-rest}
+ * @param wireName the name in documents, such as {@code binance-rest}
  */
-public record ClientProtocol(String api, String word, Reports reports) {
+public record ClientProtocol(String api, String wireName, Reports reports) {
     private static final String BOURSE = "bourse";
 
     public static final ClientProtocol BOURSE_REST = rest(BOURSE);

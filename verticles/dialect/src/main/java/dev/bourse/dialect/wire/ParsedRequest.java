@@ -5,6 +5,6 @@ package dev.bourse.dialect.wire;
  *
  * @param key its API key, or empty
  * @param signedMillis the client's time in it, or 0
- * @param question equal for equivalent queries, and empty if an earlier answer cannot be reused
+ * @param queryKey equal for equivalent queries, and empty if an earlier answer cannot be reused
  */
-public record ParsedRequest(ClientRequest request, String key, long signedMillis, String question) {}
+public record ParsedRequest(ClientRequest request, String key, long signedMillis, String queryKey) {}

@@ -329,7 +329,7 @@ public final class OrderReporter {
             order.stopPrice = event.stopPrice() == 0 ? order.stopPrice : event.stopPrice();
             report(reports.change(order, ExecType.RESTATED)
                     .put(ExecRestatementReason.FIELD, ExecRestatementReason.GT_CORPORATE_ACTION)
-                    .put(Text.FIELD, Fields.word(event.kind())));
+                    .put(Text.FIELD, Fields.wireName(event.kind())));
         }
     }
 

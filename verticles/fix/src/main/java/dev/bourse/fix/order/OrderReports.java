@@ -77,7 +77,7 @@ public final class OrderReports {
 
     /** The Text for a problem: the error code of the REST API, and the reason. */
     public static String text(Problem problem) {
-        return problem.code().word() + ": " + problem.detail();
+        return problem.code().wireName() + ": " + problem.detail();
     }
 
     /** The reject for a type of message that has no specific way to report a problem. */

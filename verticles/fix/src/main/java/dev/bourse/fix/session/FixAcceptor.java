@@ -3,7 +3,7 @@ package dev.bourse.fix.session;
 import dev.bourse.fix.store.ExchangeLink;
 import dev.bourse.fix.store.SessionClaims;
 import dev.bourse.fix.store.SessionLog;
-import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.platform.survey.FixSessionReport;
 import dev.bourse.platform.survey.SurveyQuery;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -31,7 +31,7 @@ public final class FixAcceptor {
     private boolean stopped;
 
     public FixAcceptor(
-            GatewayParts gateway, FixOptions options, List<FixService> services, Clock clock, Telemetry telemetry) {
+            GatewayServices gateway, FixOptions options, List<FixService> services, Clock clock, Telemetry telemetry) {
         vertx = gateway.context().owner();
         ExchangeLink link =
                 new ExchangeLink(gateway.context(), gateway.exchange(), gateway.commands(), gateway.outputs());

@@ -3,7 +3,7 @@ package dev.bourse.fix.store;
 import dev.bourse.database.Database;
 import dev.bourse.database.DatabaseOptions;
 import dev.bourse.exchange.protocol.SessionResult;
-import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.platform.bus.Retry;
 import dev.bourse.platform.config.StartFailure;
@@ -36,7 +36,7 @@ public final class SessionClaims {
     private static final long TICK_MILLIS = 500;
     private static final long CLEAN_MILLIS = 600_000;
 
-    private final GatewayParts gateway;
+    private final GatewayServices gateway;
     private final ExchangeService exchange;
     private final Vertx vertx;
     private final SessionLog log;
@@ -50,7 +50,7 @@ public final class SessionClaims {
     private record Tables(Database database, SessionTables sessions, GroupCommit commits, long cleaner) {}
 
     /** @param login needed only for the sessions of version 2 */
-    public SessionClaims(GatewayParts gateway, SessionLog log, Optional<DatabaseOptions> login) {
+    public SessionClaims(GatewayServices gateway, SessionLog log, Optional<DatabaseOptions> login) {
         this.gateway = gateway;
         this.log = log;
         this.login = login;

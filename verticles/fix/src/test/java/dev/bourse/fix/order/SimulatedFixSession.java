@@ -156,8 +156,8 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
         });
     }
 
-    void readOutputs(int most) {
-        for (int read = 0; read < most && router.number() < outputs.size(); read++) {
+    void readOutputs(int max) {
+        for (int read = 0; read < max && router.number() < outputs.size(); read++) {
             router.onOutput(outputs.get((int) router.number()), 0);
         }
     }

@@ -301,8 +301,8 @@ public enum Call {
         }
         throw Problem.of(
                 ErrorCode.NOT_ALLOWED,
-                "The role " + principal.role().word() + " may not make this call, which needs one of "
-                        + roles().stream().map(Role::word).toList());
+                "The role " + principal.role().wireName() + " may not make this call, which needs one of "
+                        + roles().stream().map(Role::wireName).toList());
     }
 
     private void checkScope(Principal principal) {
@@ -311,7 +311,7 @@ public enum Call {
                             ErrorCode.SCOPE_MISSING,
                             scope == CREDENTIALS
                                     ? "API keys may not make this call. Log in with a password"
-                                    : "The API key does not have the scope " + scope.word())
+                                    : "The API key does not have the scope " + scope.wireName())
                     .field("Bourse-Key");
         }
         if (scope == TRADE && !principal.limits().isNone() && !obeysKeyLimits()) {

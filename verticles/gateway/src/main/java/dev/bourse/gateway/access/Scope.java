@@ -17,14 +17,14 @@ public enum Scope {
     CREDENTIALS;
 
     /** The name of the scope in the API. */
-    public String word() {
+    public String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** The scope with the given name, empty if a key cannot have it. */
-    public static Optional<Scope> ofKey(String word) {
+    public static Optional<Scope> ofKey(String wireName) {
         for (Scope scope : values()) {
-            if (scope != CREDENTIALS && scope.word().equals(word)) {
+            if (scope != CREDENTIALS && scope.wireName().equals(wireName)) {
                 return Optional.of(scope);
             }
         }

@@ -43,13 +43,13 @@ final class BinaryFields {
 
     /** The switch has no default, so that the compiler finds a field that this protocol lacks. */
     private BinaryFields add(OrderField field, PlaceOrderDecoder order, Step step) {
-        String name = field.word();
+        String name = field.wireName();
         return switch (field) {
-            case SIDE -> word(name, order.sideRaw(), Side.values(), Side::value);
-            case ORDER_TYPE -> word(name, order.orderTypeRaw(), OrderType.values(), OrderType::value);
-            case TIME_IN_FORCE -> word(name, order.timeInForceRaw(), TimeInForce.values(), TimeInForce::value);
+            case SIDE -> choice(name, order.sideRaw(), Side.values(), Side::value);
+            case ORDER_TYPE -> choice(name, order.orderTypeRaw(), OrderType.values(), OrderType::value);
+            case TIME_IN_FORCE -> choice(name, order.timeInForceRaw(), TimeInForce.values(), TimeInForce::value);
             case SELF_TRADE_PREVENTION ->
-                word(name, order.selfTradePreventionRaw(), SelfTradePrevention.values(), SelfTradePrevention::value);
+                choice(name, order.selfTradePreventionRaw(), SelfTradePrevention.values(), SelfTradePrevention::value);
             case POST_ONLY -> flag(name, order.postOnlyRaw());
             case PRICE -> steps(name, order.price(), step);
             case QUANTITY -> steps(name, order.quantity(), step);
@@ -69,7 +69,7 @@ final class BinaryFields {
             case REDUCE_ONLY -> flag(name, order.reduceOnlyRaw());
             case TRIGGER_AT_ONCE -> flag(name, order.triggerAtOnceRaw());
             case SELF_TRADE_SCOPE ->
-                word(name, order.selfTradeScopeRaw(), SelfTradeScope.values(), SelfTradeScope::value);
+                choice(name, order.selfTradeScopeRaw(), SelfTradeScope.values(), SelfTradeScope::value);
             case OCO_STOP_PRICE, CONNECTION_ID, PARENT_ID -> this;
         };
     }
@@ -95,7 +95,7 @@ final class BinaryFields {
     static Fields of(CancelOrdersDecoder orders) {
         return ofAccount(orders.account())
                 .text("symbol", orders.symbol())
-                .word("side", orders.sideRaw(), Sides.values(), Sides::value)
+                .choice("side", orders.sideRaw(), Sides.values(), Sides::value)
                 .build();
     }
 
@@ -149,10 +149,10 @@ final class BinaryFields {
         return count == 0 ? this : put(name, step.size().multiply(BigDecimal.valueOf(count)));
     }
 
-    private <E extends Enum<E>> BinaryFields word(String name, short code, E[] constants, ToIntFunction<E> codeOf) {
+    private <E extends Enum<E>> BinaryFields choice(String name, short code, E[] constants, ToIntFunction<E> codeOf) {
         for (E constant : constants) {
             if (code != 0 && codeOf.applyAsInt(constant) == code) {
-                return put(name, Fields.word(constant));
+                return put(name, Fields.wireName(constant));
             }
         }
         return whole(name, code);

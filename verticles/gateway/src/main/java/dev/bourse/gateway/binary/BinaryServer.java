@@ -72,7 +72,7 @@ public final class BinaryServer {
                         "gateway.binary.logouts",
                         "connections that the binary gateway ended",
                         "reason",
-                        Fields.word(reason))
+                        Fields.wireName(reason))
                 .increment();
     }
 

@@ -167,7 +167,7 @@ final class BinaryWriter {
                         .held(amounts.held())
                         .account(ofBalances.account())
                         .asset(amounts.asset().symbol())
-                        .cause(Fields.word(ofBalances.cause()))
+                        .cause(Fields.wireName(ofBalances.cause()))
                         .last(flag(--more == 0));
             }
         }
@@ -307,7 +307,7 @@ final class BinaryWriter {
         OrderCancelledEncoder message = new OrderCancelledEncoder()
                 .wrapAndApplyHeader(buffer, append(OrderCancelledEncoder.BLOCK_LENGTH), header);
         describe(event, message.order());
-        message.quantity(event.quantity()).reason(Fields.word(event.reason()));
+        message.quantity(event.quantity()).reason(Fields.wireName(event.reason()));
     }
 
     private void triggered(AccountEvent.Triggered event) {

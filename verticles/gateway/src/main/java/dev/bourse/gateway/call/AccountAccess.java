@@ -149,7 +149,7 @@ public final class AccountAccess {
                     "The call needs one of these roles in the account's firm: "
                             + Arrays.stream(FirmRole.values())
                                     .filter(role -> role.has(right))
-                                    .map(Fields::word)
+                                    .map(Fields::wireName)
                                     .toList());
         }
         String allowed = member.isPresent()

@@ -52,7 +52,7 @@ public final class Audit {
 
     /** These errors are not recorded, because an anonymous caller can cause any number of them. */
     private static final Set<String> CLOSED = Set.of(
-            ErrorCode.REGISTRATION_CLOSED.word(), ErrorCode.DEMO_CLOSED.word(), ErrorCode.NOT_AUTHENTICATED.word());
+            ErrorCode.REGISTRATION_CLOSED.wireName(), ErrorCode.DEMO_CLOSED.wireName(), ErrorCode.NOT_AUTHENTICATED.wireName());
 
     /** Calls that are executed while the log cannot be written. They are recorded afterwards. */
     private static final Set<Call> URGENT = EnumSet.of(
@@ -149,7 +149,7 @@ public final class Audit {
     /** Records that a client of another protocol has begun a session. */
     public void recordLogon(Principal principal, Address from, String call, String session) {
         AuditEntry.Caller caller = new AuditEntry.Caller(
-                principal.user(), principal.role().word(), principal.credential(), from.toString());
+                principal.user(), principal.role().wireName(), principal.credential(), from.toString());
         log.addEventually(new AuditEntry(
                 0,
                 clock.millis(),
@@ -284,7 +284,7 @@ public final class Audit {
                 new AuditEntry.Caller(
                         CONTROL.matcher(user.substring(0, Math.min(MAX_NAME_LENGTH, user.length())))
                                 .replaceAll("?"),
-                        principal.role().word(),
+                        principal.role().wireName(),
                         principal.credential(),
                         request.address().toString()),
                 call.operation(),
@@ -334,7 +334,7 @@ public final class Audit {
 
     private static Outcome failure(Throwable fault) {
         return fault instanceof Problem problem
-                ? new Outcome(problem.code().status(), problem.code().word(), "", "")
+                ? new Outcome(problem.code().status(), problem.code().wireName(), "", "")
                 : new Outcome(500, "internal", "", "");
     }
 

@@ -80,7 +80,7 @@ final class ChangedValues {
 
     private static JsonObject document(User user) {
         JsonObject json = new JsonObject()
-                .put("role", user.role().word())
+                .put("role", user.role().wireName())
                 .put("enabled", user.enabled())
                 .put("secondFactor", user.credentials().secondFactor().isPresent())
                 .put(

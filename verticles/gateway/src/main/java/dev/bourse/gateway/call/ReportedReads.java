@@ -37,7 +37,7 @@ public final class ReportedReads {
     private static final long REPEAT_MILLIS = 60_000;
     private static final int MAX_RECENT = 10_000;
     private static final int MAX_RECENT_LENGTH = 500;
-    private static final int MAX_WORD_LENGTH = 64;
+    private static final int MAX_TEXT_LENGTH = 64;
 
     private final AuditLog log;
     private final Users users;
@@ -87,14 +87,14 @@ public final class ReportedReads {
 
     private AuditEntry entry(Request request) {
         Fields body = request.body();
-        String call = body.text("call", MAX_WORD_LENGTH);
+        String call = body.text("call", MAX_TEXT_LENGTH);
         if (!ReadLog.CALLS.contains(call)) {
             throw body.invalid("call", "one of " + ReadLog.CALLS);
         }
-        String code = body.text("code", MAX_WORD_LENGTH, "");
+        String code = body.text("code", MAX_TEXT_LENGTH, "");
         if (!code.isEmpty()
                 && Arrays.stream(ErrorCode.values())
-                        .noneMatch(known -> known.word().equals(code))) {
+                        .noneMatch(known -> known.wireName().equals(code))) {
             throw body.invalid("code", "the code of an error");
         }
         JsonObject parameters = new JsonObject();
@@ -105,7 +105,7 @@ public final class ReportedReads {
                 clock.millis(),
                 new AuditEntry.Caller(
                         user.user(),
-                        user.role().word(),
+                        user.role().wireName(),
                         user.credential(),
                         request.address().toString()),
                 call,

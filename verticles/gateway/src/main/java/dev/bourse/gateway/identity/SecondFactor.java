@@ -23,7 +23,7 @@ public record SecondFactor(
         List<String> recoveryCodes,
         Set<String> spent,
         long lastStep,
-        Map<String, Guesses> guesses,
+        Map<String, FailedAttempts> guesses,
         Map<String, Long> repeatable) {
     /** Higher than a user's maximum number of sessions and keys, so that no source of wrong codes is forgotten. */
     private static final int MAX_GUESSERS = 50;
@@ -34,8 +34,8 @@ public record SecondFactor(
      * @param wrong their number since the last right one
      * @param lastMillis time of the last code
      */
-    public record Guesses(int wrong, long lastMillis) {
-        static final Guesses NONE = new Guesses(0, 0);
+    public record FailedAttempts(int wrong, long lastMillis) {
+        static final FailedAttempts NONE = new FailedAttempts(0, 0);
     }
 
     public SecondFactor {
@@ -63,7 +63,7 @@ public record SecondFactor(
         Set<String> allSpent = Stream.concat(spent.stream(), unstored.spent.stream())
                 .filter(recoveryCodes::contains)
                 .collect(Collectors.toSet());
-        Map<String, Guesses> newest = new HashMap<>(guesses);
+        Map<String, FailedAttempts> newest = new HashMap<>(guesses);
         unstored.guesses.forEach((source, other) ->
                 newest.merge(source, other, (own, added) -> own.lastMillis() > added.lastMillis() ? own : added));
         return new SecondFactor(
@@ -79,8 +79,8 @@ public record SecondFactor(
         return new SecondFactor(secret, recoveryCodes, more, lastStep, guesses, repeatable);
     }
 
-    SecondFactor withGuesses(String source, Guesses ofSource) {
-        Map<String, Guesses> changed = new HashMap<>(guesses);
+    SecondFactor withGuesses(String source, FailedAttempts ofSource) {
+        Map<String, FailedAttempts> changed = new HashMap<>(guesses);
         changed.put(source, ofSource);
         return new SecondFactor(secret, recoveryCodes, spent, lastStep, bounded(changed), repeatable);
     }
@@ -98,9 +98,9 @@ public record SecondFactor(
     }
 
     /** Forgets the sources without a wrong code first, and then the oldest ones. */
-    private static Map<String, Guesses> bounded(Map<String, Guesses> all) {
-        Comparator<Guesses> kept = Comparator.<Guesses, Boolean>comparing(each -> each.wrong() > 0)
-                .thenComparingLong(Guesses::lastMillis)
+    private static Map<String, FailedAttempts> bounded(Map<String, FailedAttempts> all) {
+        Comparator<FailedAttempts> kept = Comparator.<FailedAttempts, Boolean>comparing(each -> each.wrong() > 0)
+                .thenComparingLong(FailedAttempts::lastMillis)
                 .reversed();
         return all.entrySet().stream()
                 .sorted(Map.Entry.comparingByValue(kept))

@@ -1,6 +1,6 @@
 package dev.bourse.gateway.identity;
 
-import dev.bourse.gateway.identity.SecondFactor.Guesses;
+import dev.bourse.gateway.identity.SecondFactor.FailedAttempts;
 import dev.bourse.platform.access.EncryptionKey;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -135,7 +135,7 @@ public final class SecondFactorCodes {
                     ? Problem.of(ErrorCode.CODE_REQUIRED).field(HEADER)
                     : wrong("A code has six digits, and a recovery code has 16 letters and digits");
         }
-        Guesses before = factor.guesses().getOrDefault(attempt.source(), Guesses.NONE);
+        FailedAttempts before = factor.guesses().getOrDefault(attempt.source(), FailedAttempts.NONE);
         if (digits) {
             rejectIfEarly(before, nowMillis);
         }
@@ -147,9 +147,9 @@ public final class SecondFactorCodes {
                 .map(used -> attempt.request().isEmpty()
                         ? used
                         : used.withRepeatable(request, nowMillis + REPEAT_MILLIS, nowMillis))
-                .map(used -> new Verdict(true, used.withGuesses(attempt.source(), new Guesses(0, nowMillis))))
+                .map(used -> new Verdict(true, used.withGuesses(attempt.source(), new FailedAttempts(0, nowMillis))))
                 .orElseGet(() -> new Verdict(
-                        false, factor.withGuesses(attempt.source(), new Guesses(before.wrong() + 1, nowMillis))));
+                        false, factor.withGuesses(attempt.source(), new FailedAttempts(before.wrong() + 1, nowMillis))));
     }
 
     /** The error for six digits that are not right. */
@@ -193,7 +193,7 @@ public final class SecondFactorCodes {
                 .max();
     }
 
-    private static void rejectIfEarly(Guesses guesses, long nowMillis) {
+    private static void rejectIfEarly(FailedAttempts guesses, long nowMillis) {
         int beyond = guesses.wrong() - FREE_GUESSES;
         if (beyond < 0) {
             return;

@@ -61,7 +61,7 @@ public final class Users {
         if (mustEnrol(user)) {
             throw Problem.of(
                     ErrorCode.SECOND_FACTOR_REQUIRED,
-                    "The role " + user.role().word()
+                    "The role " + user.role().wireName()
                             + " needs a second factor. Enrol one on the page, or at /v1/user/secondFactor");
         }
     }

@@ -31,7 +31,7 @@ public final class FirmDocuments {
         } else if (account.firm() != 0) {
             json.name(account.name()).firm(account.firm()).block(account.isBlock());
         }
-        return json.verification(Fields.word(account.kyc()))
+        return json.verification(Fields.wireName(account.kyc()))
                 .killed(account.isKilled())
                 .closed(account.isClosed());
     }

@@ -58,7 +58,7 @@ public final class OrderDocuments {
                     .fee(instrument.quote().text(order.fee()))
                     .averagePrice(averagePrice(instrument, order.filled(), order.value()));
         }
-        return json.cancelReason(word(order.cancelReason()));
+        return json.cancelReason(wireName(order.cancelReason()));
     }
 
     /**
@@ -92,18 +92,18 @@ public final class OrderDocuments {
 
     private static void putField(JsonObject json, OrderField field, long value, Order order) {
         switch (field.unit()) {
-            case TICKS -> json.put(field.word(), order.tick().text(value));
+            case TICKS -> json.put(field.wireName(), order.tick().text(value));
             case LOTS, MONEY ->
-                json.put(field.word(), order.instrument().step(field).text(value));
-            case TIME, NUMBER -> json.put(field.word(), value);
-            case FLAG -> json.put(field.word(), value != 0);
-            case CHOICE -> field.choice(value).ifPresent(choice -> json.put(field.word(), Fields.word(choice)));
+                json.put(field.wireName(), order.instrument().step(field).text(value));
+            case TIME, NUMBER -> json.put(field.wireName(), value);
+            case FLAG -> json.put(field.wireName(), value != 0);
+            case CHOICE -> field.choice(value).ifPresent(choice -> json.put(field.wireName(), Fields.wireName(choice)));
             case INTERNAL -> {}
         }
     }
 
     private static String type(Order order) {
-        return order.placed().isOco() ? OrderReader.OCO : Fields.word(order.type());
+        return order.placed().isOco() ? OrderReader.OCO : Fields.wireName(order.type());
     }
 
     /** The result of a dry run. A rejection of the order is a result, and not an error of the call. */
@@ -156,7 +156,7 @@ public final class OrderDocuments {
                 .fee(instrument.quote().text(outcome.fee()))
                 .averagePrice(averagePrice(instrument, outcome.filled(), outcome.value()))
                 .clientOrderId(unlessEmpty(outcome.clientOrderId()))
-                .cancelReason(word(outcome.cancelReason()));
+                .cancelReason(wireName(outcome.cancelReason()));
     }
 
     /** The answer to a cancellation. */
@@ -188,7 +188,7 @@ public final class OrderDocuments {
                     .fee(instrument.quote().text(order.fee()))
                     .averagePrice(averagePrice(instrument, order.filled(), order.value()));
         }
-        return json.cancelReason(word(order.cancelReason()));
+        return json.cancelReason(wireName(order.cancelReason()));
     }
 
     /** An event of an order, for WebSocket and REST. */
@@ -217,7 +217,7 @@ public final class OrderDocuments {
             case AccountEvent.Cancelled cancelled ->
                 json.event("cancelled")
                         .quantity(instrument.lot().text(cancelled.quantity()))
-                        .reason(Fields.word(cancelled.reason()));
+                        .reason(Fields.wireName(cancelled.reason()));
             case AccountEvent.Replaced replaced -> replaced(json.event("replaced"), replaced);
             case AccountEvent.Adjusted adjusted -> adjusted(json.event("replaced"), adjusted);
             case AccountEvent.Triggered triggered -> json.event("triggered");
@@ -274,7 +274,7 @@ public final class OrderDocuments {
                 .keptPriority(true)
                 .automatic(true)
                 .corporateAction(String.valueOf(adjusted.action()))
-                .reason(Fields.word(adjusted.kind()));
+                .reason(Fields.wireName(adjusted.kind()));
     }
 
     /** An execution in a list of REST, with the terms that it has now. */
@@ -336,7 +336,7 @@ public final class OrderDocuments {
         return ticks == 0 ? null : tick.text(ticks);
     }
 
-    private static @Nullable String word(@Nullable CancelReason reason) {
-        return reason == null ? null : Fields.word(reason);
+    private static @Nullable String wireName(@Nullable CancelReason reason) {
+        return reason == null ? null : Fields.wireName(reason);
     }
 }

@@ -153,11 +153,11 @@ public final class Fields {
     public <E extends Enum<?>> E choice(String name, List<E> allowed) {
         Object value = value(name);
         for (E constant : allowed) {
-            if (word(constant).equals(value)) {
+            if (wireName(constant).equals(value)) {
                 return constant;
             }
         }
-        throw invalid(name, "one of " + allowed.stream().map(Fields::word).toList());
+        throw invalid(name, "one of " + allowed.stream().map(Fields::wireName).toList());
     }
 
     /** One of the constants, or {@code fallback} if the field is absent. */
@@ -218,7 +218,7 @@ public final class Fields {
     }
 
     /** The name of a constant in the API, in lower case with hyphens. */
-    public static String word(Enum<?> constant) {
+    public static String wireName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 

@@ -35,7 +35,7 @@ public final class OrderReader {
             order.timeInForce(TimeInForce.IOC);
         }
         for (OrderField field : OrderField.OF_CLIENTS) {
-            if (body.has(field.word()) && !(oco && field == OrderField.ORDER_TYPE)) {
+            if (body.has(field.wireName()) && !(oco && field == OrderField.ORDER_TYPE)) {
                 order.set(field, value(body, field, instrument));
             }
         }
@@ -50,7 +50,7 @@ public final class OrderReader {
     public static OrderChange change(Fields body, OrderSteps instrument) {
         OrderChange change = OrderChange.NONE;
         for (OrderField field : OrderChange.FIELDS) {
-            if (body.has(field.word())) {
+            if (body.has(field.wireName())) {
                 change = change.with(field, value(body, field, instrument));
             }
         }
@@ -63,7 +63,7 @@ public final class OrderReader {
     }
 
     private static long value(Fields body, OrderField field, OrderSteps instrument) {
-        String name = field.word();
+        String name = field.wireName();
         if (field.isPrice()) {
             instrument.requireOnGrid(name, body.value(name));
         }

@@ -23,7 +23,7 @@ public final class Rejections {
     /** The error for an order that has broken a rule. */
     public static Problem problem(BrokenRule broken, OrderSteps steps) {
         String text = broken.text((field, number) -> steps.step(field).text(number));
-        return Problem.of(code(broken.reason()), text).field(broken.field().word());
+        return Problem.of(code(broken.reason()), text).field(broken.field().wireName());
     }
 
     /**

@@ -142,7 +142,7 @@ public final class Sockets implements SocketServer.Service<Client> {
         client.logIn(principal, rateLimiter.party(principal, client.address()), expires);
         return Reply.ok(new JsonObject()
                 .put("user", principal.user())
-                .put("role", principal.role().word()));
+                .put("role", principal.role().wireName()));
     }
 
     private Principal authenticate(Client client, Fields message, long now) {

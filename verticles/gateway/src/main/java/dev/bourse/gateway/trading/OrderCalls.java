@@ -97,7 +97,7 @@ final class OrderCalls {
         if (order.isForAuction() && exchange.model().version() < 3) {
             throw Problem.of(
                             ErrorCode.INVALID_TIME_IN_FORCE,
-                            "timeInForce is " + Fields.word(order.timeInForce())
+                            "timeInForce is " + Fields.wireName(order.timeInForce())
                                     + ", which is allowed once the exchange has version 3")
                     .field("timeInForce");
         }

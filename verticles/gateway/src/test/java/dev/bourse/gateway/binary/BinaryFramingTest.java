@@ -58,7 +58,7 @@ class BinaryFramingTest {
 
     @Test
     void theSchemaCanExpressAllCodesOfTheExchange() {
-        assertThat(ErrorCode.values()).allMatch(code -> code.word().length() <= RejectedEncoder.codeLength());
+        assertThat(ErrorCode.values()).allMatch(code -> code.wireName().length() <= RejectedEncoder.codeLength());
         assertThat(dev.bourse.exchange.protocol.Liquidity.values())
                 .extracting(Enum::name)
                 .isSubsetOf(Stream.of(Liquidity.values()).map(Enum::name).toList());

@@ -88,7 +88,7 @@ class SecondFactorCodesTest {
             assertThat(use(code(5), "thief", "")).isEqualTo("guess");
         }
         for (int other = 0; other < 100; other++) {
-            factor = factor.withGuesses("session " + other, new SecondFactor.Guesses(0, now + 1));
+            factor = factor.withGuesses("session " + other, new SecondFactor.FailedAttempts(0, now + 1));
         }
 
         assertThat(factor.guesses()).hasSize(50);
@@ -157,7 +157,7 @@ class SecondFactorCodesTest {
             factor = verdict.next();
             return verdict.right() ? "right" : "guess";
         } catch (Problem refused) {
-            return refused.code().word();
+            return refused.code().wireName();
         }
     }
 }

@@ -183,18 +183,18 @@ class SessionsTest {
         assertThat(reader.token(first.accessToken(), NOW)).isInstanceOf(SessionReader.Live.class);
         sessions.end(Principal.ofSession("ann", Role.TRADER, "s1-0"), NOW + 10);
         update(reader, NOW + 10);
-        assertThat(reader.token(first.accessToken(), NOW + 10)).isInstanceOf(SessionReader.Nobody.class);
+        assertThat(reader.token(first.accessToken(), NOW + 10)).isInstanceOf(SessionReader.Unauthenticated.class);
         assertThat(reader.token(second.accessToken(), NOW + 10)).isInstanceOf(SessionReader.Live.class);
         refresh(second.refreshToken(), NOW + 20);
         assertThatThrownBy(() -> refresh(second.refreshToken(), NOW + 20)).isInstanceOf(Problem.class);
         String third = sessions.begin(ann, "s3", NOW + 20).accessToken();
         update(reader, NOW + 20);
-        assertThat(reader.token(second.accessToken(), NOW + 20)).isInstanceOf(SessionReader.Nobody.class);
+        assertThat(reader.token(second.accessToken(), NOW + 20)).isInstanceOf(SessionReader.Unauthenticated.class);
         assertThat(reader.token(third, NOW + 20)).isInstanceOf(SessionReader.Live.class);
         users.put(users.user("ann").orElseThrow().withoutSessions());
         sessions.endEarlier("ann", NOW + 30);
         update(reader, NOW + 30);
-        assertThat(reader.token(third, NOW + 30)).isInstanceOf(SessionReader.Nobody.class);
+        assertThat(reader.token(third, NOW + 30)).isInstanceOf(SessionReader.Unauthenticated.class);
     }
 
     private void update(SessionReader reader, long now) {

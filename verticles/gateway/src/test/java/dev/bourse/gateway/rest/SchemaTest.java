@@ -121,7 +121,7 @@ class SchemaTest {
         Problem fault = fault("placeOrder", order);
 
         assertThat(fault.field()).isEqualTo(field);
-        assertThat(fault.code().word()).isEqualTo(code);
+        assertThat(fault.code().wireName()).isEqualTo(code);
         assertThat(fault.getMessage()).startsWith(detail);
     }
 

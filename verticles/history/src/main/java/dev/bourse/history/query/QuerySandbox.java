@@ -113,14 +113,14 @@ final class QuerySandbox implements AutoCloseable {
         for (HistoryTable table : HistoryTable.values()) {
             Map<String, UnaryOperator<String>> ofTable = switch (table) {
                 case TICKS -> TickSql.VIEWS;
-                case TRADES -> Map.of("raw_trades", UnaryOperator.identity(), table.word(), this::standing);
-                case SIGNALS, AMENDMENTS, BOOKS -> Map.of(table.word(), UnaryOperator.identity());
+                case TRADES -> Map.of("raw_trades", UnaryOperator.identity(), table.wireName(), this::standing);
+                case SIGNALS, AMENDMENTS, BOOKS -> Map.of(table.wireName(), UnaryOperator.identity());
             };
             for (Map.Entry<String, UnaryOperator<String>> view : ofTable.entrySet()) {
                 if (all || words.contains(view.getKey())) {
                     String rows = table == HistoryTable.TICKS
                             ? history.allTicks()
-                            : HistorySql.rows(table, history.files(table.word()));
+                            : HistorySql.rows(table, history.files(table.wireName()));
                     define(view.getKey(), view.getValue().apply(rows));
                 }
             }
@@ -132,7 +132,7 @@ final class QuerySandbox implements AutoCloseable {
 
     private String standing(String trades) {
         return HistorySql.standingTrades(
-                trades, HistorySql.rows(HistoryTable.AMENDMENTS, history.files(HistoryTable.AMENDMENTS.word())));
+                trades, HistorySql.rows(HistoryTable.AMENDMENTS, history.files(HistoryTable.AMENDMENTS.wireName())));
     }
 
     private void define(String name, String view) throws SQLException {

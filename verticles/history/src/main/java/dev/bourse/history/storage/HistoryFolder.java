@@ -29,11 +29,11 @@ public record HistoryFolder(Path path) {
     private static final String DAY_OF_TYPES = "0001-01-01";
 
     private static final String COLUMNS = "columns";
-    private static final String TICKS = HistoryTable.TICKS.word();
+    private static final String TICKS = HistoryTable.TICKS.wireName();
 
     /** The names of all tables with files. */
     public static List<String> tables() {
-        return Stream.concat(Stream.of(HistoryTable.values()).map(HistoryTable::word), Stream.of(HistorySql.BARS))
+        return Stream.concat(Stream.of(HistoryTable.values()).map(HistoryTable::wireName), Stream.of(HistorySql.BARS))
                 .toList();
     }
 
@@ -44,15 +44,15 @@ public record HistoryFolder(Path path) {
      */
     void declare(HistoryTable table) throws IOException {
         requireColumns(table);
-        PrivateFiles.replace(PrivateFiles.folder(journal(table.word())).resolve(COLUMNS), columns(table));
+        PrivateFiles.replace(PrivateFiles.folder(journal(table.wireName())).resolve(COLUMNS), columns(table));
     }
 
     /** Fails if another version has written a table with other columns. Its rows would be skipped or misread. */
     public void requireColumns(HistoryTable table) throws IOException {
-        Path file = journal(table.word()).resolve(COLUMNS);
+        Path file = journal(table.wireName()).resolve(COLUMNS);
         String found = Files.exists(file) ? Files.readString(file) : "unknown";
-        if (!found.equals(columns(table)) && !journalNames(table.word()).isEmpty()) {
-            throw new IOException("the table " + table.word() + " in '" + path + "' has the columns (" + found
+        if (!found.equals(columns(table)) && !journalNames(table.wireName()).isEmpty()) {
+            throw new IOException("the table " + table.wireName() + " in '" + path + "' has the columns (" + found
                     + "), and this version needs (" + columns(table)
                     + "), use the version that wrote it, or another folder");
         }
@@ -186,7 +186,7 @@ public record HistoryFolder(Path path) {
 
     /** The files of the bars. They have no text files, because they are computed from those of the ticks. */
     public HistoryFiles barFiles(String bars) {
-        HistoryFiles found = HistoryFiles.of(journalNames(HistoryTable.TICKS.word()), parquetNames(bars));
+        HistoryFiles found = HistoryFiles.of(journalNames(HistoryTable.TICKS.wireName()), parquetNames(bars));
         return new HistoryFiles(
                 List.of(),
                 typed(bars, complete(found.merged(), table(bars)::resolve)),

@@ -211,7 +211,7 @@ public final class HistoryImport implements AutoCloseable {
     /** Fills the table {@code recorded} with the minutes in which the history itself has ticks of a symbol. */
     private void loadRecordedMinutes(String days) throws SQLException {
         for (int attempt = 1; ; attempt++) {
-            String rows = HistorySql.rows(HistoryTable.TICKS, history.files(HistoryTable.TICKS.word()));
+            String rows = HistorySql.rows(HistoryTable.TICKS, history.files(HistoryTable.TICKS.wireName()));
             try {
                 create(
                         "recorded",

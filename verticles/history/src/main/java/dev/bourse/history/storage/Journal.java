@@ -47,10 +47,10 @@ public final class Journal implements Closeable {
     /** Opens the newest file of a table and removes an incomplete end, or starts the first file. */
     public static Journal open(HistoryFolder history, HistoryTable table) throws IOException {
         history.declare(table);
-        Path folder = history.journal(table.word());
-        List<String> names = history.journalNames(table.word());
+        Path folder = history.journal(table.wireName());
+        List<String> names = history.journalNames(table.wireName());
         if (names.isEmpty()) {
-            long first = history.lastConverted(table.word()) + 1;
+            long first = history.lastConverted(table.wireName()) + 1;
             return new Journal(folder, first, create(folder, first, ""));
         }
         Path newest = folder.resolve(names.getLast());

@@ -60,14 +60,14 @@ public final class ParquetFiles {
         int converted = 0;
         for (HistoryTable table : HistoryTable.values()) {
             converted += convert(table);
-            merge(table.word(), today);
+            merge(table.wireName(), today);
         }
         merge(HistorySql.BARS, today);
         return converted;
     }
 
     private int convert(HistoryTable table) throws IOException, SQLException {
-        List<String> names = history.journalNames(table.word());
+        List<String> names = history.journalNames(table.wireName());
         // The last one is still written.
         List<String> complete = names.subList(0, Math.max(0, names.size() - 1));
         for (String name : complete) {
@@ -85,10 +85,10 @@ public final class ParquetFiles {
         try (Connection connection = DuckDb.open(MEGABYTES, 1);
                 Statement statement = connection.createStatement()) {
             spillIntoHistory(statement);
-            for (String day : history.days(table.word())) {
-                deleteMerged(table.word(), day);
-                for (Segments file : history.segments(table.word(), day)) {
-                    setAside(statement, table.word(), day, file, fork, folder);
+            for (String day : history.days(table.wireName())) {
+                deleteMerged(table.wireName(), day);
+                for (Segments file : history.segments(table.wireName(), day)) {
+                    setAside(statement, table.wireName(), day, file, fork, folder);
                 }
             }
         }
@@ -126,22 +126,22 @@ public final class ParquetFiles {
     }
 
     private void convert(HistoryTable table, String name) throws IOException, SQLException {
-        Path text = history.journal(table.word()).resolve(name);
+        Path text = history.journal(table.wireName()).resolve(name);
         Segments segment = Segments.of(name).orElseThrow();
         try (Connection connection = DuckDb.open(MEGABYTES, 1);
                 Statement statement = connection.createStatement()) {
             spillIntoHistory(statement);
-            boolean fine = Files.exists(history.types(table.word()));
+            boolean fine = Files.exists(history.types(table.wireName()));
             List<String> written =
-                    write(statement, HistorySql.journals(table, List.of(text.toString()), fine), table.word(), segment);
+                    write(statement, HistorySql.journals(table, List.of(text.toString()), fine), table.wireName(), segment);
             if (table == HistoryTable.TICKS && !written.isEmpty()) {
                 // Reading the Parquet files just written is faster than reading the text again.
                 String ticks = HistorySql.parquet("*", written);
                 if (!fine && exists(statement, ticks + " WHERE fine")) {
                     String rows = HistorySql.journals(table, List.of(text.toString()), true);
                     writeTypes(statement, HistorySql.BARS, HistorySql.barsOf(rows));
-                    writeTypes(statement, table.word(), rows);
-                    write(statement, rows, table.word(), segment);
+                    writeTypes(statement, table.wireName(), rows);
+                    write(statement, rows, table.wireName(), segment);
                 }
                 String bars = HistorySql.barsOf(reopenCancelledMinutes(statement, ticks, segment));
                 write(statement, bars + " ORDER BY symbol, time", HistorySql.BARS, segment);
@@ -179,10 +179,10 @@ public final class ParquetFiles {
                     publish(statement, rest, HistorySql.BARS, HistoryFiles.dayFolder(day), file);
                 }
             }
-            List<Segments> earlier = before(segment, HistoryTable.TICKS.word(), day);
+            List<Segments> earlier = before(segment, HistoryTable.TICKS.wireName(), day);
             if (!earlier.isEmpty()) {
                 all.append(" UNION ALL BY NAME ")
-                        .append(rows(HistoryTable.TICKS.word(), day, earlier))
+                        .append(rows(HistoryTable.TICKS.wireName(), day, earlier))
                         .append(" r SEMI" + JOIN_CANCELLED);
             }
         }

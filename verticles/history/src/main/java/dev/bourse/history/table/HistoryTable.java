@@ -85,7 +85,7 @@ public enum HistoryTable {
     }
 
     /** Name of the table in SQL, and of its folder. */
-    public String word() {
+    public String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }
 

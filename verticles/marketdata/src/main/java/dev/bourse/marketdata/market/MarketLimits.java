@@ -2,7 +2,7 @@ package dev.bourse.marketdata.market;
 
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.marketdata.candle.CandlePast;
+import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.marketdata.candle.Candles;
 import java.util.Map;
 
@@ -17,7 +17,7 @@ import java.util.Map;
  * @param past the candles before the first trade
  */
 public record MarketLimits(
-        Map<Period, Integer> candles, int trades, int books, int levels, TradingCalendar calendar, CandlePast past) {
+        Map<Period, Integer> candles, int trades, int books, int levels, TradingCalendar calendar, CandleBackfill past) {
     /** The default limits, with continuous trading. */
     public static final MarketLimits DEFAULTS =
             new MarketLimits(Candles.CAPACITIES, 4_096, 600, 10, TradingCalendar.of(TradingCalendar.CONTINUOUS));
@@ -28,11 +28,11 @@ public record MarketLimits(
 
     /** Limits without an invented past. */
     public MarketLimits(Map<Period, Integer> candles, int trades, int books, int levels, TradingCalendar calendar) {
-        this(candles, trades, books, levels, calendar, CandlePast.NONE);
+        this(candles, trades, books, levels, calendar, CandleBackfill.NONE);
     }
 
     /** These limits with an invented past. */
-    public MarketLimits withPast(CandlePast other) {
+    public MarketLimits withPast(CandleBackfill other) {
         return new MarketLimits(candles, trades, books, levels, calendar, other);
     }
 

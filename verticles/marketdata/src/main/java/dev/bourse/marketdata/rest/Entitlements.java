@@ -99,7 +99,7 @@ public final class Entitlements {
         return switch (sessions.token(key, clock.millis())) {
             case SessionReader.Live live -> new Grant(maxDepth, Optional.empty());
             case SessionReader.Unknown unknown -> new Grant(PUBLIC_DEPTH, Optional.of(unknown.reason()));
-            case SessionReader.Nobody nobody -> Grant.PUBLIC;
+            case SessionReader.Unauthenticated nobody -> Grant.PUBLIC;
         };
     }
 

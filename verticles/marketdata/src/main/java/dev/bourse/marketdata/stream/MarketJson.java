@@ -18,7 +18,7 @@ public final class MarketJson {
     private MarketJson() {}
 
     /** The name of an enumeration's value in JSON. */
-    public static String word(Enum<?> value) {
+    public static String wireName(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -102,7 +102,7 @@ public final class MarketJson {
         out.append(",\"time\":").append(trade.time());
         out.append(",\"price\":\"").append(of.price(trade.price()));
         out.append("\",\"quantity\":\"").append(of.quantity(trade.quantity()));
-        out.append("\",\"aggressor\":\"").append(word(trade.aggressor())).append("\"}");
+        out.append("\",\"aggressor\":\"").append(wireName(trade.aggressor())).append("\"}");
     }
 
     /** A message about a trade that was cancelled or corrected. */
@@ -182,7 +182,7 @@ public final class MarketJson {
     private static void appendState(StringBuilder out, InstrumentSnapshot snapshot) {
         out.append(",\"sequence\":").append(snapshot.book().number());
         out.append(",\"time\":").append(snapshot.book().time());
-        out.append(",\"phase\":\"").append(word(snapshot.phase())).append('"');
+        out.append(",\"phase\":\"").append(wireName(snapshot.phase())).append('"');
         if (snapshot.haltedByBreaker()) {
             out.append(",\"haltReason\":\"circuit-breaker\"");
         }

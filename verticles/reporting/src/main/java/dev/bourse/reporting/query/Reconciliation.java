@@ -45,7 +45,7 @@ public final class Reconciliation {
      */
     public record Result(long output, int compared, long missing, Table table) {}
 
-    private record Stated(long output, Timelines timelines, Rows balances) {}
+    private record ExchangeBalances(long output, Timelines timelines, Rows balances) {}
 
     /** Compares all balances. The rows are those with a difference, unless {@code all} is true. */
     public Future<Result> compare(boolean all, int limit) {
@@ -58,7 +58,7 @@ public final class Reconciliation {
     }
 
     private Future<Result> compare(boolean all, int limit, Duration timeLimit) {
-        Future<Stated> stated = vertx.executeBlocking(this::read, false)
+        Future<ExchangeBalances> stated = vertx.executeBlocking(this::read, false)
                 .recover(failure -> Future.failedFuture(Problem.of(
                         ErrorCode.UNAVAILABLE, "The state of the exchange cannot be read: " + failure.getMessage())));
         return stated.compose(known -> CATCH_UP.call(vertx, Problem.class::isInstance, () -> reached(known)))
@@ -82,7 +82,7 @@ public final class Reconciliation {
                 });
     }
 
-    private Future<Stated> reached(Stated known) {
+    private Future<ExchangeBalances> reached(ExchangeBalances known) {
         return reports.position().map(position -> {
             if (!position.timelines().upTo(known.output).equals(known.timelines) && position.output() >= known.output) {
                 throw Problem.of(
@@ -103,7 +103,7 @@ public final class Reconciliation {
         });
     }
 
-    private Stated read() {
+    private ExchangeBalances read() {
         ExchangeState state = exchange.exchangeState();
         Rows balances = new Rows(Integer.class, Integer.class, Long.class);
         state.visit(new ExchangeStateVisitor() {
@@ -112,6 +112,6 @@ public final class Reconciliation {
                 balances.put(account).put(asset).put(available + held);
             }
         });
-        return new Stated(state.number(), state.timelines(), balances);
+        return new ExchangeBalances(state.number(), state.timelines(), balances);
     }
 }

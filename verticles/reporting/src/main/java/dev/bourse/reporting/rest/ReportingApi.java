@@ -82,7 +82,7 @@ public final class ReportingApi {
             if (role != Role.OPERATOR && role != Role.AUDITOR) {
                 throw Problem.of(
                         ErrorCode.NOT_ALLOWED,
-                        "The role " + role.word() + " may not make this call, which needs operator or auditor");
+                        "The role " + role.wireName() + " may not make this call, which needs operator or auditor");
             }
             return handler.answer(request);
         };

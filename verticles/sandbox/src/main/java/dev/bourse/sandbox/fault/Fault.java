@@ -35,7 +35,7 @@ public record Fault(
         FaultKind kind = given.choice("fault", List.of(FaultKind.values()));
         Map<String, Object> defaults = new HashMap<>(kind.defaults());
         defaults.putAll(
-                Map.of("fault", kind.word(), "on", kind.triggers().getFirst().word(), "nth", 1));
+                Map.of("fault", kind.wireName(), "on", kind.triggers().getFirst().wireName(), "nth", 1));
         ScriptItem item = given.completedBy(defaults);
         Ending ending = item.has("ending") ? item.choice("ending", List.of(Ending.values())) : Ending.ERROR;
         if (ending == Ending.SILENCE && given.has("duration")) {
@@ -60,11 +60,11 @@ public record Fault(
     /** The item of a script that reproduces this fault. */
     public Map<String, Object> write() {
         Map<String, Object> item = new LinkedHashMap<>();
-        item.put("fault", kind.word());
-        item.put("on", on.word());
+        item.put("fault", kind.wireName());
+        item.put("on", on.wireName());
         item.put("nth", nth);
         Map<String, Object> further =
-                new TreeMap<>(Map.of("percent", percent, "pieces", pieces, "ending", ScriptItem.word(ending)));
+                new TreeMap<>(Map.of("percent", percent, "pieces", pieces, "ending", ScriptItem.wireName(ending)));
         if (ending != Ending.SILENCE) {
             further.put("duration", duration.toMillis() + "ms");
         }
@@ -104,7 +104,7 @@ public record Fault(
 
     private String subject() {
         return switch (on) {
-            case ORDER, CANCEL, REPLACE, QUERY, REQUEST -> "your " + on.word();
+            case ORDER, CANCEL, REPLACE, QUERY, REQUEST -> "your " + on.wireName();
             case MARKET_QUERY -> "your query of the market";
             case REPORT -> "a report of your order";
             case FILL -> "the report of a fill";

@@ -52,8 +52,8 @@ public enum FaultKind {
     FAILOVER;
 
     /** The name in a script. */
-    public String word() {
-        return ScriptItem.word(this);
+    public String wireName() {
+        return ScriptItem.wireName(this);
     }
 
     /** The events that can set the fault off. The first is the default. */

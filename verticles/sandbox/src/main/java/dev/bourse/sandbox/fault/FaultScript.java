@@ -111,7 +111,7 @@ public record FaultScript(List<Fault> faults) {
         int nth = on == FaultTrigger.UPDATE || on == FaultTrigger.BOOK
                 ? random.nextInt(2, 12)
                 : oneOf(List.of(1, 1, 1, 1, 2, 2, 2, 3, 3, 5), random);
-        Map<String, Object> item = new HashMap<>(Map.of("fault", kind.word(), "on", on.word(), "nth", nth));
+        Map<String, Object> item = new HashMap<>(Map.of("fault", kind.wireName(), "on", on.wireName(), "nth", nth));
         if (kind.defaults().containsKey("percent")) {
             item.put(
                     "percent",

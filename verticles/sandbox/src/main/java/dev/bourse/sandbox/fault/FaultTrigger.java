@@ -28,8 +28,8 @@ public enum FaultTrigger {
     BOOK;
 
     /** The name in a script. */
-    public String word() {
-        return ScriptItem.word(this);
+    public String wireName() {
+        return ScriptItem.wireName(this);
     }
 
     /** What a request counts as. */

@@ -19,7 +19,7 @@ import java.util.stream.Collectors;
 record ScriptItem(String path, Map<?, ?> fields) {
     private static final Duration MAX_DURATION = Duration.ofHours(1);
 
-    static String word(Enum<?> constant) {
+    static String wireName(Enum<?> constant) {
         return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -46,10 +46,10 @@ record ScriptItem(String path, Map<?, ?> fields) {
 
     <E extends Enum<E>> E choice(String name, List<E> allowed) {
         return allowed.stream()
-                .filter(constant -> word(constant).equals(fields.get(name)))
+                .filter(constant -> wireName(constant).equals(fields.get(name)))
                 .findFirst()
                 .orElseThrow(() -> invalid(
-                        name, allowed.stream().map(ScriptItem::word).collect(Collectors.joining(", ", "one of ", ""))));
+                        name, allowed.stream().map(ScriptItem::wireName).collect(Collectors.joining(", ", "one of ", ""))));
     }
 
     /** A number other than 0. */

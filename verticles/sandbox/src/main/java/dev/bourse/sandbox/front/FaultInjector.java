@@ -364,10 +364,10 @@ final class FaultInjector {
         }
 
         private String perhapsStale(String text) {
-            if (parsed.question().isEmpty() || !schedule.awaits(FaultKind.STALE_ANSWER)) {
+            if (parsed.queryKey().isEmpty() || !schedule.awaits(FaultKind.STALE_ANSWER)) {
                 return text;
             }
-            String previous = previousAnswers.putLast(parsed.question(), text);
+            String previous = previousAnswers.putLast(parsed.queryKey(), text);
             if (previousAnswers.size() > MAX_KEPT_ANSWERS) {
                 previousAnswers.pollFirstEntry();
             }
@@ -440,7 +440,7 @@ final class FaultInjector {
             Future<Void> attempt = Future.succeededFuture(fault)
                     .compose(effect)
                     .onFailure(failure -> LOG.atLevel(failure instanceof Problem ? Level.DEBUG : Level.WARN)
-                            .log("the fault {} had no effect: {}", fault.kind().word(), failure.toString()))
+                            .log("the fault {} had no effect: {}", fault.kind().wireName(), failure.toString()))
                     .otherwise(false)
                     .onSuccess(happened -> {
                         if (happened && script.equals(schedule)) {

@@ -187,9 +187,9 @@ final class FixWireFormat {
         return switch (error) {
             case TIMESTAMP_AHEAD -> "SendingTime accuracy problem";
             case RATE_LIMIT ->
-                ErrorCode.TOO_MANY_REQUESTS.word() + ": Wait for " + WireFormat.wholeSeconds(retryAfter) + " s";
+                ErrorCode.TOO_MANY_REQUESTS.wireName() + ": Wait for " + WireFormat.wholeSeconds(retryAfter) + " s";
             case TIMEOUT, TRY_AGAIN, UNAVAILABLE ->
-                error.problem().code().word() + ": " + error.problem().detail();
+                error.problem().code().wireName() + ": " + error.problem().detail();
         };
     }
 

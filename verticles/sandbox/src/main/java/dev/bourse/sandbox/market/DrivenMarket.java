@@ -40,7 +40,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 public final class DrivenMarket {
 
-    /** Bounds the memory of a market's course. */
+    /** Bounds the memory of a market's input log. */
     private static final int MAX_INPUTS = 200_000;
     /** Bounds the time of a restore. */
     private static final long MAX_REPLAYED_COMMANDS = 20_000_000;
@@ -53,12 +53,12 @@ public final class DrivenMarket {
     private final UnsafeBuffer buffer = new UnsafeBuffer(written);
     private final CommandWriter writer = new CommandWriter(buffer);
     private final MarketBlueprint blueprint;
-    private final MarketCourse origin;
+    private final MarketInputLog origin;
     private final OutputStore log;
     private final OrderFlow flow;
     private final SimulatedExchange exchange;
     private final WallTimers timers;
-    private final List<MarketCourse.Input> inputs = new ArrayList<>();
+    private final List<MarketInputLog.Input> inputs = new ArrayList<>();
     /** When halts end, by the number of the instrument. */
     private final Map<Integer, Long> haltEnds = new TreeMap<>();
 
@@ -68,7 +68,7 @@ public final class DrivenMarket {
     private boolean remembers;
 
     /** Lists the instruments and opens the accounts. The flow waits for {@link #begin}. */
-    DrivenMarket(MarketBlueprint blueprint, MarketCourse origin, OutputStore log, Clock wall, Consumer<Headline> news) {
+    DrivenMarket(MarketBlueprint blueprint, MarketInputLog origin, OutputStore log, Clock wall, Consumer<Headline> news) {
         this.blueprint = blueprint;
         this.origin = origin;
         this.log = log;
@@ -94,13 +94,13 @@ public final class DrivenMarket {
     }
 
     /**
-     * Replays the course with which the market was created. From here on, the market records its inputs.
+     * Replays the input log with which the market was created. From here on, the market records its inputs.
      *
      * @param betweenSlices lets the readers of the outputs keep up
      */
     void begin(Runnable betweenSlices) {
         remembers = true;
-        for (MarketCourse.Input input : origin.inputs()) {
+        for (MarketInputLog.Input input : origin.inputs()) {
             runUntil(input.time(), betweenSlices);
             input.action().accept(this);
         }
@@ -117,20 +117,20 @@ public final class DrivenMarket {
     }
 
     /** The market so far. */
-    MarketCourse course() {
+    MarketInputLog inputLog() {
         if (!remembers || exchange.commands() > MAX_REPLAYED_COMMANDS) {
             throw Problem.of(
                     ErrorCode.CONFLICT,
                     "The market has run too long to be saved. The limits are " + MAX_INPUTS
                             + " commands of clients and " + MAX_REPLAYED_COMMANDS + " in all. Reset it first");
         }
-        return new MarketCourse(origin.seed(), origin.start(), List.copyOf(inputs), now());
+        return new MarketInputLog(origin.seed(), origin.start(), List.copyOf(inputs), now());
     }
 
     private void remember(Consumer<DrivenMarket> action) {
         remembers &= inputs.size() < MAX_INPUTS;
         if (remembers) {
-            inputs.add(new MarketCourse.Input(now(), action));
+            inputs.add(new MarketInputLog.Input(now(), action));
         } else {
             inputs.clear();
         }

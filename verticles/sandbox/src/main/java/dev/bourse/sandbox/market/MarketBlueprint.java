@@ -15,7 +15,7 @@ import dev.bourse.simulator.crowd.Crowd;
 import dev.bourse.simulator.crowd.DayShape;
 import dev.bourse.simulator.replay.ReplayFlow;
 import dev.bourse.simulator.scenario.FlowListing;
-import dev.bourse.simulator.scenario.InventedCompanies;
+import dev.bourse.simulator.scenario.SyntheticCompanies;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -45,21 +45,21 @@ public final class MarketBlueprint {
     private static final int IDS_PER_SECOND = 4_000_000;
 
     private final SandboxScenario scenario;
-    private final Others others;
+    private final Counterparties counterparties;
     private final List<FlowInstrument> instruments;
     private final List<byte[]> listing = new ArrayList<>();
     private final List<SandboxTrader> traders = new ArrayList<>();
 
     /** The participants other than the sandbox's clients. */
-    public sealed interface Others {
+    public sealed interface Counterparties {
         /** The crowd of the scenario. */
-        record OfCrowd() implements Others {}
+        record OfCrowd() implements Counterparties {}
 
         /** The orders of a recording. */
-        record Recorded(MarketRecording recording) implements Others {}
+        record Recorded(MarketRecording recording) implements Counterparties {}
 
         /** Nobody. */
-        record Absent() implements Others {}
+        record Absent() implements Counterparties {}
     }
 
     /**
@@ -68,22 +68,22 @@ public final class MarketBlueprint {
      * @param credentials draws the keys and secrets that the scenario leaves out
      * @throws StartFailure if the exchange cannot list it
      */
-    public MarketBlueprint(SandboxScenario scenario, Others others, Supplier<String> credentials) {
-        if (others instanceof Others.Recorded && scenario.hasMarket()) {
+    public MarketBlueprint(SandboxScenario scenario, Counterparties counterparties, Supplier<String> credentials) {
+        if (counterparties instanceof Counterparties.Recorded && scenario.hasMarket()) {
             throw new StartFailure(
                     "a recording has its own market, so its scenario may have only start, token and traders");
         }
-        if (others instanceof Others.Absent && scenario.hasCrowd()) {
+        if (counterparties instanceof Counterparties.Absent && scenario.hasCrowd()) {
             throw new StartFailure("an empty market has no crowd, so its scenario may have neither crowd nor events");
         }
         this.scenario = scenario;
-        this.others = others;
+        this.counterparties = counterparties;
         instruments = flow(0, 0).instruments();
         listing.add(new Commands().declareMarket(true));
         listing.add(capacities());
         listing.addAll(MarketDefinition.parse(FlowListing.NAME, FlowListing.marketFile(instruments, this::terms))
                 .commands());
-        for (SandboxScenario.Person each : scenario.traders()) {
+        for (SandboxScenario.TraderSpec each : scenario.traders()) {
             traders.add(new SandboxTrader(
                     each.name(),
                     traders.size() + 1,
@@ -97,7 +97,7 @@ public final class MarketBlueprint {
     private byte[] capacities() {
         byte[] command = new byte[CommandWriter.LONGEST];
         CommandWriter writer = new CommandWriter(new UnsafeBuffer(command));
-        int orders = MAX_ORDERS + (others instanceof Others.Recorded(var recording) ? 2 * recording.peakOrders() : 0);
+        int orders = MAX_ORDERS + (counterparties instanceof Counterparties.Recorded(var recording) ? 2 * recording.peakOrders() : 0);
         int length = writer.lengthOf(writer.setCapacities(0)
                 .orders(orders)
                 .ordersPerSide(orders / 2)
@@ -162,24 +162,24 @@ public final class MarketBlueprint {
 
     /** The time at which the flow joins a market that starts at {@code start}. */
     long joining(long start) {
-        return others instanceof Others.OfCrowd ? start - CROWD_LEAD : start;
+        return counterparties instanceof Counterparties.OfCrowd ? start - CROWD_LEAD : start;
     }
 
     OrderFlow flow(long seed, long start) {
-        return switch (others) {
-            case Others.OfCrowd() -> Crowd.timeless(scenario.crowd(), seed, start);
-            case Others.Recorded(var recording) -> ReplayFlow.fromJoining(recording, 1);
-            case Others.Absent() -> new NoFlow(scenario.crowd());
+        return switch (counterparties) {
+            case Counterparties.OfCrowd() -> Crowd.timeless(scenario.crowd(), seed, start);
+            case Counterparties.Recorded(var recording) -> ReplayFlow.fromJoining(recording, 1);
+            case Counterparties.Absent() -> new NoFlow(scenario.crowd());
         };
     }
 
     Simulation simulation(long seed, long start) {
-        return switch (others) {
-            case Others.OfCrowd() ->
-                InventedCompanies.ofCrowd(
+        return switch (counterparties) {
+            case Counterparties.OfCrowd() ->
+                SyntheticCompanies.ofCrowd(
                         scenario.crowd(), seed, calendar(), Instant.EPOCH.plus(joining(start), ChronoUnit.MICROS));
-            case Others.Recorded _ -> InventedCompanies.ofRecording(instruments);
-            case Others.Absent() -> InventedCompanies.withoutPast(scenario.crowd());
+            case Counterparties.Recorded _ -> SyntheticCompanies.ofRecording(instruments);
+            case Counterparties.Absent() -> SyntheticCompanies.withoutPast(scenario.crowd());
         };
     }
 }

@@ -78,37 +78,37 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private volatile MarketPace pace = new MarketPace(true, BigDecimal.ONE);
     private volatile long now;
     private volatile boolean closed;
-    private @Nullable Leap leap;
+    private @Nullable FastForward fastForward;
     /** The market's time at the monotonic time {@code anchorNanos}. The pace is measured from there. */
     private long anchorMicros;
 
     private long anchorNanos;
 
     /** A run at full speed up to {@code time}. It continues while an auction lasts, but not beyond {@code latest}. */
-    private record Leap(long time, long latest, Promise<Void> done) {}
+    private record FastForward(long time, long latest, Promise<Void> done) {}
 
     /** Sets the market up, and starts its thread. Time stands still until {@link #begin}. Blocks. */
-    public SandboxMarket(MarketBlueprint blueprint, MarketCourse course, Clock wall) {
+    public SandboxMarket(MarketBlueprint blueprint, MarketInputLog inputLog, Clock wall) {
         this.wall = wall;
-        seed = course.seed();
+        seed = inputLog.seed();
         anchorNanos = wall.monotonicNanos();
         try {
-            market = new DrivenMarket(blueprint, course, log, wall, this::tell);
+            market = new DrivenMarket(blueprint, inputLog, log, wall, this::tell);
         } catch (RuntimeException refused) {
             log.close();
             throw refused;
         }
         interventions = new Interventions(market);
-        simulation = blueprint.simulation(seed, course.start());
+        simulation = blueprint.simulation(seed, inputLog.start());
         limits = MarketLimits.DEFAULTS
                 .withCalendar(blueprint.calendar())
-                .withPast(new InventedCandles(simulation, blueprint.instruments()));
+                .withPast(new SyntheticCandles(simulation, blueprint.instruments()));
         now = market.now();
         thread = Thread.ofPlatform().name("sandbox-market").daemon().start(this::run);
     }
 
     /**
-     * Replays the market's course, once the APIs follow the outputs.
+     * Replays the market's input log, once the APIs follow the outputs.
      *
      * @param published completes when the APIs show the output with the given number
      */
@@ -165,12 +165,12 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
 
     /** Advances the market's time by a duration, as fast as possible. */
     public Future<Void> step(Duration length) {
-        return leap(from -> from + TimeUnit.MICROSECONDS.convert(length), 0);
+        return fastForward(from -> from + TimeUnit.MICROSECONDS.convert(length), 0);
     }
 
     /** Runs until the next opening auction has ended, or until the next day of a market that never closes. */
     public Future<Void> goToOpen() {
-        return leap(
+        return fastForward(
                 from -> day(from).open() > from
                         ? day(from).open()
                         : day(day(from).end()).open(),
@@ -179,7 +179,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
 
     /** Runs until the next closing auction has ended, or until the next day of a market that never closes. */
     public Future<Void> goToClose() {
-        return leap(from -> day(from).close(), LONGEST_AUCTION);
+        return fastForward(from -> day(from).close(), LONGEST_AUCTION);
     }
 
     private DayShape day(long time) {
@@ -211,9 +211,9 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         return change(() -> interventions.jump(symbol, percent));
     }
 
-    /** The course so far, from which an equal market can be created. */
-    public Future<MarketCourse> save() {
-        return ask(market::course);
+    /** The input log so far, from which an equal market can be created. */
+    public Future<MarketInputLog> save() {
+        return ask(market::inputLog);
     }
 
     /** Runs code on the market's thread, with no other command in between. */
@@ -336,14 +336,14 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         return answer.future().onComplete(_ -> unanswered.remove(answer));
     }
 
-    private Future<Void> leap(LongUnaryOperator target, long forAuctions) {
+    private Future<Void> fastForward(LongUnaryOperator target, long forAuctions) {
         Promise<Void> done = Promise.promise();
         return execute(() -> {
-                    if (leap != null) {
+                    if (fastForward != null) {
                         throw Problem.of(ErrorCode.CONFLICT, "Another step is under way. Wait for its answer");
                     }
                     long time = target.applyAsLong(market.now());
-                    leap = new Leap(time, time + forAuctions, done);
+                    fastForward = new FastForward(time, time + forAuctions, done);
                 })
                 .compose(begun -> unlessClosed(done.future()))
                 .compose(arrived -> change(() -> {}));
@@ -360,13 +360,13 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
             boolean behind = false;
             while (!closed) {
                 Runnable task = tasks.poll(behind ? 0 : ROUND_MILLIS, TimeUnit.MILLISECONDS);
-                behind = leap == null ? keepPace() : leapOn(leap);
+                behind = fastForward == null ? keepPace() : continueFastForward(fastForward);
                 market.expireTimers();
                 awaitReaders();
                 if (task != null) {
                     task.run();
                 }
-                behind |= leap != null;
+                behind |= fastForward != null;
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -391,16 +391,16 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         return market.now() < due;
     }
 
-    private boolean leapOn(Leap under) {
+    private boolean continueFastForward(FastForward under) {
         market.advance(under.time());
         if (market.now() < under.time()) {
             return true;
         }
         if (under.time() < under.latest() && market.hasAuction()) {
-            leap = new Leap(under.time() + SECOND, under.latest(), under.done());
+            fastForward = new FastForward(under.time() + SECOND, under.latest(), under.done());
             return true;
         }
-        leap = null;
+        fastForward = null;
         setPace(pace);
         under.done().complete();
         return false;

@@ -49,7 +49,7 @@ public final class SandboxPage {
     private final Vertx vertx = DedicatedVertx.startWithoutFiles(NAME, WORKERS);
     private final Node node = LocalNode.of(NAME, vertx, new Partitions(1), Universe.EMPTY, telemetry, Clock.SYSTEM);
     private final SandboxMarket market;
-    private final EarlierBars bars;
+    private final BarBackfill bars;
     private final RecentOutputs outputs;
     private final WebGroup web;
     private final List<Group> groups;
@@ -58,7 +58,7 @@ public final class SandboxPage {
     /** Nothing runs before {@link #start}. */
     public SandboxPage(SandboxMarket market, EmbeddedGateway gateway, EmbeddedMarketData marketData) {
         this.market = market;
-        bars = new EarlierBars(marketData, market.limits().calendar());
+        bars = new BarBackfill(marketData, market.limits().calendar());
         outputs = new RecentOutputs(market);
         SandboxRun run = new SandboxRun(UUID.randomUUID().toString(), () -> market.now() * 1_000);
         web = new WebGroup(new OwnUpstreams(gateway, marketData.port(), market.simulation(), run));

@@ -30,7 +30,7 @@ public record SandboxScenario(
         String calendarSetting,
         Optional<Instant> start,
         Optional<String> token,
-        List<Person> traders,
+        List<TraderSpec> traders,
         boolean hasMarket,
         boolean hasCrowd) {
 
@@ -44,7 +44,7 @@ public record SandboxScenario(
     }
 
     /** A {@link SandboxTrader} as the file has it. What is left out gets a random or a usual value. */
-    public record Person(
+    public record TraderSpec(
             String name,
             Optional<String> key,
             Optional<String> secret,

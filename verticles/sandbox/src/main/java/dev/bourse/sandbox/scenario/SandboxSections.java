@@ -5,8 +5,8 @@ import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.MarketFile;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.sandbox.fault.FaultScript;
-import dev.bourse.sandbox.scenario.SandboxScenario.Person;
 import dev.bourse.sandbox.scenario.SandboxScenario.Terms;
+import dev.bourse.sandbox.scenario.SandboxScenario.TraderSpec;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.crowd.CrowdScenario;
 import dev.bourse.simulator.crowd.CrowdStock;
@@ -91,12 +91,12 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
         ScenarioFields top = file.top();
         String calendar = top.value("calendar", "the name of a calendar, or a file", Optional::of)
                 .orElse(TradingCalendar.CONTINUOUS);
-        List<Person> traders = top.has("traders")
+        List<TraderSpec> traders = top.has("traders")
                 ? file.items("traders", 1, MAX_TRADERS).stream()
                         .map(this::trader)
                         .toList()
                 : Stream.of("alice", "bob")
-                        .map(name -> new Person(
+                        .map(name -> new TraderSpec(
                                 name, Optional.empty(), Optional.empty(), Optional.empty(), FaultScript.NONE))
                         .toList();
         boolean hasCrowd = top.has("crowd") || top.has("events");
@@ -119,7 +119,7 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
         return Files.isRegularFile(beside) ? beside.toString() : calendar;
     }
 
-    private Person trader(ScenarioFields fields) {
+    private TraderSpec trader(ScenarioFields fields) {
         fields.require("name");
         Optional<String> name = fields.text(
                 "name", "(?!operator$)[a-z][a-z0-9-]{2,31}", "3 to 32 small letters, digits or '-', but not operator");
@@ -130,7 +130,7 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
         if (key.isPresent() && !keys.add(key.get())) {
             fields.fault("key", "another trader has the same key, give each its own");
         }
-        Person trader = new Person(
+        TraderSpec trader = new TraderSpec(
                 name.orElse(""),
                 key,
                 credential(fields, "secret", LONGEST_KEY),

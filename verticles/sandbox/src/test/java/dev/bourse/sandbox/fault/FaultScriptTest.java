@@ -90,8 +90,8 @@ class FaultScriptTest {
         String table = Arrays.stream(FaultKind.values())
                 .map(kind -> "| `%s` | %s | %s |"
                         .formatted(
-                                kind.word(),
-                                kind.triggers().stream().map(FaultTrigger::word).collect(Collectors.joining(", ")),
+                                kind.wireName(),
+                                kind.triggers().stream().map(FaultTrigger::wireName).collect(Collectors.joining(", ")),
                                 new TreeMap<>(kind.defaults())
                                         .entrySet().stream()
                                                 .map(field -> "`" + field.getKey() + ": " + field.getValue() + "`")

@@ -119,7 +119,7 @@ class FaultMatrixIT {
             await(program.query(id));
             assertThat(answer.isComplete()).isFalse();
         } else {
-            assertThat(await(answer)).contains("\"status\":504", word("-1007", "unknown-outcome", ""));
+            assertThat(await(answer)).contains("\"status\":504", byProtocol("-1007", "unknown-outcome", ""));
         }
         assertThat(openOrders()).isEqualTo(open);
     }
@@ -139,9 +139,9 @@ class FaultMatrixIT {
     void aRefusedRequestSucceedsWhenItIsRepeated() {
         script("{'fault':'refusal'},{'fault':'refusal','on':'cancel'}");
 
-        assertThat(await(program.buy(id, "99.00"))).contains(word("-1001", "overloaded", "|150=8|"));
+        assertThat(await(program.buy(id, "99.00"))).contains(byProtocol("-1001", "overloaded", "|150=8|"));
         assertThat(await(program.buy(id, "99.00"))).containsPattern(OPEN);
-        assertThat(await(program.cancel(id))).contains(word("-1001", "overloaded", "|35=9|"));
+        assertThat(await(program.cancel(id))).contains(byProtocol("-1001", "overloaded", "|35=9|"));
         assertThat(openOrders()).isOne();
         await(program.cancel(id));
         assertThat(openOrders()).isZero();
@@ -170,7 +170,7 @@ class FaultMatrixIT {
 
         String answer = await(request.equals("cancel") ? program.cancel(id) : program.replace(id, "61.00"));
 
-        assertThat(answer).contains(word("-2011", "unknown-order", "|35=9|"));
+        assertThat(answer).contains(byProtocol("-2011", "unknown-order", "|35=9|"));
         assertThat(await(program.query(id))).containsPattern(FILLED);
         assertThat(count(market -> market.view().openOrders()))
                 .as("the order behind it")
@@ -185,7 +185,7 @@ class FaultMatrixIT {
 
         program.awaitReceived(4, FILL, id);
         assertThat(await(program.query(id)))
-                .contains(word("\"executedQty\":\"10", "\"filledQuantity\":\"10", "|14=10|"));
+                .contains(byProtocol("\"executedQty\":\"10", "\"filledQuantity\":\"10", "|14=10|"));
     }
 
     @ParameterizedTest
@@ -224,7 +224,7 @@ class FaultMatrixIT {
 
         List<String> both = program.awaitReceived(2, FILL, id);
 
-        assertThat(both.getLast()).contains(word(both.getFirst(), both.getFirst(), "|97=Y|"));
+        assertThat(both.getLast()).contains(byProtocol(both.getFirst(), both.getFirst(), "|97=Y|"));
         assertThat(handlingsOfFill()).containsExactly(Handling.DELIVERED, Handling.REPEATED);
     }
 
@@ -233,7 +233,7 @@ class FaultMatrixIT {
     void aLostReportComesBackOnlyInFix(String fault) {
         fillWith("{'fault':'" + fault + "','on':'fill'}");
         if (fault.equals("stream-close")) {
-            assertThat(program.awaitReceived(1, BROKEN).getFirst()).endsWith(word("1006", "1006", BROKEN));
+            assertThat(program.awaitReceived(1, BROKEN).getFirst()).endsWith(byProtocol("1006", "1006", BROKEN));
             program.connect();
         }
 
@@ -281,8 +281,8 @@ class FaultMatrixIT {
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThat(await(program.buy(id, "99.00")))
                     .contains(
-                            word("-1003", "\"status\":429", "too-many-requests"),
-                            word("retryAfter", "retryAfter", "Wait for"));
+                            byProtocol("-1003", "\"status\":429", "too-many-requests"),
+                            byProtocol("retryAfter", "retryAfter", "Wait for"));
         }
         assertThat(openOrders()).isZero();
     }
@@ -296,7 +296,7 @@ class FaultMatrixIT {
                         ? own.logIn()
                         : program.buy(id, "99.00"));
 
-        assertThat(answer + program.received()).contains(word("-1021", "invalid-signature", "|373=10|"));
+        assertThat(answer + program.received()).contains(byProtocol("-1021", "invalid-signature", "|373=10|"));
         if (program instanceof FaultedJsonProgram.OfBinance binance) {
             String time =
                     await(binance.rest("GET", "/api/v3/time", Map.of(), "")).replaceAll(".*:|}", "");
@@ -313,10 +313,10 @@ class FaultMatrixIT {
         script("{'fault':'maintenance','duration':'1h'}");
 
         assertThat(await(program.buy(id, "99.00")))
-                .contains(word("-1001", "exchange-unavailable", "exchange-unavailable"));
+                .contains(byProtocol("-1001", "exchange-unavailable", "exchange-unavailable"));
 
         reconnect();
-        assertThat(program.received(word("serverShutdown", "with 1001", "58=maintenance")))
+        assertThat(program.received(byProtocol("serverShutdown", "with 1001", "58=maintenance")))
                 .isNotEmpty();
         assertThat(openOrders()).isZero();
     }
@@ -355,7 +355,7 @@ class FaultMatrixIT {
         return UUID.randomUUID().toString();
     }
 
-    private String word(String binance, String bourse, String fix) {
+    private String byProtocol(String binance, String bourse, String fix) {
         return protocol.equals("fix") ? fix : program instanceof FaultedJsonProgram.OfBinance ? binance : bourse;
     }
 

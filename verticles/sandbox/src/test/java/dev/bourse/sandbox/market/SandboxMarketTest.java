@@ -7,7 +7,7 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.output.OutputsPurgedException;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.risk.Bounds;
-import dev.bourse.sandbox.market.MarketBlueprint.Others;
+import dev.bourse.sandbox.market.MarketBlueprint.Counterparties;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.simulator.crowd.DayShape;
 import io.vertx.core.Future;
@@ -42,8 +42,8 @@ class SandboxMarketTest {
 
     @Test
     void theStepsInWhichTimePassesChangeNoByte() {
-        SandboxMarket whole = start(ACME, new Others.OfCrowd());
-        SandboxMarket pieces = start(ACME, new Others.OfCrowd());
+        SandboxMarket whole = start(ACME, new Counterparties.OfCrowd());
+        SandboxMarket pieces = start(ACME, new Counterparties.OfCrowd());
 
         whole.step(Duration.ofSeconds(70)).await();
         IntStream.range(0, 10).forEach(_ -> pieces.step(Duration.ofSeconds(7)).await());
@@ -53,8 +53,8 @@ class SandboxMarketTest {
 
     @Test
     void aSeedGivesTheSameOrdersAtAnyTimeOfAnyDay() {
-        start(ACME, new Others.OfCrowd());
-        start(ACME, new Others.OfCrowd(), MarketCourse.fresh(7, START + 1_234_567_890_123L));
+        start(ACME, new Counterparties.OfCrowd());
+        start(ACME, new Counterparties.OfCrowd(), MarketInputLog.fresh(7, START + 1_234_567_890_123L));
         markets.forEach(market -> market.step(Duration.ofMinutes(10)).await());
 
         Function<DrivenMarket, List<Long>> outcome = core -> List.of(
@@ -65,7 +65,7 @@ class SandboxMarketTest {
 
     @Test
     void aSavedMarketHasTheSamePastAndTheSameFuture() {
-        SandboxMarket first = start(ACME, new Others.OfCrowd());
+        SandboxMarket first = start(ACME, new Counterparties.OfCrowd());
         buy(first, 9_900);
         first.call(market -> market.send(market.writer().setCancelTimer(0, ALICE, 0, 1_000_000)))
                 .await();
@@ -75,8 +75,8 @@ class SandboxMarketTest {
         first.halt("ACME", Optional.of(Duration.ofSeconds(10))).await();
         first.step(Duration.ofSeconds(3)).await();
 
-        SandboxMarket second = start(ACME, new Others.OfCrowd(), first.save().await());
-        SandboxMarket third = start(ACME, new Others.OfCrowd(), second.save().await());
+        SandboxMarket second = start(ACME, new Counterparties.OfCrowd(), first.save().await());
+        SandboxMarket third = start(ACME, new Counterparties.OfCrowd(), second.save().await());
         markets.forEach(market -> market.step(Duration.ofMinutes(1)).await());
 
         assertThat(checksum(third)).isEqualTo(checksum(second)).isEqualTo(checksum(first));
@@ -85,7 +85,7 @@ class SandboxMarketTest {
 
     @Test
     void timeFollowsTheWallClockByTheSpeedUnlessItIsPaused() {
-        SandboxMarket market = start(ACME, new Others.Absent());
+        SandboxMarket market = start(ACME, new Counterparties.Absent());
         market.speed(BigDecimal.TEN).await();
         wallNanos.addAndGet(1_000_000_000);
         market.resume().await();
@@ -97,7 +97,7 @@ class SandboxMarketTest {
 
     @Test
     void aCancelTimerCountsTheWallClock() {
-        SandboxMarket market = start(ACME, new Others.Absent());
+        SandboxMarket market = start(ACME, new Counterparties.Absent());
         buy(market, 9_900);
         market.call(core -> core.send(core.writer().setCancelTimer(0, ALICE, 0, 5_000_000)))
                 .await();
@@ -112,7 +112,7 @@ class SandboxMarketTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aJumpFillsTheOrdersInItsWayAndStartsNoAuction(boolean crowd) {
-        SandboxMarket market = start(ACME, crowd ? new Others.OfCrowd() : new Others.Absent());
+        SandboxMarket market = start(ACME, crowd ? new Counterparties.OfCrowd() : new Counterparties.Absent());
         IntStream.range(0, crowd ? 1 : Bounds.DEFAULT.maxTrades() + 1).forEach(_ -> buy(market, 9_000));
         buy(market, 5_000);
 
@@ -128,7 +128,7 @@ class SandboxMarketTest {
 
     @Test
     void theCloseAndTheOpenIncludeTheirAuctions() {
-        SandboxMarket market = start(ACME + "calendar: us-equities", new Others.OfCrowd());
+        SandboxMarket market = start(ACME + "calendar: us-equities", new Counterparties.OfCrowd());
 
         market.goToClose().await();
         assertThat(phase(market)).isEqualTo(Phase.CLOSED);
@@ -141,7 +141,7 @@ class SandboxMarketTest {
 
     @Test
     void oldOutputsAreDroppedAndALateReaderGetsTheState() {
-        SandboxMarket market = start(ACME, new Others.OfCrowd());
+        SandboxMarket market = start(ACME, new Counterparties.OfCrowd());
         market.step(Duration.ofHours(2)).await();
 
         assertThatThrownBy(() -> checksum(market)).isInstanceOf(OutputsPurgedException.class);
@@ -151,17 +151,17 @@ class SandboxMarketTest {
 
     @Test
     void aBalanceInAnUnknownAssetStopsTheStart() {
-        assertThatThrownBy(() -> start(ACME + "traders: [{name: carol, balances: {EUR: 1}}]", new Others.Absent()))
+        assertThatThrownBy(() -> start(ACME + "traders: [{name: carol, balances: {EUR: 1}}]", new Counterparties.Absent()))
                 .hasMessage("the balance of carol in EUR: The asset 'EUR' does not exist");
     }
 
-    private SandboxMarket start(String scenario, Others others) {
-        return start(scenario, others, MarketCourse.fresh(7, START));
+    private SandboxMarket start(String scenario, Counterparties counterparties) {
+        return start(scenario, counterparties, MarketInputLog.fresh(7, START));
     }
 
-    private SandboxMarket start(String scenario, Others others, MarketCourse course) {
-        MarketBlueprint blueprint = new MarketBlueprint(SandboxScenario.parse("s.yaml", scenario), others, () -> "key");
-        SandboxMarket market = new SandboxMarket(blueprint, course, wallNanos::get);
+    private SandboxMarket start(String scenario, Counterparties counterparties, MarketInputLog inputLog) {
+        MarketBlueprint blueprint = new MarketBlueprint(SandboxScenario.parse("s.yaml", scenario), counterparties, () -> "key");
+        SandboxMarket market = new SandboxMarket(blueprint, inputLog, wallNanos::get);
         markets.add(market);
         market.begin(new MarketPace(true, BigDecimal.ONE), _ -> Future.succeededFuture())
                 .await();

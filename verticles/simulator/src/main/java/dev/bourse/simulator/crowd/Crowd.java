@@ -181,14 +181,14 @@ public final class Crowd extends OrderFlow implements BookListener {
         }
         sectors.values().forEach(members -> sources.add(NewsSource.ofSector(members, shared, scenario.mix())));
         sources.forEach(source -> actors.add(source, source.after(now)));
-        actors.add(new Greeting(stocks.getFirst().stock), now);
+        actors.add(new OpeningHeadline(stocks.getFirst().stock), now);
     }
 
     /** An early headline with no effect on prices, so that a new market has news from the start. */
-    private static final class Greeting extends ActorQueue.Actor {
+    private static final class OpeningHeadline extends ActorQueue.Actor {
         private final CrowdStock stock;
 
-        Greeting(CrowdStock stock) {
+        OpeningHeadline(CrowdStock stock) {
             this.stock = stock;
         }
 

@@ -16,9 +16,9 @@ final class NewsSource extends ActorQueue.Actor {
     private static final double PROVOKED_ORDERS = 10;
     private static final double HOUR = 3_600;
 
-    private record Wording(List<String> good, List<String> bad) {}
+    private record HeadlineTemplates(List<String> good, List<String> bad) {}
 
-    private static final Wording COMPANY = new Wording(
+    private static final HeadlineTemplates COMPANY = new HeadlineTemplates(
             List.of(
                     "wins a five-year supply contract",
                     "announces a share buyback",
@@ -31,15 +31,15 @@ final class NewsSource extends ActorQueue.Actor {
                     "is downgraded by analysts",
                     "lowers its outlook for the year",
                     "is sued over a patent"));
-    private static final Wording SECTOR = new Wording(
+    private static final HeadlineTemplates SECTOR = new HeadlineTemplates(
             List.of("orders rise across the sector", "costs fall across the sector"),
             List.of("orders fall across the sector", "the sector faces stricter rules"));
-    private static final Wording MARKET = new Wording(
+    private static final HeadlineTemplates MARKET = new HeadlineTemplates(
             List.of("grows faster than expected", "sees inflation ease"),
             List.of("grows slower than expected", "sees inflation rise"));
 
     private final String subject;
-    private final Wording wording;
+    private final HeadlineTemplates templates;
     private final List<StockCrowd> stocks;
     private final Economy economy;
     private final SeededRandom random;
@@ -53,18 +53,18 @@ final class NewsSource extends ActorQueue.Actor {
 
     private NewsSource(
             String subject,
-            Wording wording,
+            HeadlineTemplates templates,
             List<StockCrowd> stocks,
             Economy economy,
             SeededRandom random,
             double perHour) {
         this.subject = subject;
-        this.wording = wording;
+        this.templates = templates;
         this.stocks = stocks;
         this.economy = economy;
         this.random = random;
         this.rate = perHour / HOUR;
-        this.size = wording.equals(COMPANY) ? 1 : 0.5;
+        this.size = templates.equals(COMPANY) ? 1 : 0.5;
         untilNext = random.uniform();
     }
 
@@ -107,8 +107,8 @@ final class NewsSource extends ActorQueue.Actor {
         int sign = random.sign(0);
         double share = size * random.between(SMALLEST, LARGEST);
         move(now, commands, sign * share);
-        List<String> texts = sign > 0 ? wording.good() : wording.bad();
-        List<String> symbols = wording.equals(MARKET)
+        List<String> texts = sign > 0 ? templates.good() : templates.bad();
+        List<String> symbols = templates.equals(MARKET)
                 ? List.of()
                 : stocks.stream().map(each -> each.stock.symbol()).toList();
         commands.publish(new Headline(now, symbols, subject + " " + texts.get(random.below(texts.size()))));

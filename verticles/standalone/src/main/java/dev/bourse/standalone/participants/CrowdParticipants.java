@@ -6,7 +6,7 @@ import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.crowd.Crowd;
 import dev.bourse.simulator.crowd.CrowdScenario;
-import dev.bourse.simulator.scenario.InventedCompanies;
+import dev.bourse.simulator.scenario.SyntheticCompanies;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,7 +32,7 @@ final class CrowdParticipants implements Participants {
         this.seed = seed;
         origin = ChronoUnit.MICROS.between(Instant.EPOCH, firstStart);
         // The past is public, so it must not reveal anything about the secret seed.
-        simulation = InventedCompanies.ofCrowd(scenario, seed.orElse(origin), calendar, firstStart);
+        simulation = SyntheticCompanies.ofCrowd(scenario, seed.orElse(origin), calendar, firstStart);
         crowd = newCrowd();
         instruments = crowd.instruments();
     }

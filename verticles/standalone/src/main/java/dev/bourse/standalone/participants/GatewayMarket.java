@@ -5,7 +5,7 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.Sides;
 import dev.bourse.gateway.GatewayGroup;
-import dev.bourse.gateway.GatewayParts;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.Limits;
 import dev.bourse.gateway.model.ListedInstrument;
@@ -53,7 +53,7 @@ final class GatewayMarket implements FlowMarket {
 
     private final Node node;
     private final GatewayGroup gateway;
-    private final GatewayParts parts;
+    private final GatewayServices services;
     private final ExchangeService exchange;
     private final Participants participants;
     private final TradingCalendar calendar;
@@ -69,8 +69,8 @@ final class GatewayMarket implements FlowMarket {
         this.gateway = gateway;
         this.participants = participants;
         this.calendar = calendar;
-        parts = gateway.parts();
-        exchange = parts.exchange();
+        services = gateway.services();
+        exchange = services.exchange();
     }
 
     /** Whether the exchange has an instrument that is not the flow's. */
@@ -174,7 +174,7 @@ final class GatewayMarket implements FlowMarket {
                 // Each command begins with its correlation id.
                 new UnsafeBuffer(command)
                         .putLong(MessageHeaderEncoder.ENCODED_LENGTH, ++correlation, MessageHeaderEncoder.BYTE_ORDER);
-                answers.add(parts.commands().submit(command));
+                answers.add(services.commands().submit(command));
             }
             await(Future.all(answers));
             last = await(answers.getLast()).lastOutput();
@@ -210,7 +210,7 @@ final class GatewayMarket implements FlowMarket {
 
     /** Runs a step on the gateway's context, and waits for its result. */
     private <T> T ask(Supplier<Future<T>> step) {
-        return await(Future.future(done -> parts.context()
+        return await(Future.future(done -> services.context()
                 .runOnContext(called ->
                         Future.succeededFuture().compose(turn -> step.get()).onComplete(done))));
     }

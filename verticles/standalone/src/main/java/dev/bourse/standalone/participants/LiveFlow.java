@@ -74,7 +74,7 @@ final class LiveFlow {
     private final Counter entries;
     private final Semaphore speedChanges = new Semaphore(0);
     private volatile double speed;
-    private @Nullable Visit visit;
+    private @Nullable FlowSession session;
     private volatile String failureReason = "";
     private volatile boolean traded;
     private boolean ended;
@@ -109,7 +109,7 @@ final class LiveFlow {
 
     /** Whether the participants are in the market. */
     boolean hasEntered() {
-        return visit != null;
+        return session != null;
     }
 
     /** Whether startup can stop waiting, because the participants trade or are not about to. */
@@ -118,7 +118,7 @@ final class LiveFlow {
                 || ended
                 || speed == 0
                 || failures >= START_ATTEMPTS
-                || (visit != null && visit.monotonicMicros() - visit.began >= FIRST_TRADE_MICROS);
+                || (session != null && session.monotonicMicros() - session.began >= FIRST_TRADE_MICROS);
     }
 
     /** Runs until the thread is interrupted, or the participants cannot trade any more. */
@@ -141,10 +141,10 @@ final class LiveFlow {
     /** Does what is due, and returns the microseconds until the next round. */
     long round() throws InterruptedException {
         try {
-            if (visit == null && speed > 0 && !ended) {
+            if (session == null && speed > 0 && !ended) {
                 enter();
             }
-            return visit == null ? MAX_RETRY_MICROS : visit.round();
+            return session == null ? MAX_RETRY_MICROS : session.round();
         } catch (RuntimeException failure) {
             leave();
             long pause = retry;
@@ -164,25 +164,25 @@ final class LiveFlow {
         Inbox inbox = new Inbox();
         try {
             FlowMarket.Entry entry = market.enter(inbox::add);
-            visit = participants
+            session = participants
                     .join(entry)
-                    .map(flow -> new Visit(flow, entry, inbox))
+                    .map(flow -> new FlowSession(flow, entry, inbox))
                     .orElse(null);
-            ended = visit == null;
+            ended = session == null;
             failureReason = ended
                     ? "a split, a dividend or another tick size has made the prices of the recording wrong. Play it in"
                             + " a new folder"
                     : "";
             entries.increment();
         } finally {
-            inbox.closed |= visit == null;
+            inbox.closed |= session == null;
         }
     }
 
     private void leave() {
-        if (visit != null) {
-            visit.inbox.closed = true;
-            visit = null;
+        if (session != null) {
+            session.inbox.closed = true;
+            session = null;
         }
     }
 
@@ -199,7 +199,7 @@ final class LiveFlow {
     }
 
     /** One flow, from its entry on. It also watches the outputs for what the flow cannot handle. */
-    private final class Visit extends OutputObserver implements FlowCommands, TradeListener {
+    private final class FlowSession extends OutputObserver implements FlowCommands, TradeListener {
         private final byte[] bytes = new byte[CommandWriter.LONGEST];
         private final CommandWriter writer = new CommandWriter(new UnsafeBuffer(bytes));
         private final UnsafeBuffer output = new UnsafeBuffer();
@@ -207,9 +207,9 @@ final class LiveFlow {
         private final OrderFlow flow;
         private final FlowMarket.Entry entry;
         private final Inbox inbox;
-        private final FinerTicks ticks;
+        private final TickDivisors ticks;
         private final OutputDecoder toFlow;
-        private final OutputDecoder toVisit;
+        private final OutputDecoder toSession;
         private final long began = monotonicMicros();
         private long time;
         private long lastRound = began;
@@ -217,14 +217,14 @@ final class LiveFlow {
         private long awaited;
         private boolean outdated;
 
-        Visit(OrderFlow flow, FlowMarket.Entry entry, Inbox inbox) {
+        FlowSession(OrderFlow flow, FlowMarket.Entry entry, Inbox inbox) {
             this.flow = flow;
             this.entry = entry;
             this.inbox = inbox;
             time = entry.start().time();
-            ticks = new FinerTicks(entry.divisors());
+            ticks = new TickDivisors(entry.divisors());
             toFlow = new OutputDecoder(flow);
-            toVisit = new OutputDecoder(this);
+            toSession = new OutputDecoder(this);
             showBooks();
             flow.beginAfter(entry.output());
             beginAfter(entry.output());
@@ -306,7 +306,7 @@ final class LiveFlow {
                 }
                 output.wrap(next);
                 output.putLong(TIME, time, ExecutedDecoder.BYTE_ORDER);
-                toVisit.decode(output, 0);
+                toSession.decode(output, 0);
                 toFlow.decode(output, 0);
             }
         }

@@ -5,7 +5,7 @@ import dev.bourse.market.simulation.Simulation;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.replay.ReplayFlow;
-import dev.bourse.simulator.scenario.InventedCompanies;
+import dev.bourse.simulator.scenario.SyntheticCompanies;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -81,6 +81,6 @@ final class RecordedParticipants implements Participants {
 
     @Override
     public Simulation simulation() {
-        return InventedCompanies.ofRecording(instruments);
+        return SyntheticCompanies.ofRecording(instruments);
     }
 }

@@ -184,20 +184,20 @@ final class PackedRing {
         if (excess(value, column) == 0) {
             return;
         }
-        long least = value;
-        long most = value;
+        long min = value;
+        long max = value;
         for (int position = first; position != next; position++) {
             long present = get(position, column);
-            least = Math.min(least, present);
-            most = Math.max(most, present);
+            min = Math.min(min, present);
+            max = Math.max(max, present);
         }
-        long range = most - least;
+        long range = max - min;
         int bits = Long.SIZE - Long.numberOfLeadingZeros(range);
         int needed = range == 0 ? 0 : Math.min(Long.BYTES, bits / Byte.SIZE + 1);
         if (needed > width(column)) {
             widen(column, needed - width(column));
         }
-        setBase(column, least - ((~upperBits(column) - range) >>> 2) * (value == most ? 1 : 3));
+        setBase(column, min - ((~upperBits(column) - range) >>> 2) * (value == max ? 1 : 3));
     }
 
     /** Doubles the array. Both halves are copies of it, so each position finds its row under the new mask. */

@@ -75,9 +75,9 @@ public record StateRules(
         return toString();
     }
 
-    private static void check(List<String> faults, String field, long value, long least, long most) {
-        if (value < least || value > most) {
-            faults.add(field + " must be from " + least + " to " + most + ", but is '" + value + "'");
+    private static void check(List<String> faults, String field, long value, long min, long max) {
+        if (value < min || value > max) {
+            faults.add(field + " must be from " + min + " to " + max + ", but is '" + value + "'");
         }
     }
 }

@@ -51,7 +51,7 @@ class InstrumentBarsTest {
     };
     private static final BarSize TEN_SECONDS = BarSize.parse("10s");
     private static final List<Indicator> ALL_INDICATORS = Arrays.stream(IndicatorKind.values())
-            .map(kind -> Indicator.parse(kind.word()))
+            .map(kind -> Indicator.parse(kind.wireName()))
             .toList();
 
     private record ScaledTrade(long time, long price, long size, int flags) {
@@ -181,14 +181,14 @@ class InstrumentBarsTest {
 
     /** Late trades, prices of both signs, and in half of the cases sums above 128 bits. */
     private static List<ScaledTrade> trades(Random random) {
-        long most = random.nextBoolean() ? 1_000 : Instrument.MAX_PRICE;
+        long max = random.nextBoolean() ? 1_000 : Instrument.MAX_PRICE;
         List<ScaledTrade> trades = new ArrayList<>();
         for (int i = 0; i < 250; i++) {
             long time = OPENING + Math.max(i, 80) * 3_000L - (i % 4 == 0 ? random.nextLong(LATENESS) : 0);
             trades.add(new ScaledTrade(
                     time,
-                    random.nextLong(-most / 3, most),
-                    random.nextLong(most),
+                    random.nextLong(-max / 3, max),
+                    random.nextLong(max),
                     FLAGS[random.nextInt(FLAGS.length)]));
         }
         return trades;

@@ -35,9 +35,9 @@ class MarketCalendarTest {
         "1h, 2024-04-06T14:45:00Z, Australia/Lord_Howe, 2024-04-06T14:00:00Z, 2024-04-06T15:00:00Z",
         "1h, 2024-04-06T15:10:00Z, Australia/Lord_Howe, 2024-04-06T15:00:00Z, 2024-04-06T15:30:00Z"
     })
-    void anIntervalFollowsTheLocalClock(String word, Instant time, String zone, Instant start, Instant end) {
+    void anIntervalFollowsTheLocalClock(String wireName, Instant time, String zone, Instant start, Instant end) {
         MarketCalendar calendar = new MarketCalendar(aroundTheClock(zone, "24:00"));
-        BarSize period = BarSize.parse(word);
+        BarSize period = BarSize.parse(wireName);
         long found = calendar.of(period).start(time.toEpochMilli());
         assertThat(List.of(
                         Instant.ofEpochMilli(found),

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ViewRequest {
     private static final String SORTS =
-            Arrays.stream(Sort.values()).map(Sort::word).collect(Collectors.joining(", "));
+            Arrays.stream(Sort.values()).map(Sort::wireName).collect(Collectors.joining(", "));
 
     private ViewRequest() {}
 
@@ -47,8 +47,8 @@ final class ViewRequest {
             return new PageView.Named(
                     id, list(window, "symbols", String.class, PageView.MAX_ROWS).toList());
         }
-        String sortWord = text(window, "sort");
-        Sort sort = Sort.of(sortWord).orElseThrow(() -> invalid("sort", sortWord, "one of " + SORTS));
+        String sortName = text(window, "sort");
+        Sort sort = Sort.of(sortName).orElseThrow(() -> invalid("sort", sortName, "one of " + SORTS));
         String search = window.containsKey("search") ? text(window, "search") : "";
         return new PageView.Range(
                 id,

@@ -22,14 +22,14 @@ public enum Sort {
     private static final long CHANGE_STEPS = 100_000;
 
     /** The name in the browser protocol. */
-    public String word() {
+    public String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }
 
     /** The criterion with a name in the browser protocol. */
-    public static Optional<Sort> of(String word) {
+    public static Optional<Sort> of(String wireName) {
         for (Sort sort : values()) {
-            if (sort.word().equals(word)) {
+            if (sort.wireName().equals(wireName)) {
                 return Optional.of(sort);
             }
         }

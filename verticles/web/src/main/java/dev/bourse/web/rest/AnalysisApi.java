@@ -253,7 +253,7 @@ public final class AnalysisApi {
         BarSize period = parameter(request, "period", BarSize::parse)
                 .orElseGet(() -> BarSize.parse(Period.ofSeconds(request.number("resolution", 60))
                         .orElseThrow()
-                        .word()));
+                        .wireName()));
         List<Indicator> indicators =
                 parameter(request, "indicators", Indicator::parseAll).orElse(List.of());
         int limit = request.number("limit", 300);

@@ -45,7 +45,7 @@ final class Subscriber {
         SIGNALS,
         NEWS;
 
-        String word() {
+        String wireName() {
             return name().toLowerCase(Locale.ROOT);
         }
     }
@@ -167,13 +167,13 @@ final class Subscriber {
 
     private void send(Channel channel, List<String> items) {
         if (!items.isEmpty()) {
-            connection.send("{\"type\":\"%1$s\",\"%1$s\":[%2$s]}".formatted(channel.word(), String.join(",", items)));
+            connection.send("{\"type\":\"%1$s\",\"%1$s\":[%2$s]}".formatted(channel.wireName(), String.join(",", items)));
         }
     }
 
     private void sendMissed(Channel channel, long count) {
         if (count > 0) {
-            connection.send(JsonObject.of("type", "missed", "channel", channel.word(), channel.word(), count)
+            connection.send(JsonObject.of("type", "missed", "channel", channel.wireName(), channel.wireName(), count)
                     .encode());
         }
     }

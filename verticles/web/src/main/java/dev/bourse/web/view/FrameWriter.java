@@ -18,7 +18,7 @@ final class FrameWriter {
 
     private final MarketView market;
     private final SignalLog log;
-    private final SharedParts parts;
+    private final FramePartCache parts;
     private final JsonWriter out = new JsonWriter();
     private final SlotSet rows = new SlotSet();
     /** The rows that are new in one of the client's windows, and so need all their values. */
@@ -32,7 +32,7 @@ final class FrameWriter {
     FrameWriter(MarketView market, SignalLog log) {
         this.market = market;
         this.log = log;
-        this.parts = new SharedParts(market, log);
+        this.parts = new FramePartCache(market, log);
     }
 
     /** Prepares for frames after the market has changed. */

@@ -33,8 +33,8 @@ class PartitionObserverTest {
     private Vertx vertx;
     private Context context;
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
-    private final Counter gaps = telemetry.counter("batches.gaps", "", "stage", Stage.SIGNALS.word());
-    private final Counter duplicates = telemetry.counter("batches.duplicate", "", "stage", Stage.SIGNALS.word());
+    private final Counter gaps = telemetry.counter("batches.gaps", "", "stage", Stage.SIGNALS.wireName());
+    private final Counter duplicates = telemetry.counter("batches.duplicate", "", "stage", Stage.SIGNALS.wireName());
     private final BlockingQueue<SignalBatch> live = new LinkedBlockingQueue<>();
     private final BlockingQueue<SignalBatch> latest = new LinkedBlockingQueue<>();
     private Observers<SignalBatch> owner;

@@ -339,8 +339,8 @@ public final class GroupOwnership {
     private void change(String what) {
         changes.computeIfAbsent(
                         what,
-                        word -> telemetry.counter(
-                                "lease.changes", "Changes of partition leases", "group", group, "change", word))
+                        kind -> telemetry.counter(
+                                "lease.changes", "Changes of partition leases", "group", group, "change", kind))
                 .increment();
     }
 

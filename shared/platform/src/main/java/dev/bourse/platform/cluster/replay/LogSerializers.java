@@ -50,10 +50,10 @@ public final class LogSerializers {
     private static <T> void add(
             SerializationConfig config, int number, Class<T> type, BiFunction<Snapshot, @Nullable T, T> transfer) {
         config.addSerializerConfig(
-                new SerializerConfig().setTypeClass(type).setImplementation(new Form<>(FIRST_TYPE + number, transfer)));
+                new SerializerConfig().setTypeClass(type).setImplementation(new SnapshotSerializer<>(FIRST_TYPE + number, transfer)));
     }
 
-    private record Form<T>(int typeId, BiFunction<Snapshot, @Nullable T, T> transfer) implements StreamSerializer<T> {
+    private record SnapshotSerializer<T>(int typeId, BiFunction<Snapshot, @Nullable T, T> transfer) implements StreamSerializer<T> {
         @Override
         public int getTypeId() {
             return typeId;

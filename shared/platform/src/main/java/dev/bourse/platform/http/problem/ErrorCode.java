@@ -291,7 +291,7 @@ public enum ErrorCode {
     }
 
     /** The code on the wire, such as {@code unknown-path}. */
-    public String word() {
+    public String wireName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

@@ -57,11 +57,11 @@ final class TimeChart {
     private record Axis(double step, long first, long last, int height) {
         static Axis of(DoubleSummaryStatistics values, int height) {
             double range = values.getMax() - values.getMin();
-            double least = (range > 0 ? range : Math.max(1, Math.abs(values.getMax()) / 100)) / VALUE_LABELS;
-            double power = StrictMath.pow(10, Math.floor(StrictMath.log10(least)));
+            double minStep = (range > 0 ? range : Math.max(1, Math.abs(values.getMax()) / 100)) / VALUE_LABELS;
+            double power = StrictMath.pow(10, Math.floor(StrictMath.log10(minStep)));
             double step = power
                     * IntStream.of(1, 2, 5)
-                            .filter(each -> each * power >= least)
+                            .filter(each -> each * power >= minStep)
                             .findFirst()
                             .orElse(10);
             long first = (long) Math.floor(values.getMin() / step);

@@ -5,7 +5,7 @@ import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.access.SharedMemory;
 import dev.bourse.exchange.access.SignedTransport;
 import dev.bourse.exchange.output.OutputSource;
-import dev.bourse.exchange.wake.AfterRound;
+import dev.bourse.exchange.wake.DutyCycleHook;
 import dev.bourse.exchange.wake.Sleeper;
 import dev.bourse.exchange.wake.Wakeups;
 import io.aeron.Aeron;
@@ -64,7 +64,7 @@ public final class ExchangeConnection implements AutoCloseable {
                 .on(AeronContexts.driver())
                 .aeronDirectoryName(ClientFolders.of(name).toString())
                 .threadingMode(ThreadingMode.SHARED)
-                .sharedIdleStrategy(new AfterRound(work -> announce(work, wakeups), polling, wakeups))
+                .sharedIdleStrategy(new DutyCycleHook(work -> announce(work, wakeups), polling, wakeups))
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)
                 .termBufferSparseFile(true)

@@ -25,7 +25,7 @@ public final class AeronJournalAnswer implements JournalAnswer {
     private final JournalQuery.Kind kind;
     private final long output;
     private final Subscription answers;
-    private final Publication questions;
+    private final Publication queries;
     private final long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     /** A copy, because Aeron's buffers are mapped memory that ends with the media driver. */
     private final byte[] copy = new byte[MAX_CONTENT];
@@ -43,7 +43,7 @@ public final class AeronJournalAnswer implements JournalAnswer {
         this.output = output;
         ChannelUri channel = ChannelUri.parse(source.controlChannel());
         channel.put(CommonContext.TERM_LENGTH_PARAM_NAME, "64k");
-        questions = aeron.addExclusivePublication(channel.toString(), JournalQuery.STREAM);
+        queries = aeron.addExclusivePublication(channel.toString(), JournalQuery.STREAM);
         answers = aeron.addSubscription(source.replayChannel(), Replay.randomStream());
     }
 
@@ -87,14 +87,14 @@ public final class AeronJournalAnswer implements JournalAnswer {
 
     @Override
     public void close() {
-        CloseHelper.closeAll(questions, answers);
+        CloseHelper.closeAll(queries, answers);
     }
 
     private @Nullable Image connect() {
         String endpoint = source.isLocal() ? "" : answers.resolvedEndpoint();
         if (!asked && endpoint != null) {
             JournalQuery query = new JournalQuery(kind, output, answers.streamId(), endpoint);
-            asked = questions.offer(new UnsafeBuffer(query.encode())) > 0;
+            asked = queries.offer(new UnsafeBuffer(query.encode())) > 0;
         }
         image = answers.images().stream().findFirst().orElse(null);
         if (image == null && System.nanoTime() - deadline > 0) {

@@ -68,7 +68,7 @@ public final class MutableOptions implements OrderOptions {
             clear();
         } else {
             for (OrderField option : OrderField.OPTIONS) {
-                set(option, snapshot.since(option.since()) ? snapshot.number(option.word(), get(option)) : 0);
+                set(option, snapshot.since(option.since()) ? snapshot.number(option.wireName(), get(option)) : 0);
             }
         }
     }

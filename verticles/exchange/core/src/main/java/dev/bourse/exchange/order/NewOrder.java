@@ -256,7 +256,7 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
     public String toString() {
         return OrderField.ALL.stream()
                 .filter(field -> get(field) != 0)
-                .map(field -> ", " + field.word() + "=" + get(field))
+                .map(field -> ", " + field.wireName() + "=" + get(field))
                 .collect(Collectors.joining(
                         "", "NewOrder[instrument=" + instrumentId + ", clientOrderId=" + clientOrderId, "]"));
     }

@@ -136,7 +136,7 @@ public record OrderChange(long[] values) implements OrderOptions {
     public String toString() {
         return FIELDS.stream()
                 .filter(field -> get(field) != 0)
-                .map(field -> field.word() + "=" + get(field))
+                .map(field -> field.wireName() + "=" + get(field))
                 .collect(Collectors.joining(", ", "OrderChange[", "]"));
     }
 }

@@ -199,7 +199,7 @@ public enum OrderField {
     static final OrderField[] PLAIN = Arrays.copyOf(values(), AMOUNT.ordinal());
     static final OrderField[] OPTIONS = Arrays.copyOfRange(values(), AMOUNT.ordinal(), ALL.size());
 
-    private final String word;
+    private final String wireName;
     private final Unit unit;
 
     @SuppressWarnings("ImmutableEnumChecker") // Made by List.of.
@@ -229,16 +229,16 @@ public enum OrderField {
         INTERNAL
     }
 
-    OrderField(String word, Unit unit, int commandOffset, int outputOffset) {
-        this(word, unit, List.of(), commandOffset, outputOffset);
+    OrderField(String wireName, Unit unit, int commandOffset, int outputOffset) {
+        this(wireName, unit, List.of(), commandOffset, outputOffset);
     }
 
-    OrderField(String word, List<Enum<?>> choices, int commandOffset, int outputOffset) {
-        this(word, Unit.CHOICE, choices, commandOffset, outputOffset);
+    OrderField(String wireName, List<Enum<?>> choices, int commandOffset, int outputOffset) {
+        this(wireName, Unit.CHOICE, choices, commandOffset, outputOffset);
     }
 
-    OrderField(String word, Unit unit, List<Enum<?>> choices, int commandOffset, int outputOffset) {
-        this.word = word;
+    OrderField(String wireName, Unit unit, List<Enum<?>> choices, int commandOffset, int outputOffset) {
+        this.wireName = wireName;
         this.unit = unit;
         this.choices = choices;
         this.commandOffset = commandOffset;
@@ -252,8 +252,8 @@ public enum OrderField {
     }
 
     /** The name in the JSON APIs and in the binary protocol, such as {@code minimumQuantity}. */
-    public String word() {
-        return word;
+    public String wireName() {
+        return wireName;
     }
 
     public Unit unit() {

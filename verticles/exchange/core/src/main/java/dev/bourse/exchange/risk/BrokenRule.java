@@ -23,7 +23,7 @@ public record BrokenRule(RejectReason reason, OrderRule rule, OrderField field, 
                 .filter(rule -> rule.code() == event.rule())
                 .findFirst()
                 .flatMap(rule -> OrderField.ALL.stream()
-                        .filter(field -> field.word().equals(event.field()))
+                        .filter(field -> field.wireName().equals(event.field()))
                         .findFirst()
                         .map(field -> new BrokenRule(event.reason(), rule, field, event.value(), event.bound())));
     }

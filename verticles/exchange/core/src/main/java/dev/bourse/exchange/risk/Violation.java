@@ -34,7 +34,7 @@ public final class Violation {
         if (rule == null) {
             output.rule((short) 0).field("").value(0).bound(0);
         } else {
-            output.rule(rule.code()).field(field.word()).value(value).bound(bound);
+            output.rule(rule.code()).field(field.wireName()).value(value).bound(bound);
         }
         rule = null;
     }

@@ -178,7 +178,7 @@ class BrokenRuleTest {
                 broken.text((field, number) -> BigDecimal.valueOf(number, field.unit() == OrderField.Unit.LOTS ? 0 : 2)
                         .toPlainString());
 
-        assertThat(broken.field().word() + ": " + text)
+        assertThat(broken.field().wireName() + ": " + text)
                 .isEqualTo(line.replaceFirst(".*\\|", "").strip());
     }
 

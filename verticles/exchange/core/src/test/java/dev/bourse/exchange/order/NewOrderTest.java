@@ -24,7 +24,7 @@ class NewOrderTest {
                 List.of("correlationId=5", "clientOrderId=mine", "accountId=6", "instrumentId=7", "dryRun=YES"));
         long number = 100;
         for (OrderField field : EnumSet.complementOf(EnumSet.of(OrderField.PARENT_ID))) {
-            String name = field == OrderField.OCO_LIMIT_PRICE ? "ocoLimitPrice" : field.word();
+            String name = field == OrderField.OCO_LIMIT_PRICE ? "ocoLimitPrice" : field.wireName();
             Enum<?> constant =
                     field.choices().isEmpty() ? Flag.YES : field.choices().getLast();
             boolean named = field.unit() == OrderField.Unit.CHOICE || field.unit() == OrderField.Unit.FLAG;

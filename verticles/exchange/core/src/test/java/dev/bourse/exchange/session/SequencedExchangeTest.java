@@ -155,18 +155,18 @@ class SequencedExchangeTest implements SequencedExchange.Listener {
     @Test
     @DisplayName("A client can have at most 8,192 unacknowledged answers, and can get all of them again")
     void limitsUnacknowledgedAnswers() {
-        int most = ClientRecords.WINDOW;
-        for (int sequence = 1; sequence <= most; sequence++) {
+        int max = ClientRecords.WINDOW;
+        for (int sequence = 1; sequence <= max; sequence++) {
             send(CLIENT, SESSION, sequence, 1, asset(sequence));
         }
         clear();
-        send(CLIENT, SESSION, most + 1, 1, asset(9_000));
-        for (int sequence = 1; sequence <= most; sequence++) {
+        send(CLIENT, SESSION, max + 1, 1, asset(9_000));
+        for (int sequence = 1; sequence <= max; sequence++) {
             send(CLIENT, SESSION, sequence, 1, asset(sequence));
         }
 
-        assertThat(received).hasSize(most + 1).startsWith("refused WINDOW_EXCEEDED expected " + (most + 1));
-        for (int sequence = 1; sequence <= most; sequence++) {
+        assertThat(received).hasSize(max + 1).startsWith("refused WINDOW_EXCEEDED expected " + (max + 1));
+        for (int sequence = 1; sequence <= max; sequence++) {
             assertThat(received.get(sequence))
                     .isEqualTo(
                             "repeated answer %d command %d outputs 1 from %d".formatted(sequence, sequence, sequence));

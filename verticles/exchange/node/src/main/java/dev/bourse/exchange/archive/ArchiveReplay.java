@@ -32,7 +32,7 @@ public final class ArchiveReplay implements AutoCloseable {
     private @Nullable IOException damage;
 
     /** A stretch of a journal that was replayed. */
-    public record Stretch(JournalPoint first, JournalPoint last) {}
+    public record ReplayedRange(JournalPoint first, JournalPoint last) {}
 
     /**
      * Opens a journal for a new replayer.
@@ -143,8 +143,8 @@ public final class ArchiveReplay implements AutoCloseable {
      * @param faults receives a sentence for each stretch that is damaged or differs
      * @return the other stretches, in order
      */
-    public static List<Stretch> prove(ArchiveContents contents, Consumer<String> faults) {
-        List<Stretch> proven = new ArrayList<>();
+    public static List<ReplayedRange> prove(ArchiveContents contents, Consumer<String> faults) {
+        List<ReplayedRange> proven = new ArrayList<>();
         for (ArchiveContents stretch : contents.stretches()) {
             try {
                 proven.add(prove(stretch));
@@ -155,7 +155,7 @@ public final class ArchiveReplay implements AutoCloseable {
         return proven;
     }
 
-    private static Stretch prove(ArchiveContents stretch) throws IOException {
+    private static ReplayedRange prove(ArchiveContents stretch) throws IOException {
         try (ArchiveReplay replay = new ArchiveReplay(stretch, stretch.starts(Long.MIN_VALUE), new Replayer())) {
             JournalPoint first = replay.point();
             for (Snapshot snapshot : stretch.snapshots()) {
@@ -171,7 +171,7 @@ public final class ArchiveReplay implements AutoCloseable {
             if (violation.isPresent()) {
                 throw new IOException(violation.get());
             }
-            return new Stretch(first, replay.point());
+            return new ReplayedRange(first, replay.point());
         }
     }
 

@@ -32,15 +32,15 @@ public final class FollowedArchive implements FollowedOutputs.Source {
 
     /** Returns the time of the log up to which all readers have the outputs, in microseconds, or 0 without readers. */
     public long time() {
-        return least(ArchiveSubscription::time);
+        return min(ArchiveSubscription::time);
     }
 
     /** Returns the number of the last command that all readers have, or 0 without readers. */
     public long commandNumber() {
-        return least(ArchiveSubscription::command);
+        return min(ArchiveSubscription::command);
     }
 
-    private long least(ToLongFunction<ArchiveSubscription> progress) {
+    private long min(ToLongFunction<ArchiveSubscription> progress) {
         subscriptions.removeIf(ArchiveSubscription::isClosed);
         return subscriptions.stream().mapToLong(progress).min().orElse(0);
     }

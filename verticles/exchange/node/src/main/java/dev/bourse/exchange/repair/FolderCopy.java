@@ -71,7 +71,7 @@ final class FolderCopy {
     void fetch(PeerSurvey.Copy plan) throws IOException {
         NodeReport report = source.report();
         Inventory theirs = report.inventory();
-        if (theirs == null || !report.canRun() || theirs.end().compareTo(plan.least()) < 0) {
+        if (theirs == null || !report.canRun() || theirs.end().compareTo(plan.minEnd()) < 0) {
             throw new IOException("its journal is not as new as needed");
         }
         NodeFolder.delete(staged.path());

@@ -396,7 +396,7 @@ public final class NodeRepair implements AutoCloseable {
     /** One run of the components. */
     private final class Running {
         private final RunningFolder lists;
-        private final DamageWatch damage;
+        private final DamageMonitor damage;
         private volatile boolean caughtUp;
         private volatile long behind = -1;
         private long leaderCommitted = Long.MAX_VALUE;
@@ -407,7 +407,7 @@ public final class NodeRepair implements AutoCloseable {
 
         Running(RunningFolder lists) {
             this.lists = lists;
-            damage = new DamageWatch(self, lists, components, counts, NodeRepair.this::repaired);
+            damage = new DamageMonitor(self, lists, components, counts, NodeRepair.this::repaired);
         }
 
         void tick() {

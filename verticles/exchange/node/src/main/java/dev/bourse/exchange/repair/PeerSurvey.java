@@ -31,10 +31,10 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
      * It must first replace its files by a copy.
      *
      * @param sources the nodes to try, in this order
-     * @param least the copy must reach at least this end
+     * @param minEnd the copy must reach at least this end
      * @param vote the node must not vote again in this term or before
      */
-    record Copy(List<Integer> sources, Inventory.End least, long vote) implements Plan {}
+    record Copy(List<Integer> sources, Inventory.End minEnd, long vote) implements Plan {}
 
     /** @param hopeless whether all nodes have answered, so that waiting for them does not help */
     record Wait(String why, boolean hopeless) implements Plan {}
@@ -184,11 +184,11 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
      * A serving node is always a valid source: it will reach any journal end seen a moment ago, unless that end was
      * never committed.
      */
-    private Copy copy(List<NodeReport> candidates, Inventory.End least, NodeReport own) {
+    private Copy copy(List<NodeReport> candidates, Inventory.End minEnd, NodeReport own) {
         List<Integer> sources = candidates.stream()
                 .filter(report -> report.canRun()
                         && (report.role() != NodeReport.Role.NONE
-                                || report.end().compareTo(least) >= 0))
+                                || report.end().compareTo(minEnd) >= 0))
                 .sorted(Comparator.comparing(NodeReport::condition)
                         .thenComparing(NodeReport::role)
                         .thenComparing(NodeReport::end)
@@ -197,7 +197,7 @@ record PeerSurvey(int members, List<NodeReport> reports, Map<Integer, Set<Proces
                 .toList();
         return new Copy(
                 sources,
-                least,
+                minEnd,
                 Math.max(
                         term(own),
                         reports.stream().mapToLong(PeerSurvey::term).max().orElse(-1)));

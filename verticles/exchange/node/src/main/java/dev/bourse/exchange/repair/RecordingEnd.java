@@ -124,9 +124,9 @@ final class RecordingEnd {
         return stated >= used && stated <= frame.length ? stated : used;
     }
 
-    private static byte[] read(NodeFolder folder, CatalogEntry recording, long from, long limit, int most)
+    private static byte[] read(NodeFolder folder, CatalogEntry recording, long from, long limit, int maxBytes)
             throws IOException {
-        byte[] bytes = new byte[(int) Math.min(most, limit - from)];
+        byte[] bytes = new byte[(int) Math.min(maxBytes, limit - from)];
         if (bytes.length > 0) {
             folder.read(recording, from, bytes, bytes.length);
         }

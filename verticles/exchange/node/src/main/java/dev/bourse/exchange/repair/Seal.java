@@ -143,8 +143,8 @@ final class Seal {
      */
     void protectVote(long term, boolean stopped) throws IOException {
         Long found = storedVote();
-        long least = Math.max(vote, term);
-        if (found != null && found >= vote && found <= least + MAX_TERMS_AHEAD) {
+        long minTerm = Math.max(vote, term);
+        if (found != null && found >= vote && found <= minTerm + MAX_TERMS_AHEAD) {
             if (found != vote || !hasHeader) {
                 vote = found;
                 writeHeader();
@@ -152,12 +152,12 @@ final class Seal {
         } else if (found != null || stopped) {
             if (Files.exists(folder.nodeState())) {
                 new SetAside(folder).copy(folder.nodeState());
-                repaired.accept(folder.nodeState() + " was damaged, and has the term " + least + " again");
+                repaired.accept(folder.nodeState() + " was damaged, and has the term " + minTerm + " again");
             }
             if (stopped) {
                 Files.deleteIfExists(folder.nodeState());
             }
-            vote(least);
+            vote(minTerm);
         }
     }
 

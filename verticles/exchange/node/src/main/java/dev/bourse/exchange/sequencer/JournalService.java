@@ -1,6 +1,6 @@
 package dev.bourse.exchange.sequencer;
 
-import dev.bourse.exchange.archive.PastJournal;
+import dev.bourse.exchange.archive.JournalQueryHandler;
 import dev.bourse.exchange.client.AeronContexts;
 import dev.bourse.exchange.output.JournalAnswer;
 import dev.bourse.exchange.output.JournalAnswer.Part;
@@ -122,8 +122,8 @@ final class JournalService implements AutoCloseable {
         }
     }
 
-    private void poll(Aeron aeron, Subscription questions, boolean local) {
-        questions.poll(
+    private void poll(Aeron aeron, Subscription queries, boolean local) {
+        queries.poll(
                 (buffer, offset, length, header) -> JournalQuery.decode(buffer, offset, length)
                         .filter(query -> query.endpoint().isEmpty() == local)
                         .ifPresent(query -> submit(aeron, query)),
@@ -164,7 +164,7 @@ final class JournalService implements AutoCloseable {
 
     private void read(JournalQuery query, Answer answer) {
         NodeOptions.JournalOptions journal = options.journal();
-        try (PastJournal past = new PastJournal(
+        try (JournalQueryHandler past = new JournalQueryHandler(
                 options.directory(),
                 journal.archive(),
                 journal.archiveFetch(),
@@ -181,7 +181,7 @@ final class JournalService implements AutoCloseable {
     }
 
     /** The stream to one reader. */
-    private final class Answer implements PastJournal.Receiver {
+    private final class Answer implements JournalQueryHandler.Receiver {
         private final ExclusivePublication publication;
         private final UnsafeBuffer kind = new UnsafeBuffer(new byte[1]);
         private boolean connected;

@@ -1,6 +1,6 @@
 package dev.bourse.exchange.sequencer;
 
-import dev.bourse.exchange.wake.AfterRound;
+import dev.bourse.exchange.wake.DutyCycleHook;
 import dev.bourse.exchange.wake.Sleeper;
 import dev.bourse.exchange.wake.Wakeups;
 import io.aeron.archive.Archive;
@@ -74,18 +74,18 @@ final class NodeThreads implements AutoCloseable {
     }
 
     IdleStrategy ofConsensus() {
-        return shares ? new AfterRound(this::afterConsensus, consensus, wakeups) : polling();
+        return shares ? new DutyCycleHook(this::afterConsensus, consensus, wakeups) : polling();
     }
 
     IdleStrategy ofService() {
-        return shares ? new AfterRound(this::afterService, service, wakeups) : polling();
+        return shares ? new DutyCycleHook(this::afterService, service, wakeups) : polling();
     }
 
     /** Returns the runner of archive and driver, which is not started yet. */
     AgentRunner transport(MediaDriver mediaDriver, Archive archive, ErrorHandler errors) {
         TransportAgent created = new TransportAgent(mediaDriver, archive, wakeups, this::isArchiveThread);
         agent = created;
-        return new AgentRunner(new AfterRound(this::afterTransport, transport, wakeups), errors, null, created);
+        return new AgentRunner(new DutyCycleHook(this::afterTransport, transport, wakeups), errors, null, created);
     }
 
     /** Lets the threads sleep as soon as these counters show a leader. */

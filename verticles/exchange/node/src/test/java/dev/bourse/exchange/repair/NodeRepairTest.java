@@ -25,7 +25,7 @@ import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three healers with real files and connections. The test plays their parts, and gives them their ticks. */
+/** The repair of three nodes, with real files and connections. The test fakes their components and calls each tick. */
 class NodeRepairTest {
     private static final int SECOND = NodeRepair.TICKS_A_SECOND;
 

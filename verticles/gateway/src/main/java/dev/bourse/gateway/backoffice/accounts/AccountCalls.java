@@ -116,7 +116,7 @@ final class AccountCalls {
             Kyc kyc = existing.get().kyc();
             if (kyc == Kyc.VERIFIED || kyc == Kyc.SUSPENDED || existing.get().isClosed()) {
                 throw Problem.of(
-                        ErrorCode.ACCOUNT_EXISTS, "The user has an account already, which is " + Fields.word(kyc));
+                        ErrorCode.ACCOUNT_EXISTS, "The user has an account already, which is " + Fields.wireName(kyc));
             }
             return claim(user, existing.get().id(), application)
                     .compose(claimed -> pending(existing.get().id()));
@@ -172,7 +172,7 @@ final class AccountCalls {
     /** Refuses new documents if the account was verified a moment ago, even if the exchange does not know that yet. */
     private User claimed(User user, int account, Application application) {
         boolean confirmed = user.claim()
-                .filter(claim -> claim.decision().equals(Fields.word(Kyc.VERIFIED)))
+                .filter(claim -> claim.decision().equals(Fields.wireName(Kyc.VERIFIED)))
                 .isPresent();
         if (confirmed
                 && exchange.model()
@@ -212,7 +212,7 @@ final class AccountCalls {
                         Documents.documents(claim.map(AccountClaim::documents).orElse(List.of())));
         payees.legalName(account.id()).ifPresent(json::legalName);
         checks.id(account).ifPresent(json::check);
-        claim.filter(decided -> decided.decision().equals(Fields.word(Kyc.REJECTED)))
+        claim.filter(decided -> decided.decision().equals(Fields.wireName(Kyc.REJECTED)))
                 .ifPresent(rejected -> json.reason(rejected.reason()));
         return json;
     }
@@ -242,7 +242,7 @@ final class AccountCalls {
 
     private static KycDocument document(Fields fields) {
         return new KycDocument(
-                Fields.word(fields.choice("type", List.of(DocumentType.values()))),
+                Fields.wireName(fields.choice("type", List.of(DocumentType.values()))),
                 fields.text("country", 2),
                 fields.text("expires", 10, ""),
                 fields.text("fileName", 200),

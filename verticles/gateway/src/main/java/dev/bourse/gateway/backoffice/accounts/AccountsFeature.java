@@ -26,7 +26,7 @@ public final class AccountsFeature implements Feature {
             FeatureContext gateway,
             UserChanges changes,
             GatewayStores stores,
-            ServiceOptions.Both services,
+            ServiceOptions.BankAndIdentity services,
             long maxUnverifiedBytes) {
         this.gateway = gateway;
         this.changes = changes;

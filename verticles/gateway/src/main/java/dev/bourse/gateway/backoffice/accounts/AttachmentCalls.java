@@ -76,7 +76,7 @@ final class AttachmentCalls {
                             gateway.clock().millis(),
                             legalName,
                             newest.claim().map(AccountClaim::documents).orElse(List.of()),
-                            decided ? Fields.word(account.kyc()) : "",
+                            decided ? Fields.wireName(account.kyc()) : "",
                             request.principal().user(),
                             ""));
                 })

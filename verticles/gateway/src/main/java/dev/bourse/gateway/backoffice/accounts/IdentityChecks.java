@@ -120,7 +120,7 @@ final class IdentityChecks implements OpenRequests {
                         throw notPending();
                     }
                     return newest.withDecision(
-                            Fields.word(decision),
+                            Fields.wireName(decision),
                             decision == Kyc.VERIFIED,
                             request.principal().user(),
                             reason,

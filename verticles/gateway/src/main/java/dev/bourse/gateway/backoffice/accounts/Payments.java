@@ -95,7 +95,7 @@ final class Payments implements OpenRequests {
                 .filter(transfer -> transfer.terms().type() == TransferType.DEPOSIT || mayLeave(transfer.account()))
                 .map(transfer -> new Webhook(
                         id(transfer),
-                        Fields.word(transfer.terms().type()) + ".approved",
+                        Fields.wireName(transfer.terms().type()) + ".approved",
                         transfer.account(),
                         transfer.createdMicros(),
                         transfer.state() == TransferState.SENT,

@@ -23,7 +23,7 @@ import java.util.function.UnaryOperator;
 
 /** The calls for a user's own alerts, firings and webhook. */
 final class AlertCalls {
-    private static final int MAX_WORD = 64;
+    private static final int MAX_TEXT_LENGTH = 64;
     private static final int MAX_URL = 1_000;
     private static final int SECRET_BYTES = 32;
     private static final int REMEMBERED = 10_000;
@@ -73,7 +73,7 @@ final class AlertCalls {
     private Future<Reply> list(Request request) {
         String user = request.principal().user();
         String known = String.valueOf(books.version(user));
-        if (request.parameters().text("version", MAX_WORD, "").equals(known)) {
+        if (request.parameters().text("version", MAX_TEXT_LENGTH, "").equals(known)) {
             return Future.succeededFuture(Reply.ok(new Api.AlertList().version(known)));
         }
         reads.admit(user, gateway.clock().monotonicNanos());
@@ -103,7 +103,7 @@ final class AlertCalls {
 
     /** Returns a function of the instrument's current state, because the default direction depends on the price. */
     private static Function<Api.ConditionResult, Alert.Condition> condition(Fields body) {
-        boolean onPrice = body.text("type", MAX_WORD).equals("price");
+        boolean onPrice = body.text("type", MAX_TEXT_LENGTH).equals("price");
         for (String field : onPrice ? List.of("engine", "class", "repeat") : List.of("price", "direction")) {
             if (body.has(field)) {
                 throw Problem.of(ErrorCode.INVALID_FIELD, field + " is not allowed with the type " + body.value("type"))
@@ -112,10 +112,10 @@ final class AlertCalls {
         }
         if (!onPrice) {
             Alert.Condition signal = new Alert.OnSignal(
-                    body.text("engine", MAX_WORD, ""), body.text("class", MAX_WORD, ""), body.flag("repeat"));
+                    body.text("engine", MAX_TEXT_LENGTH, ""), body.text("class", MAX_TEXT_LENGTH, ""), body.flag("repeat"));
             return now -> signal;
         }
-        BigDecimal price = new BigDecimal(body.text("price", MAX_WORD));
+        BigDecimal price = new BigDecimal(body.text("price", MAX_TEXT_LENGTH));
         return now -> {
             boolean isBelow = now.price().filter(last -> price.compareTo(last) < 0).isPresent();
             Alert.Direction usual = isBelow ? Alert.Direction.FALLS : Alert.Direction.RISES;
@@ -134,14 +134,14 @@ final class AlertCalls {
             throw Problem.of(ErrorCode.INSTRUMENT_DELISTED, "The instrument " + symbol + " is delisted")
                     .field("symbol");
         }
-        Api.MarketCondition question = new Api.MarketCondition().symbol(symbol).type("present");
+        Api.MarketCondition query = new Api.MarketCondition().symbol(symbol).type("present");
         if (body.has("engine")) {
-            question.engine(body.text("engine", MAX_WORD));
+            query.engine(body.text("engine", MAX_TEXT_LENGTH));
         }
         if (body.has("class")) {
-            question.class_(body.text("class", MAX_WORD));
+            query.class_(body.text("class", MAX_TEXT_LENGTH));
         }
-        return analysis.check(List.of(question))
+        return analysis.check(List.of(query))
                 .otherwise(List.of(new Api.ConditionResult().status("unavailable")))
                 .map(results -> switch (results.getFirst().status()) {
                     case "waiting" -> withPrice(results.getFirst());
@@ -224,6 +224,6 @@ final class AlertCalls {
     }
 
     private static String id(Request request) {
-        return request.parameters().text("id", MAX_WORD);
+        return request.parameters().text("id", MAX_TEXT_LENGTH);
     }
 }

@@ -129,7 +129,7 @@ final class SystemCalls {
     }
 
     private Future<Reply> bursts(Fields parameters) {
-        String name = parameters.text("hop", MAX_NAME_LENGTH, FlowHop.MATCH.word());
+        String name = parameters.text("hop", MAX_NAME_LENGTH, FlowHop.MATCH.wireName());
         FlowHop hop = FlowHop.of(name)
                 .orElseThrow(() -> Problem.of(
                                 ErrorCode.INVALID_PARAMETER,

@@ -139,7 +139,7 @@ final class ActionCalls {
         for (ActionKind other : KINDS) {
             for (String field : FIELDS.getOrDefault(other, List.of())) {
                 if (other != kind && body.has(field)) {
-                    throw body.invalid(field, "absent with the type " + Fields.word(kind));
+                    throw body.invalid(field, "absent with the type " + Fields.wireName(kind));
                 }
             }
         }
@@ -182,7 +182,7 @@ final class ActionCalls {
                 .updateTime(action.timeMicros())
                 .sequence(action.sequence());
         if (action.state() == ActionState.FAILED) {
-            json.reason(Fields.word(action.failure()));
+            json.reason(Fields.wireName(action.failure()));
         }
         return switch (terms.kind()) {
             case SPLIT -> json.newShares(terms.newShares()).oldShares(terms.oldShares());

@@ -178,7 +178,7 @@ final class MarketTrial {
     }
 
     private static String label(Listed.Kind kind, Entry entry) {
-        return Fields.word(kind)
+        return Fields.wireName(kind)
                 + entry.fields()
                         .map(fields -> fields.get("symbol"))
                         .map(symbol -> symbol.value() instanceof String text ? " " + text : "")

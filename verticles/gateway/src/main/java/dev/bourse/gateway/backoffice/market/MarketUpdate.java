@@ -145,7 +145,7 @@ public final class MarketUpdate {
             notes.add(place(listing) + "is delisted for good, remove it from the file");
             return Future.succeededFuture();
         }
-        String key = Fields.word(listing.kind()) + " " + listing.symbol();
+        String key = Fields.wireName(listing.kind()) + " " + listing.symbol();
         boolean missing = find(listing).isEmpty();
         boolean first = missing || !last.containsKey(key);
         JsonObject before = first ? new JsonObject() : last.getJsonObject(key);
@@ -206,7 +206,7 @@ public final class MarketUpdate {
             return Future.succeededFuture();
         }
         return call(
-                listing, Call.CHANGE_PHASE, Map.of("symbol", listing.symbol()), Map.of("phase", Fields.word(phase)));
+                listing, Call.CHANGE_PHASE, Map.of("symbol", listing.symbol()), Map.of("phase", Fields.wireName(phase)));
     }
 
     private Future<Void> call(
@@ -262,7 +262,7 @@ public final class MarketUpdate {
     }
 
     private String place(Listing listing) {
-        return definition.file.at(listing.line()) + Fields.word(listing.kind()) + " " + listing.symbol() + ": ";
+        return definition.file.at(listing.line()) + Fields.wireName(listing.kind()) + " " + listing.symbol() + ": ";
     }
 
     /** Runs the action for one element after the other. */

@@ -201,7 +201,7 @@ final class ProposalCalls {
             throw Problem.of(
                             ErrorCode.PROPOSAL_CLOSED,
                             "The proposal %d is %s, and only an open one can be decided"
-                                    .formatted(id, Fields.word(proposal.status())))
+                                    .formatted(id, Fields.wireName(proposal.status())))
                     .field("id");
         });
     }

@@ -134,7 +134,7 @@ final class SecondOperator {
     }
 
     private static boolean hasRole(Request request, Role role) {
-        return role.word().equals(request.body().value("role"));
+        return role.wireName().equals(request.body().value("role"));
     }
 
     private boolean concernsOperator(Request request) {
@@ -222,7 +222,7 @@ final class SecondOperator {
     /** Marking a transfer as paid changes a balance without any proof. Approving or refusing one does not. */
     private Optional<Amount> payment(Request request) {
         Transfer transfer = transfer(request);
-        return Fields.word(TransferState.PAID).equals(request.body().value("status"))
+        return Fields.wireName(TransferState.PAID).equals(request.body().value("status"))
                         && transfer.state() != TransferState.PAID
                 ? Optional.of(
                         new Amount(transfer.terms().asset(), transfer.terms().amount()))

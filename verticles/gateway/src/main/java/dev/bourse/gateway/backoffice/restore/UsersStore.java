@@ -236,7 +236,7 @@ public final class UsersStore implements CheckedStore {
     /** The verification state that the database has for an account. A decision is stored before it takes effect. */
     private static Kyc decision(AccountClaim claim) {
         return Stream.of(Kyc.VERIFIED, Kyc.REJECTED, Kyc.SUSPENDED)
-                .filter(kyc -> Fields.word(kyc).equals(claim.decision()))
+                .filter(kyc -> Fields.wireName(kyc).equals(claim.decision()))
                 .findFirst()
                 .orElse(Kyc.PENDING);
     }

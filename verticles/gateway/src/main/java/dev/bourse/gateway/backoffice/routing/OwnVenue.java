@@ -237,6 +237,6 @@ final class OwnVenue implements VenueConnector {
                 PASSING.contains(reason) ? ChildResult.Status.DEFERRED : ChildResult.Status.REJECTED,
                 FillTotals.NONE,
                 "",
-                Rejections.problem(reason).code().word());
+                Rejections.problem(reason).code().wireName());
     }
 }

@@ -61,7 +61,7 @@ final class ParentRunner {
         ParentOrder order = ParentJson.read(stored);
         Optional<ErrorCode> refusal = objection.apply(order.instruction());
         if (order.isOpen() && refusal.isPresent()) {
-            return cancel(stored.id(), refusal.get().word());
+            return cancel(stored.id(), refusal.get().wireName());
         }
         if (order.progress().working().isPresent()) {
             return collect(
@@ -108,7 +108,7 @@ final class ParentRunner {
         // Check again, because reading the books took time and has brought the model up to date.
         Optional<ErrorCode> refusal = objection.apply(order.instruction());
         if (refusal.isPresent()) {
-            return cancel(stored.id(), refusal.get().word()).mapEmpty();
+            return cancel(stored.id(), refusal.get().wireName()).mapEmpty();
         }
         long sequence = venues.model().applied();
         Optional<ParentStore.Sealed> record = order.decide(decision.children(), now(), sequence)

@@ -92,7 +92,7 @@ final class VenueJson {
         return new FillTotals(fills.filledQuantity(), fills.value(), fills.fee());
     }
 
-    static <E extends Enum<E>> E constant(String word, Class<E> type) {
-        return Enum.valueOf(type, word.toUpperCase(Locale.ROOT).replace('-', '_'));
+    static <E extends Enum<E>> E constant(String wireName, Class<E> type) {
+        return Enum.valueOf(type, wireName.toUpperCase(Locale.ROOT).replace('-', '_'));
     }
 }

@@ -165,7 +165,7 @@ final class DemoCalls implements SimulatedAccounts {
                 }))
                 .map(named -> Reply.ok(new Api.User()
                         .user(user)
-                        .role(Role.TRADER.word())
+                        .role(Role.TRADER.wireName())
                         .demo(true)
                         .signInName(name)));
     }

@@ -108,7 +108,7 @@ final class IdentityCalls {
                 .hashForRegistration("password", password, name)
                 .compose(hash -> changes.create(User.registered(
                         name, clock.millis(), hash, request.address().counted().toString())))
-                .map(added -> Reply.created(new Api.User().user(name).role(Role.TRADER.word())));
+                .map(added -> Reply.created(new Api.User().user(name).role(Role.TRADER.wireName())));
     }
 
     private Future<Reply> logIn(Request request) {
@@ -271,7 +271,7 @@ final class IdentityCalls {
         User known = users.user(user).orElseThrow();
         return new Api.Tokens()
                 .user(user)
-                .role(known.role().word())
+                .role(known.role().wireName())
                 .accessToken(tokens.accessToken())
                 .refreshToken(tokens.refreshToken())
                 .tokenType("Bearer")

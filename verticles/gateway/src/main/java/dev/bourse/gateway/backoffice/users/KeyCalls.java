@@ -125,12 +125,12 @@ final class KeyCalls {
         }
         user.membership().ifPresent(member -> allowed.add(Scope.OPERATE));
         EnumSet<Scope> requested = EnumSet.noneOf(Scope.class);
-        for (String word : body.texts("scopes", Scope.values().length)) {
-            requested.add(Scope.ofKey(word)
+        for (String wireName : body.texts("scopes", Scope.values().length)) {
+            requested.add(Scope.ofKey(wireName)
                     .filter(allowed::contains)
                     .orElseThrow(() -> body.invalid(
                             "scopes",
-                            "some of " + allowed.stream().map(Scope::word).toList())));
+                            "some of " + allowed.stream().map(Scope::wireName).toList())));
         }
         if (requested.isEmpty()) {
             throw body.invalid("scopes", "at least one scope");
@@ -176,7 +176,7 @@ final class KeyCalls {
                 .creationTime(key.createdMillis() * 1_000)
                 .scopes(Arrays.stream(Scope.values())
                         .filter(key.scopes()::contains)
-                        .map(Scope::word)
+                        .map(Scope::wireName)
                         .toList())
                 .addresses(key.networks().stream().map(Network::toString).toList())
                 .limits(KeyLimitsJson.document(key.limits()).orElse(null))

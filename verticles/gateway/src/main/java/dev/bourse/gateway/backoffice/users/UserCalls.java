@@ -72,7 +72,7 @@ final class UserCalls {
         Fields body = request.body();
         Role role = body.choice("role", ROLES);
         return create(body, (name, hash) -> User.created(name, role, clock.millis(), hash, false))
-                .map(user -> Reply.created(new Api.User().user(user.name()).role(role.word())));
+                .map(user -> Reply.created(new Api.User().user(user.name()).role(role.wireName())));
     }
 
     /** Creates a member of a firm with the name and the password in a body. */
@@ -113,7 +113,7 @@ final class UserCalls {
                         .signInName()
                         .filter(name -> name.contains(search))
                         .isPresent()
-                || user.role().word().equals(search)
+                || user.role().wireName().equals(search)
                 || user.claim()
                         .filter(claim -> String.valueOf(claim.account()).equals(search))
                         .isPresent();
@@ -209,7 +209,7 @@ final class UserCalls {
     private static Api.User document(User user) {
         Api.User json = new Api.User()
                 .user(user.name())
-                .role(user.role().word())
+                .role(user.role().wireName())
                 .creationTime(user.createdMillis() * 1_000)
                 .enabled(user.enabled())
                 .secondFactor(user.credentials().secondFactor().isPresent())

@@ -36,15 +36,15 @@ public record ServiceOptions(
      * @param bank {@code payments.*}
      * @param identity {@code identity.*}
      */
-    public record Both(ServiceOptions bank, ServiceOptions identity) {
+    public record BankAndIdentity(ServiceOptions bank, ServiceOptions identity) {
         /** Reads the options. A value that is not allowed becomes a fault of the settings. */
-        public static Both from(Settings settings) {
+        public static BankAndIdentity from(Settings settings) {
             ServiceOptions bank = ServiceOptions.from(settings, "payments", Role.BANK);
             ServiceOptions identity = ServiceOptions.from(settings, "identity", Role.IDENTITY);
             if (!Collections.disjoint(bank.keys(), identity.keys())) {
                 settings.fault("identity.key", "must differ from payments.key");
             }
-            return new Both(bank, identity);
+            return new BankAndIdentity(bank, identity);
         }
 
         /** The service whose key this is. */
@@ -97,7 +97,7 @@ public record ServiceOptions(
         for (String key : keys) {
             if (MessageDigest.isEqual(key.getBytes(StandardCharsets.UTF_8), shown.getBytes(StandardCharsets.UTF_8))) {
                 return Optional.of(
-                        new Principal("~" + role.word(), role, "service:" + name, Set.of(Scope.READ, Scope.OPERATE)));
+                        new Principal("~" + role.wireName(), role, "service:" + name, Set.of(Scope.READ, Scope.OPERATE)));
             }
         }
         return Optional.empty();

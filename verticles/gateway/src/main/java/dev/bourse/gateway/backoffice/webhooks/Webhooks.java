@@ -112,8 +112,8 @@ public final class Webhooks {
 
     /** The pause after a failed attempt. It doubles with each attempt, and a random part of up to half is taken off. */
     private static long retryMillis(int attempt) {
-        long most = Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempt - 1, 20));
-        return most - ThreadLocalRandom.current().nextLong(most / 2);
+        long maxMillis = Math.min(MAX_RETRY_MILLIS, FIRST_RETRY_MILLIS << Math.min(attempt - 1, 20));
+        return maxMillis - ThreadLocalRandom.current().nextLong(maxMillis / 2);
     }
 
     private final class Sender {

@@ -20,7 +20,7 @@ public record HopBursts(String hop, long start, long windowMicros, int peak, Lis
     /** Asks for the complete windows of the last seconds. */
     public static SurveyQuery.Bursts query(FlowHop hop, long nowMicros, int seconds) {
         int windows = (int) (TimeUnit.SECONDS.toMicros(seconds) / WINDOW_MICROS);
-        return new SurveyQuery.Bursts(hop.word(), nowMicros / WINDOW_MICROS - windows, windows);
+        return new SurveyQuery.Bursts(hop.wireName(), nowMicros / WINDOW_MICROS - windows, windows);
     }
 
     /** Adds up the answers. */

@@ -82,7 +82,7 @@ public record KillDrill(
         if (streams.stream().anyMatch(stream -> stream.received() + stream.lost() < stream.sent())) {
             return waited < PATIENCE_MICROS ? KillOutcome.RECOVERING : "not-recovered";
         }
-        return increases.stream().anyMatch(increase -> increase.kind().equals(MeterKind.LOST.word()))
+        return increases.stream().anyMatch(increase -> increase.kind().equals(MeterKind.LOST.wireName()))
                 ? "lost"
                 : "nothing-lost";
     }

@@ -62,7 +62,7 @@ public enum MeterKind {
     }
 
     /** The name in documents. */
-    public String word() {
+    public String wireName() {
         return name().toLowerCase(Locale.ROOT);
     }
 }

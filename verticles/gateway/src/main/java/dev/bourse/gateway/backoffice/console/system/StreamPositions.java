@@ -82,7 +82,7 @@ public record StreamPositions(long time, Map<String, List<Cursor>> streams, Map<
                 kind(meter)
                         .filter(kind -> more > 0)
                         .ifPresent(kind -> increases.add(new KillOutcome.Increase(
-                                report.self().name(), meter.key(), kind.word(), meter.meaning(), more)));
+                                report.self().name(), meter.key(), kind.wireName(), meter.meaning(), more)));
             }
         }
         return increases;

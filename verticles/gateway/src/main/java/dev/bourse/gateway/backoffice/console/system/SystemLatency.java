@@ -53,7 +53,7 @@ public record SystemLatency(long time, int seconds, List<HopRow> hops) {
     private static Optional<HopRow> row(FlowHop hop, List<LatencyReport> reports) {
         List<LatencyReport.HopLatency> parts = reports.stream()
                 .flatMap(report -> report.hops().stream())
-                .filter(part -> part.hop().equals(hop.word()))
+                .filter(part -> part.hop().equals(hop.wireName()))
                 .toList();
         Distribution all = Distribution.sum(
                 parts.stream().map(LatencyReport.HopLatency::latencies).toList());
@@ -67,9 +67,9 @@ public record SystemLatency(long time, int seconds, List<HopRow> hops) {
                 .map(LatencyReport.HopLatency::thresholdNanos)
                 .min(Long::compare)
                 .map(threshold -> new HopRow(
-                        hop.word(),
-                        Fields.word(hop.flow()),
-                        Fields.word(hop.kind()),
+                        hop.wireName(),
+                        Fields.wireName(hop.flow()),
+                        Fields.wireName(hop.kind()),
                         hop.meaning(),
                         all.count(),
                         new Nanos(all.quantile(0.5), all.quantile(0.99), all.quantile(1), threshold),

@@ -29,7 +29,7 @@ public record SystemQueues(long time, List<Total> meters) {
                             meter.key(),
                             new Total(
                                     meter.key(),
-                                    kind.word(),
+                                    kind.wireName(),
                                     meter.meaning(),
                                     meter.value(),
                                     Map.of(report.self().name(), meter.value())),

@@ -221,7 +221,7 @@ public final class ParentOrder {
                 stop(instruction.algorithm() == Algorithm.SWEEP ? Status.FAILED : Status.PAUSED, result.reason());
             case UNKNOWN -> {
                 status = Status.FAILED;
-                reason = ErrorCode.UNKNOWN_OUTCOME.word();
+                reason = ErrorCode.UNKNOWN_OUTCOME.wireName();
             }
         }
     }

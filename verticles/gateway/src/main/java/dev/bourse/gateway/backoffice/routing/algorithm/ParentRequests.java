@@ -68,7 +68,7 @@ public final class ParentRequests {
         if (!order.isOpen()) {
             throw Problem.of(
                             ErrorCode.ORDER_ENDED,
-                            "The order is " + Fields.word(order.progress().status()))
+                            "The order is " + Fields.wireName(order.progress().status()))
                     .field("id");
         }
         rejectUnused(body, order.instruction().algorithm());
@@ -98,7 +98,7 @@ public final class ParentRequests {
                 default -> algorithm != Algorithm.SWEEP;
             };
             if (body.has(name) && !used) {
-                throw body.invalid(name, "absent with the algorithm " + Fields.word(algorithm));
+                throw body.invalid(name, "absent with the algorithm " + Fields.wireName(algorithm));
             }
         }
     }

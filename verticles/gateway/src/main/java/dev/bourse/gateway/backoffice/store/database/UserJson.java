@@ -28,7 +28,7 @@ final class UserJson {
         UserCredentials credentials = user.credentials();
         JsonObject json = new JsonObject()
                 .put("user", user.name())
-                .put("role", user.role().word())
+                .put("role", user.role().wireName())
                 .put("version", user.version())
                 .put("created", user.createdMillis())
                 .put("hash", credentials.passwordHash())
@@ -97,7 +97,7 @@ final class UserJson {
                 .put(
                         "scopes",
                         new JsonArray(
-                                key.scopes().stream().map(Scope::word).sorted().toList()))
+                                key.scopes().stream().map(Scope::wireName).sorted().toList()))
                 .put(
                         "networks",
                         new JsonArray(
@@ -112,7 +112,7 @@ final class UserJson {
                 text(json, "label"),
                 json.getLong("created"),
                 texts(json, "scopes").stream()
-                        .map(word -> Scope.ofKey(word).orElseThrow())
+                        .map(wireName -> Scope.ofKey(wireName).orElseThrow())
                         .collect(Collectors.toSet()),
                 texts(json, "networks").stream().map(Network::parse).toList(),
                 json.getLong("expires"),
@@ -145,7 +145,7 @@ final class UserJson {
                 objects(json, "guesses").stream()
                         .collect(Collectors.toMap(
                                 each -> text(each, "source"),
-                                each -> new SecondFactor.Guesses(each.getInteger("wrong"), each.getLong("last")))),
+                                each -> new SecondFactor.FailedAttempts(each.getInteger("wrong"), each.getLong("last")))),
                 objects(json, "repeatable").stream()
                         .collect(Collectors.toMap(each -> text(each, "hash"), each -> each.getLong("until"))));
     }

@@ -6,7 +6,7 @@ const STOPS = [0, 0.17, 0.35, 0.52, 0.66, 0.78, 0.95];
 const SPRITE = 64;
 
 /** Pictures that are drawn once for a theme, and copied in each frame. */
-export class Inks {
+export class Sprites {
   readonly shades: Uint32Array;
   readonly bubbles: Readonly<Record<'buy' | 'sell' | 'auction', OffscreenCanvas>>;
 

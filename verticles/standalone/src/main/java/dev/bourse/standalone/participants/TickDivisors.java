@@ -13,13 +13,13 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Once the ticks of an instrument have become finer, the core takes only orders that name their tick divisor. This
  * class adds the divisor that a flow has seen, so a command from before the change is rejected. Not thread-safe.
  */
-final class FinerTicks {
+final class TickDivisors {
     private final Map<Integer, Integer> divisors;
     /** The instruments of the flow's open orders, since a replace does not name its instrument. */
     private final Map<Long, Integer> instruments = new HashMap<>();
 
     /** @param divisors by the number of each instrument whose ticks have become finer */
-    FinerTicks(Map<Integer, Integer> divisors) {
+    TickDivisors(Map<Integer, Integer> divisors) {
         this.divisors = new HashMap<>(divisors);
     }
 

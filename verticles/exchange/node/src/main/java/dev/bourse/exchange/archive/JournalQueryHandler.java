@@ -22,7 +22,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Answers one query of a reader from the snapshots and the journal that a node has, in its directory and in its
  * archive. It only copies messages, and holds one file at a time. Not thread-safe. All methods block.
  */
-public final class PastJournal implements AutoCloseable {
+public final class JournalQueryHandler implements AutoCloseable {
     private final Path directory;
     private final String archive;
     private final String fetch;
@@ -44,7 +44,7 @@ public final class PastJournal implements AutoCloseable {
      * @param fetch the value of {@code exchange.archive-fetch}
      * @param scratch a folder that this object creates if it needs one, and deletes
      */
-    public PastJournal(Path directory, String archive, String fetch, Path scratch) {
+    public JournalQueryHandler(Path directory, String archive, String fetch, Path scratch) {
         this.directory = directory;
         this.archive = archive;
         this.fetch = fetch;

@@ -5,35 +5,35 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.simulator.FlowInstrument;
-import dev.bourse.simulator.crowd.CrowdPast;
+import dev.bourse.simulator.crowd.CrowdHistory;
 import dev.bourse.simulator.crowd.CrowdScenario;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /** The companies behind the instruments of a simulated market. Only those of a crowd have a past. */
-public final class InventedCompanies implements Simulation {
+public final class SyntheticCompanies implements Simulation {
     private final List<Company> companies;
-    private final Optional<CrowdPast> past;
+    private final Optional<CrowdHistory> past;
 
-    private InventedCompanies(List<Company> companies, Optional<CrowdPast> past) {
+    private SyntheticCompanies(List<Company> companies, Optional<CrowdHistory> past) {
         this.companies = companies;
         this.past = past;
     }
 
     /** The stocks of a crowd, whose past ends at a time. */
     public static Simulation ofCrowd(CrowdScenario scenario, long seed, TradingCalendar calendar, Instant until) {
-        return new InventedCompanies(
-                companiesOf(scenario), Optional.of(new CrowdPast(scenario, seed, calendar, until)));
+        return new SyntheticCompanies(
+                companiesOf(scenario), Optional.of(new CrowdHistory(scenario, seed, calendar, until)));
     }
 
     /** The stocks of a scenario whose crowd is absent. */
     public static Simulation withoutPast(CrowdScenario scenario) {
-        return new InventedCompanies(companiesOf(scenario), Optional.empty());
+        return new SyntheticCompanies(companiesOf(scenario), Optional.empty());
     }
 
     public static Simulation ofRecording(List<FlowInstrument> instruments) {
-        return new InventedCompanies(
+        return new SyntheticCompanies(
                 instruments.stream()
                         .map(each -> new Company(each.symbol(), "Recording of " + each.symbol(), "Recorded"))
                         .toList(),

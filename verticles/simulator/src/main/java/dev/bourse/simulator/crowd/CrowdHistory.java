@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  * market, sector and stock with their volatilities, the pace of the day, and each stock's activity. All periods show
  * the same course, which ends at the opening price. Bars are computed on request. Safe for all threads.
  */
-public final class CrowdPast {
+public final class CrowdHistory {
     private static final Duration REACH = Duration.ofDays(3_653);
     /**
      * Bars shorter than a minute are invented only if the oldest real bar starts within this time of the crowd's start.
@@ -42,14 +42,14 @@ public final class CrowdPast {
     /** A date, and the minutes from its start to the end of the crowd's first date, weighted by the pace of the day. */
     private record PastDay(DayShape shape, double minutesBefore) {}
 
-    private record Course(CrowdStock stock, PastWalk market, PastWalk sector, PastWalk own, PastWalk activity) {
+    private record PricePath(CrowdStock stock, SeekableRandomWalk market, SeekableRandomWalk sector, SeekableRandomWalk own, SeekableRandomWalk activity) {
         /** The logarithm of the price, plus a constant. */
         double at(double minutesBefore) {
             return stock.beta() * (market.at(minutesBefore) + sector.at(minutesBefore) + own.at(minutesBefore));
         }
     }
 
-    private final Map<String, Course> courses = new HashMap<>();
+    private final Map<String, PricePath> paths = new HashMap<>();
     private final TradingCalendar calendar;
     private final Instant start;
     /**
@@ -61,18 +61,18 @@ public final class CrowdPast {
     private final NavigableMap<Long, PastDay> days = new TreeMap<>();
 
     /** @param start when the crowd began */
-    public CrowdPast(CrowdScenario scenario, long seed, TradingCalendar calendar, Instant start) {
+    public CrowdHistory(CrowdScenario scenario, long seed, TradingCalendar calendar, Instant start) {
         this.calendar = calendar;
         this.start = start;
         double ownVolatility = Math.sqrt(square(CrowdStock.VOLATILITY * 1e-4)
                 - square(Economy.MARKET_VOLATILITY)
                 - square(Economy.SECTOR_VOLATILITY));
-        PastWalk market = new PastWalk(seed, "market", Economy.MARKET_VOLATILITY);
+        SeekableRandomWalk market = new SeekableRandomWalk(seed, "market", Economy.MARKET_VOLATILITY);
         for (CrowdStock stock : scenario.stocks()) {
-            PastWalk sector = new PastWalk(seed, "sector " + stock.sector(), Economy.SECTOR_VOLATILITY);
-            PastWalk own = new PastWalk(seed, "stock " + stock.symbol(), ownVolatility);
-            PastWalk activity = new PastWalk(seed, "activity " + stock.symbol(), 1);
-            courses.put(stock.symbol(), new Course(stock, market, sector, own, activity));
+            SeekableRandomWalk sector = new SeekableRandomWalk(seed, "sector " + stock.sector(), Economy.SECTOR_VOLATILITY);
+            SeekableRandomWalk own = new SeekableRandomWalk(seed, "stock " + stock.symbol(), ownVolatility);
+            SeekableRandomWalk activity = new SeekableRandomWalk(seed, "activity " + stock.symbol(), 1);
+            paths.put(stock.symbol(), new PricePath(stock, market, sector, own, activity));
         }
         Stream.of("1s", "1m", "5m", "15m", "1h", "4h", "1d", "1w", "1mo")
                 .map(size -> BarSize.parse(size).interval(calendar, start))
@@ -92,22 +92,22 @@ public final class CrowdPast {
      * @param before only bars that start before this time, in microseconds since 1970
      */
     public List<Bar> bars(String symbol, BarSize period, Optional<Bar> next, long before, int limit) {
-        Course course = courses.get(symbol);
+        PricePath path = paths.get(symbol);
         Instant real =
                 next.map(bar -> Instant.ofEpochMilli(bar.start() / 1_000)).orElse(start);
         boolean joins = real.isBefore(start.plus(LONGEST_GAP));
-        if (course == null || !period.isTime() || (!joins && period.compareTo(BarSize.MINUTE) < 0)) {
+        if (path == null || !period.isTime() || (!joins && period.compareTo(BarSize.MINUTE) < 0)) {
             return List.of();
         }
         long end =
                 DayShape.micros(period.interval(calendar, joins ? real : start).start());
-        BigDecimal tick = course.stock().instrument().tick();
+        BigDecimal tick = path.stock().instrument().tick();
         Optional<Long> open =
                 next.flatMap(Bar::prices).map(first -> Math.round(first.open().doubleValue() / tick.doubleValue()));
-        LongUnaryOperator prices = time -> time == end && open.isPresent() ? open.get() : ticksAt(course, time);
+        LongUnaryOperator prices = time -> time == end && open.isPresent() ? open.get() : ticksAt(path, time);
         return intervals(period, Math.ceilDiv(Math.min(end, before), 1_000), limit).reversed().stream()
                 .map(interval ->
-                        bar(course, prices, DayShape.micros(interval.start()), DayShape.micros(interval.end())))
+                        bar(path, prices, DayShape.micros(interval.start()), DayShape.micros(interval.end())))
                 .toList();
     }
 
@@ -141,21 +141,21 @@ public final class CrowdPast {
         return Math.max(0, day.minutesBefore() - day.shape().elapsed(time) / MINUTE);
     }
 
-    private long ticksAt(Course course, long time) {
+    private long ticksAt(PricePath path, long time) {
         Long earlier = anchors.floor(time);
         Long later = anchors.higher(time);
         double present = minutesBefore(time);
         double from = minutesBefore(earlier == null ? anchors.first() : earlier);
-        double level = course.at(from);
+        double level = path.at(from);
         if (earlier != null && later != null) {
             double to = minutesBefore(later);
-            level += (course.at(to) - level) * (from - present) / (from - to);
+            level += (path.at(to) - level) * (from - present) / (from - to);
         }
-        double factor = StrictMath.exp(Math.clamp(course.at(present) - level, -10, 10));
-        return Math.max(1, Math.round(course.stock().instrument().referencePrice() * factor));
+        double factor = StrictMath.exp(Math.clamp(path.at(present) - level, -10, 10));
+        return Math.max(1, Math.round(path.stock().instrument().referencePrice() * factor));
     }
 
-    private Bar bar(Course course, LongUnaryOperator prices, long from, long to) {
+    private Bar bar(PricePath path, LongUnaryOperator prices, long from, long to) {
         LongSummaryStatistics ticks = new LongSummaryStatistics();
         for (int sample = 0; sample <= SAMPLES; sample++) {
             ticks.accept(prices.applyAsLong(from + (to - from) * sample / SAMPLES));
@@ -165,21 +165,21 @@ public final class CrowdPast {
         // A bar with a clear direction has more volume, most of it in that direction.
         double direction = (close - open) / (ticks.getMax() - ticks.getMin() + 1.0);
         double minutes = minutesBefore(from) - minutesBefore(to);
-        double scatter = Math.clamp(2 / Math.sqrt(60 * minutes * course.stock().activity()), 0.2, 0.9);
+        double scatter = Math.clamp(2 / Math.sqrt(60 * minutes * path.stock().activity()), 0.2, 0.9);
         double orders = 60
                 * minutes
-                * course.stock().activity()
+                * path.stock().activity()
                 * (0.6 + Math.abs(direction))
-                * StrictMath.exp(scatter * (course.activity().normal(from) - scatter / 2));
-        long volume = 1 + Math.round(orders * Takers.MEAN_SIZE * course.stock().orderSize());
+                * StrictMath.exp(scatter * (path.activity().normal(from) - scatter / 2));
+        long volume = 1 + Math.round(orders * Takers.MEAN_SIZE * path.stock().orderSize());
         long bought = Math.round(volume * (0.5 + 0.2 * direction));
-        FlowInstrument instrument = course.stock().instrument();
+        FlowInstrument instrument = path.stock().instrument();
         Bar.Totals totals = new Bar.Totals(
                 instrument.quantity(volume),
                 instrument.quantity(bought),
                 instrument.quantity(volume - bought),
                 instrument.quantity(volume).multiply(instrument.price(ticks.getSum() / ticks.getCount())),
-                Math.ceilDiv(volume, course.stock().orderSize()));
+                Math.ceilDiv(volume, path.stock().orderSize()));
         Bar.Prices range = new Bar.Prices(
                 instrument.price(open),
                 instrument.price(ticks.getMax()),

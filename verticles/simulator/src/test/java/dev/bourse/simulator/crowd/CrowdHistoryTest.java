@@ -15,12 +15,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bars of the time before a crowd began. */
-class CrowdPastTest {
+class CrowdHistoryTest {
     private static final Instant START = Instant.parse("2026-11-23T14:33:21Z");
     private static final long NOW = Long.MAX_VALUE;
 
     private final CrowdScenario scenario = CrowdScenario.standard(100);
-    private CrowdPast past = new CrowdPast(scenario, 1, TradingCalendar.of(TradingCalendar.CONTINUOUS), START);
+    private CrowdHistory past = new CrowdHistory(scenario, 1, TradingCalendar.of(TradingCalendar.CONTINUOUS), START);
 
     @ParameterizedTest
     @ValueSource(strings = {"1s", "1m", "5m", "1h", "1d", "1w", "1mo"})
@@ -67,7 +67,7 @@ class CrowdPastTest {
 
     @Test
     void aClosedMarketHasNoBars() {
-        past = new CrowdPast(scenario, 1, TradingCalendar.of(TradingCalendar.US_EQUITIES), START);
+        past = new CrowdHistory(scenario, 1, TradingCalendar.of(TradingCalendar.US_EQUITIES), START);
 
         List<Bar> minutes = bars("1m", NOW, 4);
 
@@ -77,12 +77,12 @@ class CrowdPastTest {
 
     @Test
     void thePastMovesAndTradesAsMuchAsTheCrowd() {
-        past = new CrowdPast(scenario, 1, TradingCalendar.of(TradingCalendar.US_EQUITIES), START);
+        past = new CrowdHistory(scenario, 1, TradingCalendar.of(TradingCalendar.US_EQUITIES), START);
 
         List<Bar> halfHours = bars("30m", NOW, 13 * 40);
 
         double variance = halfHours.stream()
-                .map(CrowdPastTest::range)
+                .map(CrowdHistoryTest::range)
                 .mapToDouble(range -> 1e4
                         * Math.log(range.close().doubleValue() / range.open().doubleValue()))
                 .map(change -> change * change / 30)
@@ -97,7 +97,7 @@ class CrowdPastTest {
     void anotherSeedHasAnotherPast() {
         List<Bar> first = bars("1d", NOW, 5);
 
-        past = new CrowdPast(scenario, 2, TradingCalendar.of(TradingCalendar.CONTINUOUS), START);
+        past = new CrowdHistory(scenario, 2, TradingCalendar.of(TradingCalendar.CONTINUOUS), START);
 
         assertThat(bars("1d", NOW, 5)).doesNotContainAnyElementsOf(first);
     }

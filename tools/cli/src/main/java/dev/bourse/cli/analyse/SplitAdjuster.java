@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Adjusts bars that are emitted before a split, so that all bars of a file are in the shares after the last split. */
-record LaterSplits(InstrumentState state, List<Split> splits, List<BarIndicator> indicators, BarListener next)
+record SplitAdjuster(InstrumentState state, List<Split> splits, List<BarIndicator> indicators, BarListener next)
         implements BarListener {
     @Override
     public void bar(Instrument instrument, BarSize size, Bar bar) {

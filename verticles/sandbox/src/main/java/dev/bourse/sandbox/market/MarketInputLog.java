@@ -11,13 +11,13 @@ import java.util.function.Consumer;
  * @param inputs what came from outside, in order
  * @param end the time up to which the market has run
  */
-public record MarketCourse(long seed, long start, List<Input> inputs, long end) {
+public record MarketInputLog(long seed, long start, List<Input> inputs, long end) {
 
     /** Something that was done to a market, and can be done to another one. */
     public record Input(long time, Consumer<DrivenMarket> action) {}
 
-    /** The course of a market in which nothing has happened yet. */
-    public static MarketCourse fresh(long seed, long start) {
-        return new MarketCourse(seed, start, List.of(), start);
+    /** The input log of a market in which nothing has happened yet. */
+    public static MarketInputLog fresh(long seed, long start) {
+        return new MarketInputLog(seed, start, List.of(), start);
     }
 }

@@ -15,8 +15,8 @@ import org.slf4j.LoggerFactory;
  * Reconciles the reports with the exchange at an interval, in the process that writes them, and keeps the result for
  * metrics. {@link #tick} is called on one event loop.
  */
-final class RegularReconciliation {
-    private static final Logger LOG = LoggerFactory.getLogger(RegularReconciliation.class);
+final class PeriodicReconciliation {
+    private static final Logger LOG = LoggerFactory.getLogger(PeriodicReconciliation.class);
     /** The first attempt, and the next one after a failure, come no later than this. */
     private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
 
@@ -31,7 +31,7 @@ final class RegularReconciliation {
     private volatile long missing;
 
     /** @param writing whether this process writes the reports. The others would only repeat its work */
-    RegularReconciliation(
+    PeriodicReconciliation(
             Supplier<Future<Reconciliation.Result>> comparison,
             BooleanSupplier writing,
             Duration interval,

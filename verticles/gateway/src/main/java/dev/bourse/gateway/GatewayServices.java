@@ -26,7 +26,7 @@ import java.util.function.Supplier;
  * @param api empty for a gateway without ports
  * @param marketClock the time of the exchange, which differs from that of clients only in a sandbox
  */
-public record GatewayParts(
+public record GatewayServices(
         Context context,
         ExchangeService exchange,
         Exchange commands,
@@ -46,8 +46,8 @@ public record GatewayParts(
      */
     public record Api(Calls calls, EventStreams events, BiFunction<String, HostPort, HttpListener> listeners) {}
 
-    GatewayParts with(Api served) {
-        return new GatewayParts(
+    GatewayServices with(Api served) {
+        return new GatewayServices(
                 context,
                 exchange,
                 commands,

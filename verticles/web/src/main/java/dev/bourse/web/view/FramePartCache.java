@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * The parts of frames that are equal for all clients, as JSON. A part is encoded when the first client needs it, and
  * copied for the others. The arrays must not be modified. Used by one thread.
  */
-final class SharedParts {
+final class FramePartCache {
     private static final long SUMMARY_MILLIS = 1_000;
 
     private final MarketView market;
@@ -39,7 +39,7 @@ final class SharedParts {
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record ChartChange(long from, long to, byte[] json) {}
 
-    SharedParts(MarketView market, SignalLog log) {
+    FramePartCache(MarketView market, SignalLog log) {
         this.market = market;
         this.log = log;
     }

@@ -15,7 +15,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  * Runs the service of a node on the thread of the benchmark, without a cluster. It gets the same commands in the same
  * batches, and its answers and outputs are counted only. The time to generate the commands is measured separately.
  */
-final class ServiceAlone implements SequencedExchange.Listener {
+final class IsolatedService implements SequencedExchange.Listener {
     private static final int PREFIX = MessageHeaderEncoder.ENCODED_LENGTH + CommandBatchEncoder.BLOCK_LENGTH;
     private static final int BATCH_BYTES = 16_384;
     private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
@@ -32,14 +32,14 @@ final class ServiceAlone implements SequencedExchange.Listener {
     private long outputBytes;
     private long outputs;
 
-    private ServiceAlone(MeasuredOrders flow) {
+    private IsolatedService(MeasuredOrders flow) {
         this.flow = flow;
     }
 
     /** Runs the measurement and prints a line. */
     static void run(Supplier<MeasuredOrders> flows, int seconds) {
-        ServiceAlone alone = new ServiceAlone(flows.get());
-        ServiceAlone idle = new ServiceAlone(flows.get());
+        IsolatedService alone = new IsolatedService(flows.get());
+        IsolatedService idle = new IsolatedService(flows.get());
         idle.pass(seconds, false);
         Pass commands = idle.pass(seconds, false);
         alone.setUp();

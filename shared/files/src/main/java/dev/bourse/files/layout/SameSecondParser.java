@@ -7,7 +7,7 @@ import java.util.function.Supplier;
  * A shortcut for times such as {@code 2025-03-04T10:00:05.25Z}. If only the decimals differ from the last time, only
  * they are parsed. Used by one thread.
  */
-final class SameSecond {
+final class SameSecondParser {
     private static final int LENGTH = "2025-03-04T10:00:05".length();
 
     private final TimeText times;
@@ -16,7 +16,7 @@ final class SameSecond {
     private byte[] zone = {};
     private long startNanos;
 
-    SameSecond(TimeText times, int column) {
+    SameSecondParser(TimeText times, int column) {
         this.times = times;
         this.column = column;
     }

@@ -9,7 +9,7 @@ import org.agrona.concurrent.IdleStrategy;
  * @param step receives the amount of work in the round, and returns it together with its own
  * @param wakeups is notified when the thread waits for another one in the middle of a round
  */
-public record AfterRound(IntUnaryOperator step, IdleStrategy pauses, Wakeups wakeups) implements IdleStrategy {
+public record DutyCycleHook(IntUnaryOperator step, IdleStrategy pauses, Wakeups wakeups) implements IdleStrategy {
 
     @Override
     public void idle(int work) {

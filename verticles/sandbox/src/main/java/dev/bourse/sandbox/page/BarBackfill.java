@@ -22,14 +22,14 @@ import java.util.stream.IntStream;
 /**
  * Answers in place of the history, from market data. So a chart has no gap before the first trade that was analysed.
  */
-record EarlierBars(EmbeddedMarketData marketData, TradingCalendar calendar) {
+record BarBackfill(EmbeddedMarketData marketData, TradingCalendar calendar) {
     private static final int UNAVAILABLE = 503;
 
     void answer(Message<JsonObject> message) {
         BarRequest request = BarRequest.of(message.body());
         marketData
                 .ask(model -> model.instrument(request.symbol())
-                        .flatMap(instrument -> Period.ofWord(request.period().toString())
+                        .flatMap(instrument -> Period.ofWireName(request.period().toString())
                                 .map(period -> bars(instrument, period, request)))
                         .orElse(List.of()))
                 .onComplete(

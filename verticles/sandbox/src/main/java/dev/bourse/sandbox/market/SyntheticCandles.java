@@ -6,7 +6,7 @@ import dev.bourse.market.bar.Period;
 import dev.bourse.market.candle.Candle;
 import dev.bourse.market.candle.Prices;
 import dev.bourse.market.simulation.Simulation;
-import dev.bourse.marketdata.candle.CandlePast;
+import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.simulator.FlowInstrument;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -19,7 +19,7 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** The past of a simulation in ticks and lots. A series is computed when somebody first asks for it. */
-final class InventedCandles implements CandlePast {
+final class SyntheticCandles implements CandleBackfill {
 
     /** More than a client can ask for at once, and enough minutes for a ticker of 24 hours. */
     private static final int CANDLES = 1_500;
@@ -30,7 +30,7 @@ final class InventedCandles implements CandlePast {
     private final List<FlowInstrument> instruments;
     private final SequencedMap<String, List<Candle>> series = new LinkedHashMap<>();
 
-    InventedCandles(Simulation simulation, List<FlowInstrument> instruments) {
+    SyntheticCandles(Simulation simulation, List<FlowInstrument> instruments) {
         this.simulation = simulation;
         this.instruments = instruments;
     }
@@ -50,7 +50,7 @@ final class InventedCandles implements CandlePast {
 
     private Stream<Candle> invent(FlowInstrument of, Period period) {
         return simulation
-                .past(of.symbol(), BarSize.parse(period.word()), Optional.empty(), Long.MAX_VALUE, CANDLES)
+                .past(of.symbol(), BarSize.parse(period.wireName()), Optional.empty(), Long.MAX_VALUE, CANDLES)
                 .stream()
                 .map(bar -> candle(of, bar));
     }

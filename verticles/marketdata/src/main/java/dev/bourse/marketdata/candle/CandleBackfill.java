@@ -6,10 +6,10 @@ import java.util.List;
 
 /** The candles that a simulated market invents for the time before its first trade. Safe for all threads. */
 @FunctionalInterface
-public interface CandlePast {
+public interface CandleBackfill {
 
     /** No invented candles, as in a real market. */
-    CandlePast NONE = (symbol, period) -> List.of();
+    CandleBackfill NONE = (symbol, period) -> List.of();
 
     /** All candles of an instrument, oldest first. They end before the first real one. */
     List<Candle> of(String symbol, Period period);

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 /** The tables count in ticks, so a finer tick must not change the prices of what they already have. */
 @ExtendWith(VertxExtension.class)
-class FinerTicksIT {
+class TickDivisorsIT {
     private static final Filter ACCOUNT =
             new Filter(OptionalInt.of(1), OptionalInt.empty(), 0, Filter.NO_END, Optional.empty(), 100);
 

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * Finds damage while a node runs, and repairs what can be repaired without stopping it. What remains is tried again
  * every ten seconds, until the file is deleted. One thread calls {@link #tick}, and any may call {@link #suspect}.
  */
-final class DamageWatch {
-    private static final Logger LOG = LoggerFactory.getLogger(DamageWatch.class);
+final class DamageMonitor {
+    private static final Logger LOG = LoggerFactory.getLogger(DamageMonitor.class);
     private static final int REVIEW_TICKS = 10 * NodeRepair.TICKS_A_SECOND;
 
     private final Member self;
@@ -41,7 +41,7 @@ final class DamageWatch {
     private long pausedTicks;
     private int ticksToReview;
 
-    DamageWatch(
+    DamageMonitor(
             Member self,
             RunningFolder lists,
             NodeComponents components,

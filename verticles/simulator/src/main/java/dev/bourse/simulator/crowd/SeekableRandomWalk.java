@@ -5,7 +5,7 @@ package dev.bourse.simulator.crowd;
  * the middle of each half between its ends. The halves share their parent's variance unequally, so calm and wild
  * stretches follow each other, as with the crowd. Immutable.
  */
-final class PastWalk {
+final class SeekableRandomWalk {
     /** The minutes that it covers, which are more than ten years. */
     private static final double SPAN = 1 << 23;
     /** The last halves are a quarter of a second long. */
@@ -20,7 +20,7 @@ final class PastWalk {
     private final double volatility;
 
     /** @param volatility the deviation of its change in a minute */
-    PastWalk(long seed, String name, double volatility) {
+    SeekableRandomWalk(long seed, String name, double volatility) {
         this.key = new SeededRandom(seed, "past " + name).bits();
         this.volatility = volatility;
     }
