@@ -22,7 +22,14 @@ const SPANS = [1, 3, 10, 30].map((minutes) => ({ value: minutes * 60, label: `${
 /** Milliseconds between two drawings. A column is a second, so more drawings would show little more. */
 const REDRAW = 250;
 const ZOOM = 1.2;
-const FIRST_LOOK: HeatmapSettings = { span: 180, candles: false, trades: true, delta: true, profile: true, brightness: 0 };
+const FIRST_LOOK: HeatmapSettings = {
+  span: 180,
+  candles: false,
+  trades: true,
+  delta: true,
+  profile: true,
+  brightness: 0,
+};
 const LAYERS = [
   ['trades', 'Trades', 'Trades as bubbles'],
   ['candles', 'Candles', 'Candles'],

@@ -65,7 +65,12 @@ const NAMES = Object.keys(FIELDS) as Field[];
 export const EXITS = ['takeProfitPrice', 'stopLossPrice'] as const;
 const NOT_FOR_EXITS = ['bracket', 'postOnly', 'sellShort', 'displayQuantity', 'minimumQuantity'];
 /** The highest values that the exchange takes, in the units of the fields. */
-const MAX_VALUES: Faults = { trailingBps: '50', participationBps: '50', durationSeconds: '1440', intervalSeconds: '3600' };
+const MAX_VALUES: Faults = {
+  trailingBps: '50',
+  participationBps: '50',
+  durationSeconds: '1440',
+  intervalSeconds: '3600',
+};
 
 export interface Draft {
   readonly side: Side;

@@ -87,7 +87,8 @@ export class MarketRow implements RowView {
     }
     this.stamp = stamp;
     const decimals = at(columns.priceDecimals);
-    const price = maxDecimals > BRIEF_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, maxDecimals);
+    const price =
+      maxDecimals > BRIEF_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, maxDecimals);
     const change = changeText(last, at(columns.previousClose));
     const volume = at(columns.volume);
     const signal = columns.signal[place];

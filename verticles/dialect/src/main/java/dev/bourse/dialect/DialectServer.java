@@ -25,7 +25,12 @@ public final class DialectServer {
      * @param past what a simulated market has invented for the time before its first trade
      */
     public static DialectServer start(
-            String name, Dialect.Api api, GatewayServices gateway, Clock clock, CandleBackfill past, Telemetry telemetry) {
+            String name,
+            Dialect.Api api,
+            GatewayServices gateway,
+            Clock clock,
+            CandleBackfill past,
+            Telemetry telemetry) {
         TradingVenue venue =
                 new TradingVenue(gateway, new PublicMarketHost(name, gateway, past, clock), clock, telemetry);
         return new DialectServer(venue, gateway.call(() -> venue.listen(name, api)));

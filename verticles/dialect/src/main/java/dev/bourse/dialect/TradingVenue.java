@@ -28,8 +28,8 @@ import java.util.function.Function;
 /**
  * The exchange as a dialect sees it. Public data is read here. The data of an account is read through a {@link Caller}
  * and its {@link AccountTrader}, which check the rights. Failures are problems of Bourse's own API, which the dialect
- * translates. Use it on the gateway's context, where the dialect's routes run. Do not keep instruments from one
- * request to the next, because a restore replaces them.
+ * translates. Use it on the gateway's context, where the dialect's routes run. Do not keep instruments from one request
+ * to the next, because a restore replaces them.
  */
 public final class TradingVenue {
     private static final long SECOND_MILLIS = 1_000;

@@ -173,7 +173,8 @@ public final class TestVenue implements AutoCloseable {
     /** Sets the calls per second of each key. */
     void limitKeysTo(int rate) {
         GatewayServices services = gateway.services();
-        services.context().runOnContext(called -> services.admission().rates().change(new RateLimiter.Limits(1_000, rate)));
+        services.context()
+                .runOnContext(called -> services.admission().rates().change(new RateLimiter.Limits(1_000, rate)));
     }
 
     /** A further instrument of ACME with an empty book. */

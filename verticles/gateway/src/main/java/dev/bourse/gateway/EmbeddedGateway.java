@@ -119,7 +119,8 @@ public final class EmbeddedGateway {
             Gateway gateway = new Gateway(verticle.context(), options, stores, access, wall, telemetry);
             verticle.onStop(gateway::stop);
             gateway.follow();
-            GatewayServer server = new GatewayServer(gateway, contract, remoteServices(verticle.context(), options, core));
+            GatewayServer server =
+                    new GatewayServer(gateway, contract, remoteServices(verticle.context(), options, core));
             return start(gateway, server).map(ports -> new EmbeddedGateway(verticle, gateway, server, ports, stores));
         });
         return deployed.compose(embedded -> embedded.services()

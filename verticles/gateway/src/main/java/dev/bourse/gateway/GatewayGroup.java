@@ -190,7 +190,9 @@ public final class GatewayGroup implements Group {
     }
 
     private void changeRates(RateLimiter.Limits limits) {
-        services().context().runOnContext(called -> services().admission().rates().change(limits));
+        services()
+                .context()
+                .runOnContext(called -> services().admission().rates().change(limits));
     }
 
     private ExchangeAccess access(GatewayOptions options, ExchangeAddress address, Clock clock, Telemetry telemetry) {

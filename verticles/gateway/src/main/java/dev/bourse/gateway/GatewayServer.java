@@ -46,7 +46,8 @@ final class GatewayServer {
      * @param survey asks all processes for their state
      * @param redis has the shared configuration and the failure drills
      */
-    record RemoteServices(AnalysisChecks checks, AnalysisBooks books, ProcessSurvey survey, Optional<RedisLink> redis) {}
+    record RemoteServices(
+            AnalysisChecks checks, AnalysisBooks books, ProcessSurvey survey, Optional<RedisLink> redis) {}
 
     GatewayServer(Gateway gateway, Contract contract, RemoteServices remoteServices) {
         GatewayOptions options = gateway.options();
@@ -64,8 +65,10 @@ final class GatewayServer {
                 new ProposalsFeature(context, stores.proposals(), trades),
                 new FirmsFeature(context, users),
                 new MarketFeature(context, trades),
-                new RoutingFeature(context, options.routing(), stores.parents(), stores.secret(), remoteServices.books()),
-                new AlertsFeature(context, options.webhooks(), stores.alerts(), stores.secret(), remoteServices.checks()),
+                new RoutingFeature(
+                        context, options.routing(), stores.parents(), stores.secret(), remoteServices.books()),
+                new AlertsFeature(
+                        context, options.webhooks(), stores.alerts(), stores.secret(), remoteServices.checks()),
                 new ConsoleFeature(context, remoteServices.redis(), remoteServices.survey(), stores.proposals()));
         calls = newCalls(gateway, contract);
         for (Feature feature : features) {

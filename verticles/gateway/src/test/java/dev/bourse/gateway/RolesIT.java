@@ -55,7 +55,8 @@ class RolesIT {
         calls().forEach(made -> contract.put(made.operation(), made.roles()));
         Map<String, List<String>> table = new TreeMap<>();
         for (Call call : Call.values()) {
-            table.put(call.operation(), call.roles().stream().map(Role::wireName).toList());
+            table.put(
+                    call.operation(), call.roles().stream().map(Role::wireName).toList());
         }
         assertThat(contract).isEqualTo(table).doesNotContainValue(List.of());
     }

@@ -381,7 +381,8 @@ class ReportsIT {
                 Answer answer = get(target, role == Role.PUBLIC ? "" : token(role));
                 answered.put(made + " " + role, answer.status);
                 expected.put(
-                        made + " " + role, made.roles().contains(role.wireName()) ? 200 : role == Role.PUBLIC ? 401 : 403);
+                        made + " " + role,
+                        made.roles().contains(role.wireName()) ? 200 : role == Role.PUBLIC ? 401 : 403);
             }
             Buffer answer = get(target, token(Role.AUDITOR)).body;
             OpenApiLibrary.check(vertx, ReportingApi.GROUP, made.operation(), answer)

@@ -70,7 +70,8 @@ public record SandboxOptions(
 
     /** Plays a recording, which the caller closes after the sandbox has stopped. */
     public SandboxOptions withRecording(MarketRecording recording) {
-        return new SandboxOptions(host, port, scenario, new Counterparties.Recorded(recording), seed, start, pace, page);
+        return new SandboxOptions(
+                host, port, scenario, new Counterparties.Recorded(recording), seed, start, pace, page);
     }
 
     /** Begins with a known seed. */

@@ -48,9 +48,7 @@ final class PriceCheck {
                         condition.direction().orElseThrow().equals("rises"),
                         start,
                         from)
-                .map(found -> result.status("met")
-                        .time(found.time() * MICROS)
-                        .price(found.price()))
+                .map(found -> result.status("met").time(found.time() * MICROS).price(found.price()))
                 .orElse(result);
     }
 }

@@ -93,8 +93,7 @@ class PriceCheckTest {
         }
 
         assertThat(query.answer(state, old).status()).isEqualTo("unavailable");
-        assertThat(query.answer(state, condition("rises", "105")).status())
-                .isEqualTo("waiting");
+        assertThat(query.answer(state, condition("rises", "105")).status()).isEqualTo("waiting");
     }
 
     private void trade(long millis, long price) {

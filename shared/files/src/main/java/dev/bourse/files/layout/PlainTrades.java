@@ -223,7 +223,8 @@ public final class PlainTrades {
             }
             long meaning = read();
             if (chain < MAX_CHAIN && length <= MAX_BYTES) {
-                slots[slot] = new CacheEntry(head, Arrays.copyOfRange(cell.bytes, cell.from, cell.to), meaning, slots[slot]);
+                slots[slot] =
+                        new CacheEntry(head, Arrays.copyOfRange(cell.bytes, cell.from, cell.to), meaning, slots[slot]);
             }
             return meaning;
         }

@@ -77,7 +77,9 @@ public record Indicator(IndicatorKind kind, List<Double> parameters) {
     /** The name of each line, such as {@code macd_signal_12_26_9}. A decimal point becomes {@code p}. */
     public List<String> columns() {
         String suffix = joined("_").replace('.', 'p');
-        return kind.lines().stream().map(line -> kind.wireName() + line + suffix).toList();
+        return kind.lines().stream()
+                .map(line -> kind.wireName() + line + suffix)
+                .toList();
     }
 
     int bars(int parameter) {

@@ -153,7 +153,9 @@ public final class SessionReader {
             return new Unknown("sessions cannot be checked, because the gateway has not answered for "
                     + MAX_AGE.toSeconds() + " s: " + fault);
         }
-        return token.issuer().equals(issuer) && !ended.containsKey(token.session()) ? new Live(token) : new Unauthenticated();
+        return token.issuer().equals(issuer) && !ended.containsKey(token.session())
+                ? new Live(token)
+                : new Unauthenticated();
     }
 
     /** Whether the newest list is recent enough to check tokens. */

@@ -41,7 +41,8 @@ public record Retry(Duration first, Duration max, int attempts) {
                 .call(
                         vertx,
                         notYet::equals,
-                        () -> condition.get()
+                        () -> condition
+                                .get()
                                 .compose(yes -> yes ? Future.succeededFuture() : Future.failedFuture(notYet)));
     }
 

@@ -40,7 +40,10 @@ public final class ConditionChecks {
     private record Check(Instrument instrument, Api.MarketCondition condition, Api.ConditionResult result) {
         long fromMillis() {
             return Math.ceilDiv(
-                    Math.max(condition.startTime().orElse(0L), condition.searchTime().orElse(0L)), 1_000);
+                    Math.max(
+                            condition.startTime().orElse(0L),
+                            condition.searchTime().orElse(0L)),
+                    1_000);
         }
     }
 
@@ -123,8 +126,10 @@ public final class ConditionChecks {
 
     private Future<?> checkPrices(int partition, List<Check> checks) {
         JsonArray conditions = new JsonArray();
-        checks.forEach(check -> conditions.add(
-                check.condition().json().copy().put("instrument", check.instrument().id())));
+        checks.forEach(check -> conditions.add(check.condition()
+                .json()
+                .copy()
+                .put("instrument", check.instrument().id())));
         return this.<JsonArray>ask(
                         Stage.STATES.query(partition), JsonObject.of("op", "check", "conditions", conditions))
                 .andThen(answer -> {

@@ -50,7 +50,9 @@ public enum FlowHop {
 
     /** The hop with a name. It is empty for other measured times, such as that of a checkpoint. */
     public static Optional<FlowHop> of(String wireName) {
-        return Arrays.stream(values()).filter(hop -> hop.wireName.equals(wireName)).findFirst();
+        return Arrays.stream(values())
+                .filter(hop -> hop.wireName.equals(wireName))
+                .findFirst();
     }
 
     /** The names of all hops, for error messages. */

@@ -107,12 +107,13 @@ public final class ManagementServer {
     private static void answer(RoutingContext call, Map<String, Health.Status> checks) {
         boolean up = allUp(checks);
         JsonObject body = new JsonObject();
-        checks.forEach((name, status) ->
-                body.put(name, new JsonObject().put("status", wireName(status.up())).put("reason", status.reason())));
+        checks.forEach((name, status) -> body.put(
+                name, new JsonObject().put("status", wireName(status.up())).put("reason", status.reason())));
         Responses.send(
                 call,
                 new Reply(
-                        up ? 200 : 503, new JsonObject().put("status", wireName(up)).put("checks", body)));
+                        up ? 200 : 503,
+                        new JsonObject().put("status", wireName(up)).put("checks", body)));
     }
 
     private void scrape(RoutingContext call) {

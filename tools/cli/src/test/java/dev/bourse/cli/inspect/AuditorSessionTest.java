@@ -28,6 +28,7 @@ class AuditorSessionTest {
                         live -> assertThat(live.token())
                                 .extracting(AccessToken::role)
                                 .isEqualTo(Role.AUDITOR));
-        assertThat(reader.token(AuditorSession.open(Clock.SYSTEM).token(), now)).isEqualTo(new SessionReader.Unauthenticated());
+        assertThat(reader.token(AuditorSession.open(Clock.SYSTEM).token(), now))
+                .isEqualTo(new SessionReader.Unauthenticated());
     }
 }

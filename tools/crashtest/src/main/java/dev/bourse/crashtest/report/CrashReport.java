@@ -101,7 +101,8 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
 
     /** The result of a seed in a line. */
     public static String line(SeedResult seed) {
-        String faults = seed.met().stream().map(fault -> fault.kind().wireName()).collect(Collectors.joining(", "));
+        String faults =
+                seed.met().stream().map(fault -> fault.kind().wireName()).collect(Collectors.joining(", "));
         return seed.failure()
                 .map(ShrunkFailure::sentence)
                 .orElseGet(() -> "Seed " + seed.seed()

@@ -110,7 +110,10 @@ public final class AccountRecorder {
         Order order = event.order();
         boolean own = order.account() == account;
         if (own) {
-            apply(event, trackedPositions.computeIfAbsent(order.instrument().symbol(), _ -> new TrackedPosition(order.instrument())));
+            apply(
+                    event,
+                    trackedPositions.computeIfAbsent(
+                            order.instrument().symbol(), _ -> new TrackedPosition(order.instrument())));
         }
         if (own
                 || (event instanceof AccountEvent.Executed

@@ -10,6 +10,7 @@ import dev.bourse.platform.process.Program;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
 import java.net.http.HttpClient;
@@ -109,7 +110,7 @@ class SandboxApplicationIT {
                 .put(Username.FIELD, trader.getString("key"))
                 .put(Password.FIELD, trader.getString("secret"));
         String frame = new FixFrames(new SessionID("FIX.4.4", "BOT", "BOURSE")).frame(logon, 1, Clock.SYSTEM.millis());
-        try (Socket socket = new Socket("127.0.0.1", ready.getInteger("fixPort"));
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), ready.getInteger("fixPort"));
                 Scanner answers = new Scanner(socket.getInputStream(), StandardCharsets.ISO_8859_1)) {
             socket.getOutputStream().write(frame.getBytes(StandardCharsets.ISO_8859_1));
             return answers.useDelimiter("\u000110=").next();

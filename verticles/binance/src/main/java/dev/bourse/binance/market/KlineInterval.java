@@ -46,7 +46,8 @@ record KlineInterval(String wireName, ZoneOffset zone) {
 
     /** The length of an interval such as {@code 4h}, in microseconds. Its unit can be a week at most. */
     static long lengthOf(String wireName) {
-        Period unit = Period.ofWireName("1" + wireName.substring(wireName.length() - 1)).orElseThrow();
+        Period unit = Period.ofWireName("1" + wireName.substring(wireName.length() - 1))
+                .orElseThrow();
         return Long.parseLong(wireName.substring(0, wireName.length() - 1)) * unit.seconds() * SECOND;
     }
 

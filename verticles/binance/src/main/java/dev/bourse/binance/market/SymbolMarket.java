@@ -179,7 +179,8 @@ final class SymbolMarket {
 
     private JsonObject kline(KlineInterval interval, Sum sum, Optional<Sum> bought, long now) {
         Prices prices = sum.prices();
-        return JsonObject.of("t", millis(sum.from()), "T", millis(sum.until() - 1), "s", name(), "i", interval.wireName())
+        return JsonObject.of(
+                        "t", millis(sum.from()), "T", millis(sum.until() - 1), "s", name(), "i", interval.wireName())
                 .put("f", sum.firstId())
                 .put("L", sum.lastId())
                 .put("o", decimal(tick, prices.open()))

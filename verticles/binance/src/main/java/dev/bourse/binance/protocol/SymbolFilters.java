@@ -49,7 +49,8 @@ public record SymbolFilters(ListedInstrument instrument) {
                     .put("askMultiplierDown", decimal(BigDecimal.ONE.subtract(collar)))
                     .put("avgPriceMins", 0));
         }
-        limits().maxPosition().ifPresent(max -> filters.add(filter("MAX_POSITION").put("maxPosition", decimal(max))));
+        limits().maxPosition()
+                .ifPresent(max -> filters.add(filter("MAX_POSITION").put("maxPosition", decimal(max))));
         return filters;
     }
 

@@ -237,13 +237,15 @@ public final class OrderOperations {
 
         /** An unknown outcome is not a failure of this half, so it is thrown as the outcome of the whole request. */
         static Future<StepResult> of(Action action) {
-            return action.run().map(response -> new StepResult("SUCCESS", response)).otherwise(failure -> {
-                BinanceError error = BinanceError.from(failure);
-                if (error.leavesOutcomeOpen()) {
-                    throw error;
-                }
-                return new StepResult("FAILURE", error.body());
-            });
+            return action.run()
+                    .map(response -> new StepResult("SUCCESS", response))
+                    .otherwise(failure -> {
+                        BinanceError error = BinanceError.from(failure);
+                        if (error.leavesOutcomeOpen()) {
+                            throw error;
+                        }
+                        return new StepResult("FAILURE", error.body());
+                    });
         }
 
         boolean succeeded() {

@@ -307,7 +307,8 @@ final class VenueSession implements VenueConnection.Listener {
         List<VenueEvent.Level> asks = book.asks(depth);
         UnaryOperator<VenueEvent.Level> aligned =
                 market.aligning(Stream.concat(bids.stream(), asks.stream()).toList());
-        document.bids(levels(bids.stream().map(aligned))).asks(levels(asks.stream().map(aligned)));
+        document.bids(levels(bids.stream().map(aligned)))
+                .asks(levels(asks.stream().map(aligned)));
         return JsonArray.of(document.json());
     }
 

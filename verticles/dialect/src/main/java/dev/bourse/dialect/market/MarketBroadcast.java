@@ -46,7 +46,10 @@ public final class MarketBroadcast {
     }
 
     public MarketBroadcast(
-            GatewayServices gateway, PublicMarketHost host, Function<String, StreamDefinition> definitions, Clock clock) {
+            GatewayServices gateway,
+            PublicMarketHost host,
+            Function<String, StreamDefinition> definitions,
+            Clock clock) {
         vertx = gateway.context().owner();
         exchange = gateway.exchange();
         this.host = host;

@@ -152,7 +152,8 @@ record ModelOrders(OrderClient client, SessionOrders orders, OrderReports report
     }
 
     private void reportLost(FixBody report) {
-        client.send(report.put(ExecID.FIELD, client.nextExecId()).put(Text.FIELD, ErrorCode.EXCHANGE_RESTORED.wireName()));
+        client.send(
+                report.put(ExecID.FIELD, client.nextExecId()).put(Text.FIELD, ErrorCode.EXCHANGE_RESTORED.wireName()));
     }
 
     private void news(String headline, String text) {

@@ -52,7 +52,9 @@ public final class Audit {
 
     /** These errors are not recorded, because an anonymous caller can cause any number of them. */
     private static final Set<String> CLOSED = Set.of(
-            ErrorCode.REGISTRATION_CLOSED.wireName(), ErrorCode.DEMO_CLOSED.wireName(), ErrorCode.NOT_AUTHENTICATED.wireName());
+            ErrorCode.REGISTRATION_CLOSED.wireName(),
+            ErrorCode.DEMO_CLOSED.wireName(),
+            ErrorCode.NOT_AUTHENTICATED.wireName());
 
     /** Calls that are executed while the log cannot be written. They are recorded afterwards. */
     private static final Set<Call> URGENT = EnumSet.of(

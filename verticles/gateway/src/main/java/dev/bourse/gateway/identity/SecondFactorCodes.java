@@ -149,7 +149,8 @@ public final class SecondFactorCodes {
                         : used.withRepeatable(request, nowMillis + REPEAT_MILLIS, nowMillis))
                 .map(used -> new Verdict(true, used.withGuesses(attempt.source(), new FailedAttempts(0, nowMillis))))
                 .orElseGet(() -> new Verdict(
-                        false, factor.withGuesses(attempt.source(), new FailedAttempts(before.wrong() + 1, nowMillis))));
+                        false,
+                        factor.withGuesses(attempt.source(), new FailedAttempts(before.wrong() + 1, nowMillis))));
     }
 
     /** The error for six digits that are not right. */

@@ -132,8 +132,8 @@ public final class ParquetFiles {
                 Statement statement = connection.createStatement()) {
             spillIntoHistory(statement);
             boolean fine = Files.exists(history.types(table.wireName()));
-            List<String> written =
-                    write(statement, HistorySql.journals(table, List.of(text.toString()), fine), table.wireName(), segment);
+            List<String> written = write(
+                    statement, HistorySql.journals(table, List.of(text.toString()), fine), table.wireName(), segment);
             if (table == HistoryTable.TICKS && !written.isEmpty()) {
                 // Reading the Parquet files just written is faster than reading the text again.
                 String ticks = HistorySql.parquet("*", written);

@@ -17,7 +17,12 @@ import java.util.Map;
  * @param past the candles before the first trade
  */
 public record MarketLimits(
-        Map<Period, Integer> candles, int trades, int books, int levels, TradingCalendar calendar, CandleBackfill past) {
+        Map<Period, Integer> candles,
+        int trades,
+        int books,
+        int levels,
+        TradingCalendar calendar,
+        CandleBackfill past) {
     /** The default limits, with continuous trading. */
     public static final MarketLimits DEFAULTS =
             new MarketLimits(Candles.CAPACITIES, 4_096, 600, 10, TradingCalendar.of(TradingCalendar.CONTINUOUS));

@@ -172,8 +172,7 @@ public final class TaxReport {
         }
 
         private void add(String kind, long time, BigDecimal quantity, Sale sale) {
-            Api.RealisedGain row =
-                    new Api.RealisedGain().symbol(units.symbol()).quantity(quantity);
+            Api.RealisedGain row = new Api.RealisedGain().symbol(units.symbol()).quantity(quantity);
             if (sale.acquired() > 0) {
                 row.acquired(sale.acquired());
             }

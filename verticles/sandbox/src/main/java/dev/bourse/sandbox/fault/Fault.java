@@ -34,8 +34,8 @@ public record Fault(
     static Fault read(ScriptItem given) {
         FaultKind kind = given.choice("fault", List.of(FaultKind.values()));
         Map<String, Object> defaults = new HashMap<>(kind.defaults());
-        defaults.putAll(
-                Map.of("fault", kind.wireName(), "on", kind.triggers().getFirst().wireName(), "nth", 1));
+        defaults.putAll(Map.of(
+                "fault", kind.wireName(), "on", kind.triggers().getFirst().wireName(), "nth", 1));
         ScriptItem item = given.completedBy(defaults);
         Ending ending = item.has("ending") ? item.choice("ending", List.of(Ending.values())) : Ending.ERROR;
         if (ending == Ending.SILENCE && given.has("duration")) {

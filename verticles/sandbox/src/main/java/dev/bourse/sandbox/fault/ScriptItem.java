@@ -49,7 +49,8 @@ record ScriptItem(String path, Map<?, ?> fields) {
                 .filter(constant -> wireName(constant).equals(fields.get(name)))
                 .findFirst()
                 .orElseThrow(() -> invalid(
-                        name, allowed.stream().map(ScriptItem::wireName).collect(Collectors.joining(", ", "one of ", ""))));
+                        name,
+                        allowed.stream().map(ScriptItem::wireName).collect(Collectors.joining(", ", "one of ", ""))));
     }
 
     /** A number other than 0. */

@@ -68,7 +68,8 @@ public final class DrivenMarket {
     private boolean remembers;
 
     /** Lists the instruments and opens the accounts. The flow waits for {@link #begin}. */
-    DrivenMarket(MarketBlueprint blueprint, MarketInputLog origin, OutputStore log, Clock wall, Consumer<Headline> news) {
+    DrivenMarket(
+            MarketBlueprint blueprint, MarketInputLog origin, OutputStore log, Clock wall, Consumer<Headline> news) {
         this.blueprint = blueprint;
         this.origin = origin;
         this.log = log;

@@ -97,7 +97,8 @@ public final class MarketBlueprint {
     private byte[] capacities() {
         byte[] command = new byte[CommandWriter.LONGEST];
         CommandWriter writer = new CommandWriter(new UnsafeBuffer(command));
-        int orders = MAX_ORDERS + (counterparties instanceof Counterparties.Recorded(var recording) ? 2 * recording.peakOrders() : 0);
+        int orders = MAX_ORDERS
+                + (counterparties instanceof Counterparties.Recorded(var recording) ? 2 * recording.peakOrders() : 0);
         int length = writer.lengthOf(writer.setCapacities(0)
                 .orders(orders)
                 .ordersPerSide(orders / 2)

@@ -29,8 +29,9 @@ record BarBackfill(EmbeddedMarketData marketData, TradingCalendar calendar) {
         BarRequest request = BarRequest.of(message.body());
         marketData
                 .ask(model -> model.instrument(request.symbol())
-                        .flatMap(instrument -> Period.ofWireName(request.period().toString())
-                                .map(period -> bars(instrument, period, request)))
+                        .flatMap(
+                                instrument -> Period.ofWireName(request.period().toString())
+                                        .map(period -> bars(instrument, period, request)))
                         .orElse(List.of()))
                 .onComplete(
                         bars -> message.reply(JsonObject.of("bars", BarJson.encode(bars))),

@@ -91,7 +91,9 @@ class FaultScriptTest {
                 .map(kind -> "| `%s` | %s | %s |"
                         .formatted(
                                 kind.wireName(),
-                                kind.triggers().stream().map(FaultTrigger::wireName).collect(Collectors.joining(", ")),
+                                kind.triggers().stream()
+                                        .map(FaultTrigger::wireName)
+                                        .collect(Collectors.joining(", ")),
                                 new TreeMap<>(kind.defaults())
                                         .entrySet().stream()
                                                 .map(field -> "`" + field.getKey() + ": " + field.getValue() + "`")

@@ -75,8 +75,10 @@ class SandboxMarketTest {
         first.halt("ACME", Optional.of(Duration.ofSeconds(10))).await();
         first.step(Duration.ofSeconds(3)).await();
 
-        SandboxMarket second = start(ACME, new Counterparties.OfCrowd(), first.save().await());
-        SandboxMarket third = start(ACME, new Counterparties.OfCrowd(), second.save().await());
+        SandboxMarket second =
+                start(ACME, new Counterparties.OfCrowd(), first.save().await());
+        SandboxMarket third =
+                start(ACME, new Counterparties.OfCrowd(), second.save().await());
         markets.forEach(market -> market.step(Duration.ofMinutes(1)).await());
 
         assertThat(checksum(third)).isEqualTo(checksum(second)).isEqualTo(checksum(first));
@@ -151,7 +153,8 @@ class SandboxMarketTest {
 
     @Test
     void aBalanceInAnUnknownAssetStopsTheStart() {
-        assertThatThrownBy(() -> start(ACME + "traders: [{name: carol, balances: {EUR: 1}}]", new Counterparties.Absent()))
+        assertThatThrownBy(
+                        () -> start(ACME + "traders: [{name: carol, balances: {EUR: 1}}]", new Counterparties.Absent()))
                 .hasMessage("the balance of carol in EUR: The asset 'EUR' does not exist");
     }
 
@@ -160,7 +163,8 @@ class SandboxMarketTest {
     }
 
     private SandboxMarket start(String scenario, Counterparties counterparties, MarketInputLog inputLog) {
-        MarketBlueprint blueprint = new MarketBlueprint(SandboxScenario.parse("s.yaml", scenario), counterparties, () -> "key");
+        MarketBlueprint blueprint =
+                new MarketBlueprint(SandboxScenario.parse("s.yaml", scenario), counterparties, () -> "key");
         SandboxMarket market = new SandboxMarket(blueprint, inputLog, wallNanos::get);
         markets.add(market);
         market.begin(new MarketPace(true, BigDecimal.ONE), _ -> Future.succeededFuture())

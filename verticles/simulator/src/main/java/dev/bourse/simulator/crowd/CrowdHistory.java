@@ -42,7 +42,12 @@ public final class CrowdHistory {
     /** A date, and the minutes from its start to the end of the crowd's first date, weighted by the pace of the day. */
     private record PastDay(DayShape shape, double minutesBefore) {}
 
-    private record PricePath(CrowdStock stock, SeekableRandomWalk market, SeekableRandomWalk sector, SeekableRandomWalk own, SeekableRandomWalk activity) {
+    private record PricePath(
+            CrowdStock stock,
+            SeekableRandomWalk market,
+            SeekableRandomWalk sector,
+            SeekableRandomWalk own,
+            SeekableRandomWalk activity) {
         /** The logarithm of the price, plus a constant. */
         double at(double minutesBefore) {
             return stock.beta() * (market.at(minutesBefore) + sector.at(minutesBefore) + own.at(minutesBefore));
@@ -69,7 +74,8 @@ public final class CrowdHistory {
                 - square(Economy.SECTOR_VOLATILITY));
         SeekableRandomWalk market = new SeekableRandomWalk(seed, "market", Economy.MARKET_VOLATILITY);
         for (CrowdStock stock : scenario.stocks()) {
-            SeekableRandomWalk sector = new SeekableRandomWalk(seed, "sector " + stock.sector(), Economy.SECTOR_VOLATILITY);
+            SeekableRandomWalk sector =
+                    new SeekableRandomWalk(seed, "sector " + stock.sector(), Economy.SECTOR_VOLATILITY);
             SeekableRandomWalk own = new SeekableRandomWalk(seed, "stock " + stock.symbol(), ownVolatility);
             SeekableRandomWalk activity = new SeekableRandomWalk(seed, "activity " + stock.symbol(), 1);
             paths.put(stock.symbol(), new PricePath(stock, market, sector, own, activity));
@@ -106,8 +112,7 @@ public final class CrowdHistory {
                 next.flatMap(Bar::prices).map(first -> Math.round(first.open().doubleValue() / tick.doubleValue()));
         LongUnaryOperator prices = time -> time == end && open.isPresent() ? open.get() : ticksAt(path, time);
         return intervals(period, Math.ceilDiv(Math.min(end, before), 1_000), limit).reversed().stream()
-                .map(interval ->
-                        bar(path, prices, DayShape.micros(interval.start()), DayShape.micros(interval.end())))
+                .map(interval -> bar(path, prices, DayShape.micros(interval.start()), DayShape.micros(interval.end())))
                 .toList();
     }
 

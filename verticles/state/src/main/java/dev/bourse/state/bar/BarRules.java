@@ -55,7 +55,8 @@ public final class BarRules {
     private static int count(String entry, String number) {
         int count = number.matches("\\d{1,7}") ? Integer.parseInt(number) : 0;
         if (count < 2 || count > MAX_KEPT) {
-            throw new IllegalArgumentException("the number of bars to keep must be from 2 to " + MAX_KEPT + ", but is '" + number + "' in '" + entry + "'");
+            throw new IllegalArgumentException("the number of bars to keep must be from 2 to " + MAX_KEPT + ", but is '"
+                    + number + "' in '" + entry + "'");
         }
         return count;
     }

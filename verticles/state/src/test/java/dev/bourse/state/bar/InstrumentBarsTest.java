@@ -186,10 +186,7 @@ class InstrumentBarsTest {
         for (int i = 0; i < 250; i++) {
             long time = OPENING + Math.max(i, 80) * 3_000L - (i % 4 == 0 ? random.nextLong(LATENESS) : 0);
             trades.add(new ScaledTrade(
-                    time,
-                    random.nextLong(-max / 3, max),
-                    random.nextLong(max),
-                    FLAGS[random.nextInt(FLAGS.length)]));
+                    time, random.nextLong(-max / 3, max), random.nextLong(max), FLAGS[random.nextInt(FLAGS.length)]));
         }
         return trades;
     }

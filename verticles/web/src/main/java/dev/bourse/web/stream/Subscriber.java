@@ -167,7 +167,8 @@ final class Subscriber {
 
     private void send(Channel channel, List<String> items) {
         if (!items.isEmpty()) {
-            connection.send("{\"type\":\"%1$s\",\"%1$s\":[%2$s]}".formatted(channel.wireName(), String.join(",", items)));
+            connection.send(
+                    "{\"type\":\"%1$s\",\"%1$s\":[%2$s]}".formatted(channel.wireName(), String.join(",", items)));
         }
     }
 

@@ -49,11 +49,13 @@ public final class LogSerializers {
 
     private static <T> void add(
             SerializationConfig config, int number, Class<T> type, BiFunction<Snapshot, @Nullable T, T> transfer) {
-        config.addSerializerConfig(
-                new SerializerConfig().setTypeClass(type).setImplementation(new SnapshotSerializer<>(FIRST_TYPE + number, transfer)));
+        config.addSerializerConfig(new SerializerConfig()
+                .setTypeClass(type)
+                .setImplementation(new SnapshotSerializer<>(FIRST_TYPE + number, transfer)));
     }
 
-    private record SnapshotSerializer<T>(int typeId, BiFunction<Snapshot, @Nullable T, T> transfer) implements StreamSerializer<T> {
+    private record SnapshotSerializer<T>(int typeId, BiFunction<Snapshot, @Nullable T, T> transfer)
+            implements StreamSerializer<T> {
         @Override
         public int getTypeId() {
             return typeId;

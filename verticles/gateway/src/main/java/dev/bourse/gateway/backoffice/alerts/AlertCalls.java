@@ -112,12 +112,15 @@ final class AlertCalls {
         }
         if (!onPrice) {
             Alert.Condition signal = new Alert.OnSignal(
-                    body.text("engine", MAX_TEXT_LENGTH, ""), body.text("class", MAX_TEXT_LENGTH, ""), body.flag("repeat"));
+                    body.text("engine", MAX_TEXT_LENGTH, ""),
+                    body.text("class", MAX_TEXT_LENGTH, ""),
+                    body.flag("repeat"));
             return now -> signal;
         }
         BigDecimal price = new BigDecimal(body.text("price", MAX_TEXT_LENGTH));
         return now -> {
-            boolean isBelow = now.price().filter(last -> price.compareTo(last) < 0).isPresent();
+            boolean isBelow =
+                    now.price().filter(last -> price.compareTo(last) < 0).isPresent();
             Alert.Direction usual = isBelow ? Alert.Direction.FALLS : Alert.Direction.RISES;
             return new Alert.OnPrice(body.choice("direction", List.of(Alert.Direction.values()), usual), price);
         };

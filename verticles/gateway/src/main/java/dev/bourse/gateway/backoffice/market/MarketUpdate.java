@@ -206,7 +206,10 @@ public final class MarketUpdate {
             return Future.succeededFuture();
         }
         return call(
-                listing, Call.CHANGE_PHASE, Map.of("symbol", listing.symbol()), Map.of("phase", Fields.wireName(phase)));
+                listing,
+                Call.CHANGE_PHASE,
+                Map.of("symbol", listing.symbol()),
+                Map.of("phase", Fields.wireName(phase)));
     }
 
     private Future<Void> call(

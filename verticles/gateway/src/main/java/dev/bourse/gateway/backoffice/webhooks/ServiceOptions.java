@@ -96,8 +96,8 @@ public record ServiceOptions(
     private Optional<Principal> principal(String shown) {
         for (String key : keys) {
             if (MessageDigest.isEqual(key.getBytes(StandardCharsets.UTF_8), shown.getBytes(StandardCharsets.UTF_8))) {
-                return Optional.of(
-                        new Principal("~" + role.wireName(), role, "service:" + name, Set.of(Scope.READ, Scope.OPERATE)));
+                return Optional.of(new Principal(
+                        "~" + role.wireName(), role, "service:" + name, Set.of(Scope.READ, Scope.OPERATE)));
             }
         }
         return Optional.empty();

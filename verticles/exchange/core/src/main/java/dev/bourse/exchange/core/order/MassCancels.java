@@ -98,7 +98,8 @@ public final class MassCancels {
         }
         OrderBook book = settlement.book(instrument);
         Sides sides = command.sides();
-        int cancelled = sides == Sides.BOTH ? book.cancelAll() : book.cancelSide(sides == Sides.BUY ? Side.BUY : Side.SELL);
+        int cancelled =
+                sides == Sides.BOTH ? book.cancelAll() : book.cancelSide(sides == Sides.BUY ? Side.BUY : Side.SELL);
         outputs.allCancelled(0, instrument.id, sides, cancelled, CancelReason.INSTRUMENT);
         return RejectReason.NULL_VAL;
     }

@@ -41,7 +41,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the events of the books, moves money and shares accordingly, and writes the outputs. The core changes a book
- * through {@link #book}. The {@code user} value in a book is the number of the order in {@link OrderRecords}. Not thread-safe.
+ * through {@link #book}. The {@code user} value in a book is the number of the order in {@link OrderRecords}. Not
+ * thread-safe.
  */
 public final class Settlement implements MatchListener {
     private final VersionInForce version;

@@ -96,8 +96,10 @@ final class UserJson {
                 .put("created", key.createdMillis())
                 .put(
                         "scopes",
-                        new JsonArray(
-                                key.scopes().stream().map(Scope::wireName).sorted().toList()))
+                        new JsonArray(key.scopes().stream()
+                                .map(Scope::wireName)
+                                .sorted()
+                                .toList()))
                 .put(
                         "networks",
                         new JsonArray(
@@ -145,7 +147,8 @@ final class UserJson {
                 objects(json, "guesses").stream()
                         .collect(Collectors.toMap(
                                 each -> text(each, "source"),
-                                each -> new SecondFactor.FailedAttempts(each.getInteger("wrong"), each.getLong("last")))),
+                                each -> new SecondFactor.FailedAttempts(
+                                        each.getInteger("wrong"), each.getLong("last")))),
                 objects(json, "repeatable").stream()
                         .collect(Collectors.toMap(each -> text(each, "hash"), each -> each.getLong("until"))));
     }
