@@ -1,6 +1,7 @@
 package dev.bourse.exchange.session;
 
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
+import dev.bourse.exchange.protocol.RejectedDecoder;
 import java.nio.ByteOrder;
 import org.agrona.DirectBuffer;
 
@@ -76,6 +77,21 @@ public final class Messages {
     /** Returns the number of the command that caused an output. */
     public static long commandOfOutput(DirectBuffer buffer, int offset) {
         return buffer.getLong(offset + HEADER + Long.BYTES, ByteOrder.LITTLE_ENDIAN);
+    }
+
+    /**
+     * Copies an output in the form in which replays compare it, and returns that length. The rule and the field of a
+     * rejection are left out, because they only explain it, and older journals were verified without them.
+     */
+    public static int copyForComparison(DirectBuffer buffer, int offset, int length, byte[] copy) {
+        buffer.getBytes(offset, copy, 0, length);
+        int block = RejectedDecoder.ruleEncodingOffset();
+        if (templateId(buffer, offset) != RejectedDecoder.TEMPLATE_ID || length <= HEADER + block) {
+            return length;
+        }
+        copy[0] = (byte) block;
+        copy[1] = (byte) (block >>> Byte.SIZE);
+        return HEADER + block;
     }
 
     /** Returns the number of an output. */

@@ -58,9 +58,8 @@ final class OutputChecksums {
         if (last - verified == kept.length) {
             makeRoom();
         }
-        buffer.getBytes(offset, output, 0, length);
         checksum.reset();
-        checksum.update(output, 0, length);
+        checksum.update(output, 0, Messages.copyForComparison(buffer, offset, length, output));
         kept[slot(++last)] = (commandNumber << Integer.SIZE) | checksum.getValue();
         if (last - proposed == FULL) {
             propose();

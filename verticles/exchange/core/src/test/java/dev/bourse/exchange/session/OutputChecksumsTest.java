@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.MessageHeaderEncoder;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.exchange.protocol.RejectedEncoder;
 import dev.bourse.market.snapshot.ByteSnapshot;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -61,6 +64,30 @@ class OutputChecksumsTest {
         changed.read(leader);
 
         assertThat(changed.exchange.verified()).isEqualTo(COMMANDS);
+    }
+
+    @Test
+    void aRejectionHasTheChecksumThatItHadWithoutRuleAndField() {
+        UnsafeBuffer plain = new UnsafeBuffer(new byte[Messages.HEADER + RejectedEncoder.BLOCK_LENGTH]);
+        MessageHeaderEncoder header = new MessageHeaderEncoder();
+        RejectedEncoder rejected = new RejectedEncoder().wrapAndApplyHeader(plain, 0, header);
+        rejected.reason(RejectReason.INVALID_PRICE).rule((short) 1).field("price");
+        DirectBuffer explained = checksumOf(plain, plain.capacity());
+
+        header.blockLength(RejectedEncoder.ruleEncodingOffset());
+        int length = Messages.HEADER + RejectedEncoder.ruleEncodingOffset();
+        assertThat(checksumOf(plain, length)).isEqualTo(explained);
+
+        rejected.reason(RejectReason.INVALID_QUANTITY);
+        assertThat(checksumOf(plain, length)).isNotEqualTo(explained);
+    }
+
+    private static DirectBuffer checksumOf(DirectBuffer output, int length) {
+        Replica listener = new Replica();
+        OutputChecksums checksums = new OutputChecksums(listener);
+        checksums.add(output, 0, length, 1);
+        checksums.flush();
+        return listener.proposed.getFirst();
     }
 
     @Test

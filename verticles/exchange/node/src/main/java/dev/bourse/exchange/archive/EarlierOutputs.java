@@ -7,6 +7,7 @@ import dev.bourse.exchange.session.Messages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import org.agrona.DirectBuffer;
@@ -58,7 +59,7 @@ public final class EarlierOutputs {
             while (number < wanted && advance()) {
                 // Outputs before the snapshot are not replayed.
             }
-            if (number == wanted && wanted > unverifiedUntil && !recorded.equals(replayed)) {
+            if (number == wanted && wanted > unverifiedUntil && !recorded.equals(replayed) && differ(recorded, replayed)) {
                 MessageText text = new MessageText();
                 throw new DivergenceException(
                         Messages.commandOfOutput(replayed, 0),
@@ -66,6 +67,15 @@ public final class EarlierOutputs {
                         "it was '" + text.text(recorded, 0) + "', and is now '" + text.text(replayed, 0) + "'");
             }
         }
+    }
+
+    private static boolean differ(DirectBuffer one, DirectBuffer other) {
+        return !Arrays.equals(comparable(one), comparable(other));
+    }
+
+    private static byte[] comparable(DirectBuffer output) {
+        byte[] copy = new byte[output.capacity()];
+        return Arrays.copyOf(copy, Messages.copyForComparison(output, 0, copy.length, copy));
     }
 
     private boolean advance() {

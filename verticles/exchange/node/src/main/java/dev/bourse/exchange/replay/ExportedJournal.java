@@ -3,6 +3,7 @@ package dev.bourse.exchange.replay;
 import dev.bourse.exchange.journal.Replayer;
 import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.session.DivergenceException;
+import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.session.SequencedExchange;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.VersionException;
@@ -113,7 +114,10 @@ final class ExportedJournal {
         replayer.flush();
         checksum.reset();
         for (Replayer.Batch batch : batches) {
-            batch.forEach((buffer, offset, size) -> checksum.update(buffer.byteArray(), offset, size));
+            batch.forEach((buffer, offset, size) -> {
+                byte[] copy = new byte[size];
+                checksum.update(copy, 0, Messages.copyForComparison(buffer, offset, size, copy));
+            });
         }
         if ((int) checksum.getValue() != fields.getInt(OUTPUTS)) {
             throw new DivergenceException(
