@@ -6,11 +6,11 @@ import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.FileFailures;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.LocalDate;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
-import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.MissingParameterException;
 import picocli.CommandLine.Model.ArgSpec;
@@ -18,6 +18,7 @@ import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.UnmatchedArgumentException;
+import picocli.CommandLine;
 
 /**
  * Makes all commands behave alike. Each has {@code --help}. A wrong command line and a failure that the user can fix
@@ -106,6 +107,9 @@ public final class CommandLines {
                             .toLowerCase(Locale.ROOT)
                             .replace('_', '-')
                     + ", but is '" + fault.getValue() + "'";
+        }
+        if (argument != null && fault.getValue() != null && argument.type() == LocalDate.class) {
+            return name(argument) + " must be a date such as 2026-03-02, but is '" + fault.getValue() + "'";
         }
         return String.valueOf(fault.getMessage());
     }

@@ -96,7 +96,8 @@ public record ArchiveContents(
      */
     public static ArchiveContents read(Path path) throws IOException {
         if (!exists(path)) {
-            throw new IOException(path + " is not the archive of a journal, it has no file " + INDEX);
+            throw new IOException(path + " is neither an archive with a file " + INDEX
+                    + " nor the directory of a node, such as data/exchange/node-0");
         }
         if (isNode(path)) {
             return NodeFiles.contents(path);

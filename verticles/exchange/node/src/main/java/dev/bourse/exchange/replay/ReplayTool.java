@@ -14,6 +14,7 @@ import java.time.ZoneOffset;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -65,6 +66,10 @@ public final class ReplayTool implements Callable<Integer> {
         if (until < 1) {
             throw new ParameterException(command.commandLine(), "--until must be 1 or more, but is " + until);
         }
+        if (day != null && !Files.isDirectory(journal)) {
+            throw new ParameterException(
+                    command.commandLine(), "with --day, JOURNAL must be a directory, but is " + journal);
+        }
         PrintWriter out = command.commandLine().getOut();
         OutputPrinter history = new OutputPrinter(out, outputs, order);
         // The state is known before the last outputs are verified, but is printed after them.
@@ -92,12 +97,18 @@ public final class ReplayTool implements Callable<Integer> {
         BoundedReplay.Range range = wanted == null
                 ? new BoundedReplay.Range(0, Long.MAX_VALUE, until)
                 : new BoundedReplay.Range(micros(wanted), micros(wanted.plusDays(1)), until);
+        AtomicBoolean found = new AtomicBoolean();
         OutputConsumer inRange = (buffer, offset, length) -> {
             if (Messages.timeOfOutput(buffer, offset) >= range.from()) {
+                found.set(true);
                 history.onOutput(buffer, offset, length);
             }
         };
-        return BoundedReplay.run(journal, range, inRange, atEnd).command();
+        long last = BoundedReplay.run(journal, range, inRange, atEnd).command();
+        if (wanted != null && !found.get()) {
+            throw new IllegalArgumentException("--day must be a day on which the journal has outputs, but is " + wanted);
+        }
+        return last;
     }
 
     private void print(SequencedExchange exchange, PrintWriter out) {

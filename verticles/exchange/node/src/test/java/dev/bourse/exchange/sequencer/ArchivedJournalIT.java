@@ -94,6 +94,8 @@ class ArchivedJournalIT {
         List<String> lines = printed.toString().lines().toList();
         assertThat(lines.get(lines.size() - 2)).isEqualTo(marked);
         assertThat(lines.getLast()).startsWith("commands=" + commands + " ");
+        assertThat(refusalOfDay(archive, "2020-01-01")).contains("on which the journal has outputs, but is 2020-01-01");
+        assertThat(refusalOfDay(archive, "x")).contains("--day must be a date such as 2026-03-02, but is 'x'");
         assertThat(permissions(archive)).containsOnly("rw-------", "rwx------");
 
         Path parent = directory.resolve("restored");
@@ -159,6 +161,13 @@ class ArchivedJournalIT {
                 .hasMessageContaining("has gone on with timeline 2 after a restore");
         mendsADamagedNode(ArchiveContents.read(options.directory()), first, fork, last);
         namesADamagedSnapshot(second);
+    }
+
+    private static String refusalOfDay(Path archive, String day) {
+        StringWriter errors = new StringWriter();
+        int code = CommandLines.of(new ReplayTool()).setErr(new PrintWriter(errors)).execute(archive.toString(), "--day", day);
+        assertThat(code).isNotZero();
+        return errors.toString();
     }
 
     private void mendsADamagedNode(ArchiveContents ofNode, ArchiveContents first, JournalPoint fork, long last)
