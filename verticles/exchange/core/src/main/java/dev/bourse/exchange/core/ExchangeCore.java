@@ -82,7 +82,7 @@ public final class ExchangeCore {
 
         // The command is checked and executed. If it reaches a book, each trade is paid and reported at once.
         subject.clear();
-        RejectReason reason = state.commands.read(buffer, offset, length, subject);
+        RejectReason reason = state.commands.execute(buffer, offset, length, subject);
 
         // Stops and brackets follow these trades, and may trade again.
         if (subject.matched) {

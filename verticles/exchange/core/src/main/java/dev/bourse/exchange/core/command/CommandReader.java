@@ -120,7 +120,7 @@ public final class CommandReader {
     }
 
     /** Executes a command. Returns the reason for a rejection, or NULL_VAL. */
-    public RejectReason read(DirectBuffer buffer, int offset, int length, CommandSubject subject) {
+    public RejectReason execute(DirectBuffer buffer, int offset, int length, CommandSubject subject) {
         if (length < HEADER) {
             return RejectReason.MALFORMED;
         }
