@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.exchange.core.ExchangeCore;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.OutputConsumer;
+import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.simulation.SimulatedSession;
 import dev.bourse.platform.launch.CommandLines;
 import java.io.IOException;
@@ -58,7 +59,8 @@ class ReplayToolTest {
         long time = ++records * 10;
         CRC32C outputs = new CRC32C();
         applying.apply(command, 0, length, time, (buffer, offset, size) -> {
-            outputs.update(copy(buffer, offset, size));
+            byte[] compared = new byte[size];
+            outputs.update(compared, 0, Messages.copyForComparison(buffer, offset, size, compared));
             reader.onOutput(buffer, offset, size);
         });
         int checked = file.putInt(length).putInt(0).position();
