@@ -4233,7 +4233,7 @@ components:
       x-also: number
       pattern: '^(?=.*[1-9])\d{1,20}(\.\d{1,20})?$'
     OrderName:
-      description: 'the id of an order, or client: and its clientOrderId'
+      description: 'the id of an order, or its clientOrderId after the prefix client:'
       type: string
       pattern: '^([1-9]\d{0,18}|client:[ -~]{1,36})$'
     OwnId:

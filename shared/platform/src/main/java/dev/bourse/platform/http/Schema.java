@@ -112,7 +112,9 @@ public final class Schema {
         if (!KEYWORDS.containsAll(schema.fieldNames())) {
             throw new IllegalArgumentException("the contract has a schema with an unsupported keyword: " + schema);
         }
-        description = schema.getString("description");
+        // A description names the form of the value before a colon, and an error does not need the rest.
+        String text = schema.getString("description");
+        description = text == null ? null : text.split(": ", 2)[0];
         closed = Boolean.FALSE.equals(additional);
         others = additional instanceof JsonObject each ? of(document, each, depth + 1) : null;
         also = schema.getString("x-also", "");
