@@ -68,8 +68,8 @@ class PodsIT {
             String api = "http://" + cluster.address("bourse-web") + "/v1";
 
             assertThat(followTheTutorial(api, documents)).contains("{\"status\":\"filled\",\"value\":\"1640.00\"");
-            awaitTheTradeAt(api + "/marketdata/trades?symbol=TULIP");
-            awaitTheTradeAt(api + "/analysis/states/TULIP");
+            awaitAnswer(api + "/marketdata/trades?symbol=TULIP", "16.4");
+            awaitAnswer(api + "/analysis/states/TULIP", "16.4");
 
             Map<String, Object> backup = Manifests.named(documents, "CronJob", "bourse-backup");
             assertThat(cluster.run("backup", YamlValues.map(backup, "spec", "jobTemplate")))
@@ -134,6 +134,8 @@ class PodsIT {
 
     /** Runs commands with the functions of the tutorial. */
     private String run(String api, String commands) throws IOException {
+        // The tutorial repeats no call, and the first connections of a new web process can time out on a busy machine.
+        awaitAnswer(api + "/time", "\"time\"");
         String steps = blocksOfTheTutorial("bash");
         String script = steps.substring(0, steps.indexOf(FIRST_STEP)) + """
             awaitReport() {
@@ -151,10 +153,10 @@ class PodsIT {
         return result.text();
     }
 
-    private static void awaitTheTradeAt(String url) {
+    private static void awaitAnswer(String url, String part) {
         await().pollInterval(Polling.SLOW).untilAsserted(() -> {
             String answer = Program.run("curl", "-sS", "--noproxy", "*", url).text();
-            assertThat(answer).contains("16.4");
+            assertThat(answer).contains(part);
         });
     }
 
