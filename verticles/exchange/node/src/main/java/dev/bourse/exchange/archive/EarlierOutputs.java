@@ -59,7 +59,10 @@ public final class EarlierOutputs {
             while (number < wanted && advance()) {
                 // Outputs before the snapshot are not replayed.
             }
-            if (number == wanted && wanted > unverifiedUntil && !recorded.equals(replayed) && differ(recorded, replayed)) {
+            if (number == wanted
+                    && wanted > unverifiedUntil
+                    && !recorded.equals(replayed)
+                    && differ(recorded, replayed)) {
                 MessageText text = new MessageText();
                 throw new DivergenceException(
                         Messages.commandOfOutput(replayed, 0),

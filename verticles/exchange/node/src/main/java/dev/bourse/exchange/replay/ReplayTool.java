@@ -106,7 +106,8 @@ public final class ReplayTool implements Callable<Integer> {
         };
         long last = BoundedReplay.run(journal, range, inRange, atEnd).command();
         if (wanted != null && !found.get()) {
-            throw new IllegalArgumentException("--day must be a day on which the journal has outputs, but is " + wanted);
+            throw new IllegalArgumentException(
+                    "--day must be a day on which the journal has outputs, but is " + wanted);
         }
         return last;
     }

@@ -165,7 +165,9 @@ class ArchivedJournalIT {
 
     private static String refusalOfDay(Path archive, String day) {
         StringWriter errors = new StringWriter();
-        int code = CommandLines.of(new ReplayTool()).setErr(new PrintWriter(errors)).execute(archive.toString(), "--day", day);
+        int code = CommandLines.of(new ReplayTool())
+                .setErr(new PrintWriter(errors))
+                .execute(archive.toString(), "--day", day);
         assertThat(code).isNotZero();
         return errors.toString();
     }
