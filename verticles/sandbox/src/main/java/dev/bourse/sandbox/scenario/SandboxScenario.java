@@ -34,12 +34,12 @@ public record SandboxScenario(
         boolean hasMarket,
         boolean hasCrowd) {
 
-    /** The terms of an instrument that the exchange needs but the crowd does not: the traded asset and the fees. */
-    public record Terms(String base, BigDecimal makerFeeBps, BigDecimal takerFeeBps) {
+    /** The terms of an instrument that the exchange needs but the crowd does not: its asset, fees and filters. */
+    public record Terms(String base, BigDecimal makerFeeBps, BigDecimal takerFeeBps, PairFilters filters) {
 
         /** The default terms of an instrument that the scenario does not configure. */
         public static Terms usual(FlowInstrument instrument) {
-            return new Terms(FlowListing.base(instrument), BigDecimal.TEN, BigDecimal.TEN);
+            return new Terms(FlowListing.base(instrument), BigDecimal.TEN, BigDecimal.TEN, PairFilters.NONE);
         }
     }
 

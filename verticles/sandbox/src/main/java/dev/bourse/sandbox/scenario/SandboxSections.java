@@ -82,7 +82,10 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                 new Terms(
                         fields.text("base", ASSET, AN_ASSET).orElse(usual.base()),
                         fields.decimal("makerFeeBps", "-100", "10000").orElse(usual.makerFeeBps()),
-                        fields.decimal("takerFeeBps", "0", "10000").orElse(usual.takerFeeBps())));
+                        fields.decimal("takerFeeBps", "0", "10000").orElse(usual.takerFeeBps()),
+                        fields.mapping("filters")
+                                .map(filters -> PairFilters.read(filters, instrument))
+                                .orElse(usual.filters())));
         return instrument;
     }
 
