@@ -10,6 +10,7 @@ import dev.bourse.binance.trading.AccountOperations;
 import dev.bourse.binance.trading.BinanceIds;
 import dev.bourse.binance.trading.OrderDirectory;
 import dev.bourse.binance.trading.OrderOperations;
+import dev.bourse.binance.trading.WalletOperations;
 import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.TradingVenue;
 import dev.bourse.dialect.WireFormat;
@@ -57,6 +58,7 @@ public final class BinanceDialect implements Dialect {
                 new MarketOperations(venue, options.depth()),
                 new OrderOperations(venue, directory),
                 new AccountOperations(venue, directory),
+                new WalletOperations(venue),
                 new RequestAdmission(
                         venue, WindowLimit.ofWeight(options.weightLimit()), WindowLimit.ofOrders(options.orderLimit())),
                 venue.clock());

@@ -4,6 +4,7 @@ import static dev.bourse.dialect.WireFormat.number;
 import static dev.bourse.dialect.WireFormat.object;
 import static dev.bourse.dialect.WireFormat.text;
 
+import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.dialect.WireFormat;
 import dev.bourse.dialect.wire.ClientProtocol;
 import dev.bourse.dialect.wire.ClientRequest;
@@ -36,7 +37,7 @@ final class BinanceWireFormat implements WireFormat {
     private static final ClientProtocol SOCKET =
             ClientProtocol.socket(BinanceDialect.NAME, ClientProtocol.Reports.UNNUMBERED);
     private static final ClientProtocol MARKET_STREAM = ClientProtocol.marketStream(BinanceDialect.NAME);
-    private static final Pattern PATHS = Pattern.compile("/([sfd]?api|ws|stream|ws-api)(/.*)?");
+    private static final Pattern PATHS = Pattern.compile("/([a-z]?api|futures|ws|stream|ws-api)(/.*)?");
 
     /** For each action: the HTTP methods, the REST paths, and the methods of the WebSocket API. */
     private static final Map<Action, Pattern> ACTIONS = Map.of(
@@ -168,6 +169,13 @@ final class BinanceWireFormat implements WireFormat {
                 ? Optional.of(
                         answer(message.getInteger("status", 400), Json.encode(message.getValue("error", message))))
                 : Optional.empty();
+    }
+
+    @Override
+    public Optional<String> unsupported(String call, JsonObject error) {
+        return Optional.of(text(error, BinanceError.LACKING))
+                .filter(what -> !what.isEmpty())
+                .map(what -> call.endsWith(what) || what.startsWith(call) ? what : call + " with " + what);
     }
 
     @Override

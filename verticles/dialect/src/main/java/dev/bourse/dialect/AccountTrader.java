@@ -97,11 +97,12 @@ public final class AccountTrader {
 
     /** Whether the account is active, and the caller may place its orders. */
     public boolean mayPlace(Account account) {
-        return account.kyc() == Kyc.VERIFIED
-                && !account.isKilled()
-                && !account.isClosed()
-                && Call.PLACE_ORDER.admits(principal)
-                && accounts.mayTrade(principal, account.id());
+        return isActive(account) && Call.PLACE_ORDER.admits(principal) && accounts.mayTrade(principal, account.id());
+    }
+
+    /** Whether the account is verified, and neither killed nor closed. */
+    public static boolean isActive(Account account) {
+        return account.kyc() == Kyc.VERIFIED && !account.isKilled() && !account.isClosed();
     }
 
     /** Reads the account once it reflects every request that the gateway has answered. */

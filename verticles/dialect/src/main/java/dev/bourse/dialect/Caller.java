@@ -70,6 +70,11 @@ public final class Caller {
         rates().answered(principal, address, bytes);
     }
 
+    /** Whether the key works only from certain networks. */
+    public boolean isBoundToNetworks() {
+        return signatures().isBoundToNetworks(principal);
+    }
+
     /** The caller's account and orders. */
     public AccountTrader trader() {
         return new AccountTrader(this);

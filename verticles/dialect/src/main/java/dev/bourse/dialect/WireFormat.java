@@ -51,6 +51,13 @@ public interface WireFormat {
     /** Empty for a message that is no answer. */
     Optional<VenueAnswer> socketAnswer(JsonObject message);
 
+    /**
+     * Names what the API lacks, if that is the reason for an error.
+     *
+     * @param call the HTTP method and the path, or the name of a request on a WebSocket
+     */
+    Optional<String> unsupported(String call, JsonObject error);
+
     /** The field that has the result in an answer on a WebSocket. */
     String resultField();
 

@@ -161,6 +161,14 @@ public final class Sandbox implements SandboxControl {
         return front;
     }
 
+    /**
+     * The calls since the start that were refused because an API lacks something, sorted, as in
+     * {@code GET /sapi/v1/margin/account (3 times)}. They have no keys and no values of the client.
+     */
+    public List<String> unsupportedCalls() {
+        return front.unsupportedCalls();
+    }
+
     /** The present market. A reset or a restore ends it. */
     public SandboxMarket market() {
         return present().drivenMarket();

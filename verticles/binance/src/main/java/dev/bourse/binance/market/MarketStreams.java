@@ -10,6 +10,7 @@ import dev.bourse.dialect.market.StreamDefinition;
 import dev.bourse.dialect.market.StreamSource;
 import dev.bourse.dialect.market.SymbolData;
 import dev.bourse.marketdata.trade.Trade;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,14 @@ public final class MarketStreams {
 
     /** Reads a name such as {@code btcusdt@trade}, for a stream that begins at the venue's present output. */
     public static StreamDefinition of(String name, TradingVenue venue, PublishedDepth allowed) {
+        try {
+            return define(name, venue, allowed);
+        } catch (BinanceError | Problem unknown) {
+            throw BinanceError.from(unknown).lacking("the stream " + name);
+        }
+    }
+
+    private static StreamDefinition define(String name, TradingVenue venue, PublishedDepth allowed) {
         Matcher all = ALL_SYMBOLS.matcher(name);
         if (all.matches()) {
             return new StreamDefinition(SLOW, new ChangedTickers(ticker(all.group(1))));

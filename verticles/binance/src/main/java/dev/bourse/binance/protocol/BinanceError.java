@@ -7,6 +7,9 @@ import java.util.Set;
 
 /** An error as Binance sends it. Clients choose their exception by the code and often by the exact message. */
 public final class BinanceError extends RuntimeException {
+    /** The field that names what Bourse lacks: a call, a stream, a parameter or its value. */
+    public static final String LACKING = "unsupported";
+
     private static final long serialVersionUID = 1L;
 
     private final int status;
@@ -36,6 +39,11 @@ public final class BinanceError extends RuntimeException {
 
     public static BinanceError unsupported(String detail) {
         return of(-1020, "This operation is not supported.").because(detail);
+    }
+
+    /** The message names the call, because most clients show nothing else of an error. */
+    static BinanceError unknownCall(String call) {
+        return of(-1020, "This operation is not supported: " + call).lacking(call);
     }
 
     public static BinanceError missing(String name) {
@@ -90,6 +98,11 @@ public final class BinanceError extends RuntimeException {
     /** Adds a detail to the fixed message, in a field that Binance does not have. */
     public BinanceError because(String detail) {
         return with("detail", detail);
+    }
+
+    /** Says that the request fails for something that Bourse lacks, so that the sandbox lists it. */
+    public BinanceError lacking(String what) {
+        return with(LACKING, what);
     }
 
     public BinanceError with(String field, Object value) {

@@ -2,6 +2,7 @@ package dev.bourse.binance.protocol;
 
 import java.util.List;
 import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /** The supported operations, each with its REST route, its method in the WebSocket API and its weight. */
 public enum BinanceOperation {
@@ -47,14 +48,31 @@ public enum BinanceOperation {
     SUBSCRIPTIONS("", "session.subscriptions", Kind.PUBLIC, 2),
     SESSION("", "session.status", Kind.PUBLIC, 2),
 
-    // ccxt calls these beside the spot API, and loads no market if one of the lists fails.
+    // Clients call these beside the spot API, and some do not start if one of them fails.
     TRADE_FEES("GET /sapi/v1/asset/tradeFee", "", Kind.SIGNED, 1),
-    SYSTEM_STATUS("GET /sapi/v1/system/status", "", Kind.PUBLIC, 1),
     WALLET_COINS("GET /sapi/v1/capital/config/getall", "", Kind.SIGNED, 1),
-    MARGIN_PAIRS("GET /sapi/v1/margin/allPairs", "", Kind.SIGNED, 1),
-    ISOLATED_PAIRS("GET /sapi/v1/margin/isolated/allPairs", "", Kind.SIGNED, 1),
+    ASSET_DETAILS("GET /sapi/v1/asset/assetDetail", "", Kind.SIGNED, 1),
+    HELD_ASSETS("POST /sapi/v3/asset/getUserAsset", "", Kind.SIGNED, 1),
+    WALLET_VALUES("GET /sapi/v1/asset/wallet/balance", "", Kind.SIGNED, 1),
+    FUNDING_ASSETS("POST /sapi/v1/asset/get-funding-asset", "", Kind.SIGNED, 1),
+    KEY_RIGHTS("GET /sapi/v1/account/apiRestrictions", "", Kind.SIGNED, 1),
+    ACCOUNT_STATUS("GET /sapi/v1/account/status", "", Kind.SIGNED, 1),
+    TRADING_STATUS("GET /sapi/v1/account/apiTradingStatus", "", Kind.SIGNED, 1),
+    ACCOUNT_PRODUCTS("GET /sapi/v1/account/info", "", Kind.SIGNED, 1),
+    FEES_IN_BNB("GET /sapi/v1/bnbBurn", "", Kind.SIGNED, 1),
+    SYSTEM_STATUS("GET /sapi/v1/system/status", "", Kind.PUBLIC, 1),
+    DELISTINGS("GET /sapi/v1/spot/delist-schedule", "", Kind.PUBLIC, 1),
+    MARGIN_PAIRS("GET /sapi/v1/margin/allPairs", "", Kind.PUBLIC, 1),
+    ISOLATED_PAIRS("GET /sapi/v1/margin/isolated/allPairs", "", Kind.PUBLIC, 1),
+    STOCKS("GET /sapi/v1/equity/market/exchangeInfo", "", Kind.PUBLIC, 1),
+    STOCK_TOKENS("GET /sapi/v1/equity/market/tokenized-assets", "", Kind.PUBLIC, 1),
+    OPTIONS("GET /eapi/v1/exchangeInfo", "", Kind.PUBLIC, 1),
     LINEAR_FUTURES("GET /fapi/v1/exchangeInfo", "", Kind.PUBLIC, 1),
     INVERSE_FUTURES("GET /dapi/v1/exchangeInfo", "", Kind.PUBLIC, 1);
+
+    /** Listen keys and the first version of the API. A program that needs them fails at Binance too. */
+    private static final Pattern REMOVED = Pattern.compile(
+            "\\w+ /api/(v3/userDataStream|v1/(?!exchangeInfo).*)|userDataStream\\.(start|ping|stop)");
 
     private static final List<BinanceOperation> ALL = List.of(values());
 
@@ -145,7 +163,9 @@ public enum BinanceOperation {
         return ALL.stream()
                 .filter(operation -> !name.isEmpty() && naming.apply(operation).equals(name))
                 .findFirst()
-                .orElseThrow(() -> BinanceError.unsupported("Bourse does not have '" + name + "'")
-                        .status(status));
+                .orElseThrow(() -> REMOVED.matcher(name).matches()
+                        ? BinanceError.unknownCall(name + ", which Binance has removed")
+                                .status(410)
+                        : BinanceError.unknownCall(name).status(status));
     }
 }

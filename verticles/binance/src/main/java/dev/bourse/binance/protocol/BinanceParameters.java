@@ -28,6 +28,10 @@ public final class BinanceParameters {
      */
     private static final long MIN_MICROS = 100_000_000_000_000L;
 
+    /** Values that Binance has, and that Bourse does not take everywhere. */
+    private static final Set<String> PARTLY_SUPPORTED = Set.of(
+            "NONE", "DECREMENT", "TRANSFER", "ONLY_NEW", "CANCEL_ONLY", "IOC", "FOK", "TAKE_PROFIT", "TAKE_PROFIT_LIMIT");
+
     private final Map<String, String> values;
     private final Set<String> unread;
 
@@ -152,7 +156,9 @@ public final class BinanceParameters {
     public String choice(String name, BinanceError otherwise, String... allowed) {
         String value = text(name);
         if (!List.of(allowed).contains(value)) {
-            throw otherwise.because(name + " must be one of " + String.join(", ", allowed) + ", but is " + value);
+            BinanceError error =
+                    otherwise.because(name + " must be one of " + String.join(", ", allowed) + ", but is " + value);
+            throw PARTLY_SUPPORTED.contains(value) ? error.lacking(name + "=" + value) : error;
         }
         return value;
     }
@@ -192,7 +198,8 @@ public final class BinanceParameters {
                             -1104,
                             "Not all sent parameters were read; read '%d' parameter(s) but was sent '%d'."
                                     .formatted(values.size() - unread.size(), values.size()))
-                    .because("Unknown or not supported: " + String.join(", ", unread));
+                    .because("Unknown or not supported: " + String.join(", ", unread))
+                    .lacking(String.join(", ", unread));
         }
     }
 
@@ -201,6 +208,7 @@ public final class BinanceParameters {
         if (unit != null && !unit.equalsIgnoreCase("MILLISECOND")) {
             throw unit.equalsIgnoreCase("MICROSECOND")
                     ? BinanceError.unsupported("The time unit must be MILLISECOND, but is MICROSECOND")
+                            .lacking("times in microseconds")
                     : BinanceError.of(
                             -1194, "Invalid value for time unit; expected either MICROSECOND or MILLISECOND.");
         }

@@ -169,7 +169,7 @@ public final class BinanceRoutes {
             throw Problem.of(ErrorCode.BODY_TOO_LARGE, "A body can have " + MAX_BODY_BYTES + " bytes");
         }
         if (request.headers().contains("X-MBX-SBE")) {
-            throw BinanceError.of(-1155, "SBE is not enabled.");
+            throw BinanceError.of(-1155, "SBE is not enabled.").lacking("SBE");
         }
         BinanceParameters.requireMillis(request.getHeader("X-MBX-TIME-UNIT"));
         String form = body.toString();

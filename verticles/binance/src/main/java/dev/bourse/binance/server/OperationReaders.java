@@ -7,6 +7,7 @@ import dev.bourse.binance.protocol.BinanceRequest;
 import dev.bourse.binance.protocol.BinanceRequest.Action;
 import dev.bourse.binance.trading.AccountOperations;
 import dev.bourse.binance.trading.OrderOperations;
+import dev.bourse.binance.trading.WalletOperations;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.json.JsonObject;
 import java.util.List;
@@ -16,6 +17,7 @@ public record OperationReaders(
         MarketOperations market,
         OrderOperations orders,
         AccountOperations accounts,
+        WalletOperations wallet,
         RequestAdmission admission,
         Clock clock) {
     Action read(BinanceOperation operation, BinanceRequest request) {
@@ -23,7 +25,7 @@ public record OperationReaders(
         return switch (operation) {
             case PING -> Action.answering(new JsonObject());
             case TIME -> Action.answering(JsonObject.of("serverTime", clock.millis()));
-            case EXCHANGE_INFO -> exchangeInfo(market.symbols(parameters));
+            case EXCHANGE_INFO -> Action.answering(exchangeInfo(market.symbols(parameters)));
             case DEPTH -> market.depth(parameters);
             case TRADES, HISTORICAL_TRADES -> market.trades(parameters, false);
             case AGGREGATE_TRADES -> market.trades(parameters, true);
@@ -54,18 +56,40 @@ public record OperationReaders(
             case ALL_LISTS -> accounts.allLists(request);
             case OWN_TRADES -> accounts.trades(request);
             case ORDER_COUNT -> Action.answering(List.of(admission.orderCount(request)));
-            case SYSTEM_STATUS -> Action.answering(JsonObject.of("status", 0, "msg", "normal"));
-            case WALLET_COINS, MARGIN_PAIRS, ISOLATED_PAIRS -> Action.answering(List.of());
-            case LINEAR_FUTURES, INVERSE_FUTURES -> exchangeInfo(List.of());
+            case WALLET_COINS -> wallet.coins(request);
+            case ASSET_DETAILS -> wallet.assetDetails(request);
+            case HELD_ASSETS -> wallet.heldAssets(request);
+            case WALLET_VALUES -> wallet.values(request);
+            case KEY_RIGHTS -> wallet.keyRights(request);
+            case ACCOUNT_STATUS -> wallet.accountStatus(request);
+            case TRADING_STATUS -> wallet.tradingStatus(request);
+            case ACCOUNT_PRODUCTS -> wallet.products();
+            case FEES_IN_BNB -> Action.answering(JsonObject.of("spotBNBBurn", false, "interestBNBBurn", false));
+            case SYSTEM_STATUS -> fixed(parameters, JsonObject.of("status", 0, "msg", "normal"));
+            case FUNDING_ASSETS -> fixed(parameters, List.of(), "asset", "needBtcValuation");
+            case DELISTINGS, MARGIN_PAIRS, ISOLATED_PAIRS, STOCK_TOKENS -> fixed(parameters, List.of(), "symbol");
+            case STOCKS, LINEAR_FUTURES, INVERSE_FUTURES -> fixed(parameters, exchangeInfo(List.of()), "symbol");
+            case OPTIONS ->
+                Action.answering(exchangeInfo(List.of())
+                        .put("optionContracts", List.of())
+                        .put("optionAssets", List.of())
+                        .put("optionSymbols", List.of()));
             case SUBSCRIBE, UNSUBSCRIBE, SUBSCRIPTIONS, SESSION ->
                 throw new IllegalArgumentException(operation + " needs a connection");
         };
     }
 
-    private Action exchangeInfo(List<JsonObject> symbols) {
-        return Action.answering(JsonObject.of("timezone", "UTC", "serverTime", clock.millis())
+    /** An answer that is the same for every caller and filter. Some clients sign such a request, and others do not. */
+    private static Action fixed(BinanceParameters parameters, Object answer, String... filters) {
+        List.of("timestamp", "recvWindow", "signature").forEach(parameters::textOrEmpty);
+        List.of(filters).forEach(parameters::textOrEmpty);
+        return Action.answering(answer);
+    }
+
+    private JsonObject exchangeInfo(List<JsonObject> symbols) {
+        return JsonObject.of("timezone", "UTC", "serverTime", clock.millis())
                 .put("rateLimits", admission.limits())
                 .put("exchangeFilters", List.of())
-                .put("symbols", symbols));
+                .put("symbols", symbols);
     }
 }

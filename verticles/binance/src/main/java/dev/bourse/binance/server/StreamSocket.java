@@ -130,7 +130,9 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
         try {
             broadcast.check(names);
         } catch (BinanceError | Problem unknown) {
-            throw invalid(BinanceError.from(unknown).body().getString("detail"));
+            JsonObject cause = BinanceError.from(unknown).body();
+            BinanceError error = invalid(cause.getString("detail", cause.getString("msg")));
+            throw cause.getValue(BinanceError.LACKING) instanceof String stream ? error.lacking(stream) : error;
         }
         if (!add(names)) {
             throw invalid(SHARE_USED);

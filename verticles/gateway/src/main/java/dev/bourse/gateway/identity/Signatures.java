@@ -163,6 +163,15 @@ public final class Signatures {
                 .isPresent();
     }
 
+    /** Whether the caller's key works only from certain networks. */
+    public boolean isBoundToNetworks(Principal principal) {
+        String id = principal.credential().replaceFirst("^key:", "");
+        return users.ofKey(id)
+                .flatMap(user -> user.key(id))
+                .filter(key -> !key.networks().isEmpty())
+                .isPresent();
+    }
+
     /** The number of nonces in memory. */
     public int remembered() {
         return nonces.size();

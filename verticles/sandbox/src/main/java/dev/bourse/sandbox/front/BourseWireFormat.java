@@ -14,6 +14,7 @@ import dev.bourse.dialect.wire.StreamReport;
 import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.MultiMap;
@@ -27,6 +28,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The messages and errors of Bourse's own API, for trading and for market data. */
@@ -127,6 +129,14 @@ final class BourseWireFormat implements WireFormat {
             case "problem" -> Optional.of(answer(problem.getInteger("status"), problem.encode()));
             default -> Optional.empty();
         };
+    }
+
+    @Override
+    public Optional<String> unsupported(String call, JsonObject error) {
+        return Stream.of(ErrorCode.UNKNOWN_PATH, ErrorCode.UNKNOWN_OPERATION, ErrorCode.METHOD_NOT_ALLOWED)
+                .filter(code -> code.wireName().equals(text(error, "code")))
+                .findAny()
+                .map(code -> call);
     }
 
     @Override

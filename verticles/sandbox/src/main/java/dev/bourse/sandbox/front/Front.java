@@ -78,6 +78,7 @@ public final class Front extends VerticleBase {
             .toList();
     private final ConnectionGuard guard;
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
+    private final UnsupportedCalls unsupported = new UnsupportedCalls();
     private volatile int fixPort;
     private volatile int binaryPort;
     private Promise<Attachment> attached = Promise.promise();
@@ -182,6 +183,11 @@ public final class Front extends VerticleBase {
 
     public int binaryPort() {
         return binaryPort;
+    }
+
+    /** What the APIs of all generations have lacked. */
+    public List<String> unsupportedCalls() {
+        return unsupported.lines();
     }
 
     /** Starts to serve a generation, with the clients' initial faults and empty transcripts. */
@@ -301,7 +307,7 @@ public final class Front extends VerticleBase {
                                 .proxy()
                                 .forward(routing, backend.name(), new Origin("http://" + Backends.HOST + ":" + port));
                     } else if (!request.canUpgradeToWebSocket()) {
-                        new RestRelay(routing, format, connectors.calls(), port).start(trader);
+                        new RestRelay(routing, format, connectors.calls(), port, unsupported).start(trader);
                     } else if (trader.outage().isPositive()) {
                         RestRelay.refuse(
                                 request.resume().response(), format.restError(VenueError.UNAVAILABLE), trader.outage());
@@ -316,12 +322,13 @@ public final class Front extends VerticleBase {
                                                 ConnectionGuard.of(routing),
                                                 socket,
                                                 trader,
-                                                present.byKey)
+                                                present.byKey,
+                                                unsupported)
                                         .start()));
                     }
                     return Future.succeededFuture();
                 }))
-                .onFailure(failure -> fail(routing, failure));
+                .onFailure(failure -> fail(routing, format, failure));
     }
 
     private WireFormat formatOf(String path) {
@@ -373,16 +380,14 @@ public final class Front extends VerticleBase {
         });
     }
 
-    private static void fail(RoutingContext routing, Throwable failure) {
+    private void fail(RoutingContext routing, WireFormat format, Throwable failure) {
         if (!routing.request().isEnded()) {
             routing.request().resume();
         }
         if (failure instanceof UpgradeRejectedException refusal) {
-            RestRelay.respond(
-                    routing.response(),
-                    refusal.getStatus(),
-                    refusal.getHeaders(),
-                    Objects.toString(refusal.getBody(), ""));
+            String body = Objects.toString(refusal.getBody(), "");
+            unsupported.note(format, RestRelay.call(routing), format.answer(refusal.getStatus(), body));
+            RestRelay.respond(routing.response(), refusal.getStatus(), refusal.getHeaders(), body);
         } else {
             Responses.fail(
                     routing,

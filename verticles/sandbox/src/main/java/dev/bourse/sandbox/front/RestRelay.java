@@ -34,15 +34,17 @@ final class RestRelay implements ClientCall {
     private final WireFormat format;
     private final HttpClient backends;
     private final int port;
+    private final UnsupportedCalls unsupported;
     private final Buffer body = Buffer.buffer();
     private MultiMap answerHeaders = MultiMap.caseInsensitiveMultiMap();
     private int status;
 
-    RestRelay(RoutingContext context, WireFormat format, HttpClient backends, int port) {
+    RestRelay(RoutingContext context, WireFormat format, HttpClient backends, int port, UnsupportedCalls unsupported) {
         this.context = context;
         this.format = format;
         this.backends = backends;
         this.port = port;
+        this.unsupported = unsupported;
     }
 
     /** The headers of a request as they are forwarded to the API. */
@@ -117,7 +119,17 @@ final class RestRelay implements ClientCall {
                     answerHeaders = response.headers();
                     return response.body();
                 }))
-                .map(answer -> format.answer(status, answer.toString()));
+                .map(answer -> format.answer(status, answer.toString()))
+                .andThen((answer, failure) -> {
+                    if (failure == null) {
+                        unsupported.note(format, call(context), answer);
+                    }
+                });
+    }
+
+    /** The method and the path of a request, without its query. */
+    static String call(RoutingContext context) {
+        return context.request().method() + " " + context.request().path();
     }
 
     @Override

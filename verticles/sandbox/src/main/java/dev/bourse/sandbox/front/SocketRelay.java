@@ -33,6 +33,7 @@ final class SocketRelay extends ClientStream {
     private final WebSocket backend;
     private final ConnectionGuard.Guarded connection;
     private final Map<String, FaultInjector> byKey;
+    private final UnsupportedCalls unsupported;
     private final FlowControl flow;
     private final Deque<SocketCall> unanswered = new ArrayDeque<>();
 
@@ -42,13 +43,15 @@ final class SocketRelay extends ClientStream {
             ConnectionGuard.Guarded connection,
             WebSocket backend,
             FaultInjector owner,
-            Map<String, FaultInjector> byKey) {
+            Map<String, FaultInjector> byKey,
+            UnsupportedCalls unsupported) {
         super(format.socket(client.path()), owner);
         this.format = format;
         this.client = client;
         this.connection = connection;
         this.backend = backend;
         this.byKey = byKey;
+        this.unsupported = unsupported;
         flow = new FlowControl(client, backend, this::isOpen);
     }
 
@@ -103,7 +106,11 @@ final class SocketRelay extends ClientStream {
             return;
         }
         belongTo(byKey.getOrDefault(request.key(), owner()));
-        flow.waitFor(owner().handle(protocol(), request, new SocketCall(message.getValue("id"), text)), () -> {});
+        SocketCall call = new SocketCall(message.getValue("id"), text);
+        call.answered
+                .future()
+                .onSuccess(answer -> unsupported.note(format, request.request().name(), answer));
+        flow.waitFor(owner().handle(protocol(), request, call), () -> {});
     }
 
     private void fromBackend(String text) {
