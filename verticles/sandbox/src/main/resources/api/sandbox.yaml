@@ -375,10 +375,11 @@ components:
           type: array
           items:
             type: object
-            required: [name, account, key, secret, url]
+            required: [name, account, key, secret, privateKey, url]
             properties:
               name: {$ref: '#/components/schemas/Name'}
               account: {type: integer}
               key: {type: string}
               secret: {type: string}
-              url: {type: string, description: Where also requests without a key meet the faults of this trader}
+              privateKey: {type: string, description: An Ed25519 key in PEM that signs for the same key at Binance's API}
+              url: {type: string, description: Where also requests without a key meet the faults of this trader. It has its own rate limits}

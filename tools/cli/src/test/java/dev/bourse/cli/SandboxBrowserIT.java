@@ -58,6 +58,7 @@ class SandboxBrowserIT {
                 usual.calendarSetting(),
                 usual.start(),
                 usual.token(),
+                /* rateLimits= */ true,
                 usual.traders(),
                 /* hasMarket= */ true,
                 /* hasCrowd= */ true);

@@ -5,7 +5,6 @@ import dev.bourse.binance.market.MarketStreams;
 import dev.bourse.binance.server.BinanceRoutes;
 import dev.bourse.binance.server.OperationReaders;
 import dev.bourse.binance.server.RequestAdmission;
-import dev.bourse.binance.server.WindowLimit;
 import dev.bourse.binance.trading.AccountOperations;
 import dev.bourse.binance.trading.BinanceIds;
 import dev.bourse.binance.trading.OrderDirectory;
@@ -30,16 +29,14 @@ public final class BinanceDialect implements Dialect {
 
     @Override
     public Api api(Settings settings) {
-        return api(BinanceOptions.from(settings));
-    }
-
-    private static Api api(BinanceOptions options) {
-        return new Api(options.enabled(), options.address(), venue -> router(venue, options));
+        BinanceOptions options = BinanceOptions.from(settings);
+        return new Api(options.enabled(), false, options.address(), venue -> router(venue, options, 1));
     }
 
     @Override
-    public Api sandboxApi() {
-        return api(BinanceOptions.LOOPBACK);
+    public Api sandboxApi(boolean rateLimits) {
+        BinanceOptions options = BinanceOptions.LOOPBACK;
+        return new Api(true, true, options.address(), venue -> router(venue, options, rateLimits ? 1 : 1_000));
     }
 
     @Override
@@ -52,15 +49,14 @@ public final class BinanceDialect implements Dialect {
         return new BinanceWireFormat(clock);
     }
 
-    private static Router router(TradingVenue venue, BinanceOptions options) {
+    private static Router router(TradingVenue venue, BinanceOptions options, int limitFactor) {
         OrderDirectory directory = new OrderDirectory();
         OperationReaders readers = new OperationReaders(
                 new MarketOperations(venue, options.depth()),
                 new OrderOperations(venue, directory),
                 new AccountOperations(venue, directory),
                 new WalletOperations(venue),
-                new RequestAdmission(
-                        venue, WindowLimit.ofWeight(options.weightLimit()), WindowLimit.ofOrders(options.orderLimit())),
+                new RequestAdmission(venue, options.weightLimit(), options.orderLimit(), limitFactor),
                 venue.clock());
         MarketBroadcast broadcast = venue.broadcast(name -> MarketStreams.of(name, venue, options.depth()));
         BinanceRoutes routes = new BinanceRoutes(readers, broadcast, directory, options.sockets(), venue.telemetry());

@@ -26,13 +26,16 @@ record BinanceOptions(
     /** A client cannot resume these streams, so all events of an order with 1,000 fills must fit. */
     private static final int MAX_UNREAD = 2_000_000;
 
-    /** For tests, which are faster than any trader: a free port, whole books, and far higher limits. */
+    private static final int WEIGHT_LIMIT = 6_000;
+    private static final int ORDER_LIMIT = 100;
+
+    /** For a sandbox: a free port, and whole books. */
     static final BinanceOptions LOOPBACK = new BinanceOptions(
             true,
             new HostPort("127.0.0.1", 0),
             PublishedDepth.WHOLE_BOOK,
-            600_000,
-            10_000,
+            WEIGHT_LIMIT,
+            ORDER_LIMIT,
             sockets(Settings.of(Map.of()), 10 * MAX_UNREAD));
 
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
@@ -43,8 +46,8 @@ record BinanceOptions(
                 enabled,
                 address,
                 settings.flag("binance.whole-book", false) ? PublishedDepth.WHOLE_BOOK : PublishedDepth.BEST_LEVELS,
-                settings.integer("binance.weight-limit", 6_000, 250, 1_000_000_000),
-                settings.integer("binance.order-limit", 100, 2, 1_000_000_000),
+                settings.integer("binance.weight-limit", WEIGHT_LIMIT, 250, 1_000_000_000),
+                settings.integer("binance.order-limit", ORDER_LIMIT, 2, 1_000_000_000),
                 sockets(settings, MAX_UNREAD));
     }
 

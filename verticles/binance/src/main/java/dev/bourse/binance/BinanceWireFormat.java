@@ -179,6 +179,12 @@ final class BinanceWireFormat implements WireFormat {
     }
 
     @Override
+    public Optional<String> sessionKey(JsonObject answer) {
+        JsonObject result = object(answer, "result");
+        return result.containsKey("authorizedSince") ? Optional.of(text(result, "apiKey")) : Optional.empty();
+    }
+
+    @Override
     public String resultField() {
         return "result";
     }

@@ -5,27 +5,66 @@ import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Party;
+import io.vertx.core.MultiMap;
+import java.util.Objects;
 import java.util.function.Predicate;
 
 /** The sender of a request, with its key and its share of the gateway's rate limits. Immutable. */
 public final class Caller {
+    /**
+     * A header with {@code KEY:SECRET} of the trader who stands in for foreign keys. A sandbox's front sets it for
+     * requests from the sealed network. A real market ignores it.
+     */
+    public static final String STAND_IN = "Bourse-Stand-In";
+
+    /** A header by which a sandbox's front tells its clients apart, which all have the address of loopback. */
+    public static final String MACHINE = "Bourse-Machine";
+
     final TradingVenue venue;
     final Principal principal;
     final Address address;
+    private final FrontHeaders front;
+    private final boolean foreign;
 
-    Caller(TradingVenue venue, Principal principal, Address address) {
+    /** The values of {@link #STAND_IN} and {@link #MACHINE}, each empty if there is none. */
+    private record FrontHeaders(String standIn, String machine) {}
+
+    /** The sender of a request that has not been authenticated. */
+    Caller(TradingVenue venue, Address address, MultiMap headers) {
         this.venue = venue;
-        this.principal = principal;
         this.address = address;
+        principal = Principal.PUBLIC;
+        front = venue.isSandbox()
+                ? new FrontHeaders(
+                        Objects.toString(headers.get(STAND_IN), ""), Objects.toString(headers.get(MACHINE), ""))
+                : new FrontHeaders("", "");
+        foreign = false;
+    }
+
+    private Caller(Caller anonymous, Principal principal, boolean foreign) {
+        this.principal = principal;
+        this.foreign = foreign;
+        venue = anonymous.venue;
+        address = anonymous.address;
+        front = anonymous.front;
     }
 
     /**
-     * Returns the owner of an API key at this address, or fails.
+     * Returns the owner of an API key at this address, or the {@linkplain #STAND_IN stand-in} for a foreign key, or
+     * fails.
      *
      * @param proof tells whether the request was made with the key's secret
      */
     public Caller authenticate(String key, Predicate<String> proof) {
-        return new Caller(venue, signatures().prove(key, proof, address, now()), address);
+        String[] standIn = front.standIn().split(":", 2);
+        return standIn.length == 2 && signatures().isForeign(key, proof)
+                ? new Caller(this, signatures().principal(standIn[0], standIn[1], address, now()), true)
+                : new Caller(this, signatures().prove(key, proof, address, now()), false);
+    }
+
+    /** Whether it has shown a foreign key, whose signature can be any text. */
+    public boolean isForeign() {
+        return foreign;
     }
 
     public boolean isAuthenticated() {
@@ -56,18 +95,28 @@ public final class Caller {
         return rates().party(principal, address);
     }
 
+    /** What a venue that limits by IP address takes for one client. */
+    public Party machine() {
+        return front.machine().isEmpty() ? Party.of(address) : Party.of("machine " + front.machine());
+    }
+
     /**
-     * Counts a request, and fails if there are too many.
+     * Counts a request, and fails if there are too many. A sandbox has only the dialect's limits, so that it refuses
+     * nothing that the real venue accepts.
      *
      * @param cancels whether it may use the reserve for cancels
      */
     public void admit(boolean cancels) {
-        rates().admit(principal, address, cancels);
+        if (!venue.isSandbox()) {
+            rates().admit(principal, address, cancels);
+        }
     }
 
     /** Counts the size of an answer, which delays the next requests. */
     public void answered(int bytes) {
-        rates().answered(principal, address, bytes);
+        if (!venue.isSandbox()) {
+            rates().answered(principal, address, bytes);
+        }
     }
 
     /** Whether the key works only from certain networks. */

@@ -15,9 +15,10 @@ public interface Dialect {
      * The API with its options.
      *
      * @param enabled whether a gateway offers it
+     * @param sandbox whether it is that of a sandbox, which trusts the headers of its front
      * @param routes creates the router that serves it, on the venue's context
      */
-    record Api(boolean enabled, HostPort address, Function<TradingVenue, Router> routes) {}
+    record Api(boolean enabled, boolean sandbox, HostPort address, Function<TradingVenue, Router> routes) {}
 
     /** One word in lower case, with which its settings and metrics begin. */
     String name();
@@ -25,8 +26,12 @@ public interface Dialect {
     /** Reads all its settings. An invalid value becomes a fault of the settings. */
     Api api(Settings settings);
 
-    /** The API as a sandbox offers it: on a free port of loopback, and with limits that suit tests. */
-    Api sandboxApi();
+    /**
+     * The API as a sandbox offers it, on a free port of loopback.
+     *
+     * @param rateLimits whether it has the rate limits of the real venue, or far higher ones
+     */
+    Api sandboxApi(boolean rateLimits);
 
     /** The id by which its clients know an order of the core. */
     String orderId(long coreId);

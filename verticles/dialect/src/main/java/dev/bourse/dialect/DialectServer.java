@@ -31,8 +31,8 @@ public final class DialectServer {
             Clock clock,
             CandleBackfill past,
             Telemetry telemetry) {
-        TradingVenue venue =
-                new TradingVenue(gateway, new PublicMarketHost(name, gateway, past, clock), clock, telemetry);
+        TradingVenue venue = new TradingVenue(
+                gateway, new PublicMarketHost(name, gateway, past, clock), clock, telemetry, api.sandbox());
         return new DialectServer(venue, gateway.call(() -> venue.listen(name, api)));
     }
 

@@ -6,18 +6,18 @@ import dev.bourse.dialect.market.PublicMarketHost;
 import dev.bourse.dialect.market.StreamDefinition;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.gateway.GatewayServices;
-import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -39,11 +39,13 @@ public final class TradingVenue {
     private final PublicMarketHost market;
     private final Clock clock;
     private final Telemetry telemetry;
+    private final boolean sandbox;
     private final List<Long> timers = new ArrayList<>();
     private Future<Void> synchronising = Future.succeededFuture();
     private boolean synchronisingWaits;
 
-    TradingVenue(GatewayServices gateway, PublicMarketHost market, Clock clock, Telemetry telemetry) {
+    TradingVenue(GatewayServices gateway, PublicMarketHost market, Clock clock, Telemetry telemetry, boolean sandbox) {
+        this.sandbox = sandbox;
         this.gateway = gateway;
         this.market = market;
         this.clock = clock;
@@ -74,9 +76,15 @@ public final class TradingVenue {
         timers.add(vertx().setPeriodic(SECOND_MILLIS, due -> task.run()));
     }
 
-    /** The sender of a request that has not been authenticated. */
-    public Caller anonymous(Address address) {
-        return new Caller(this, Principal.PUBLIC, address);
+    /** Whether this is a sandbox, which follows the other venue where a real market has its own rules. */
+    public boolean isSandbox() {
+        return sandbox;
+    }
+
+    /** The sender of a request or a handshake that has not been authenticated. */
+    public Caller anonymous(RoutingContext request) {
+        return new Caller(
+                this, ConnectionGuard.of(request).client(), request.request().headers());
     }
 
     /** Fails while the gateway is behind the exchange, as after its start. */

@@ -58,6 +58,11 @@ public interface WireFormat {
      */
     Optional<String> unsupported(String call, JsonObject error);
 
+    /** The key of the requests without one, if an answer tells it. It is the empty text after a logout. */
+    default Optional<String> sessionKey(JsonObject answer) {
+        return Optional.empty();
+    }
+
     /** The field that has the result in an answer on a WebSocket. */
     String resultField();
 

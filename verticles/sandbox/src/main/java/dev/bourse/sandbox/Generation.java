@@ -134,7 +134,7 @@ final class Generation implements Backends {
     private Future<Integer> open(Dialect dialect) {
         DialectServer server = DialectServer.start(
                 dialect.name(),
-                dialect.sandboxApi(),
+                dialect.sandboxApi(shared.blueprint().hasRateLimits()),
                 gateway().services(),
                 Clock.SYSTEM,
                 market.limits().past(),

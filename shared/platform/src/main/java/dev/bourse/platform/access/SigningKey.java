@@ -13,8 +13,8 @@ import java.util.Arrays;
 import java.util.Base64;
 
 /**
- * A private Ed25519 key. Only the gateway has it. Other services check signatures with the {@link VerifyingKey}.
- * {@link #toString} does not show it. Safe for all threads.
+ * A private Ed25519 key, such as the gateway's for access tokens. Others check signatures with the
+ * {@link VerifyingKey}. {@link #toString} does not show it. Safe for all threads.
  */
 public final class SigningKey {
     static final String ALGORITHM = "Ed25519";
@@ -42,6 +42,17 @@ public final class SigningKey {
         } catch (GeneralSecurityException absent) {
             throw new IllegalStateException("this JVM does not support " + ALGORITHM, absent);
         }
+    }
+
+    /** The key with which a client of a sandbox can sign in place of the secret of its API key. */
+    public static SigningKey ofApiSecret(String secret) {
+        return of(Secret.of(secret.getBytes(StandardCharsets.UTF_8)), "private-key");
+    }
+
+    /** This key as PKCS #8 in PEM, which is how clients read it. */
+    public String pem() {
+        return "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(key.getEncoded())
+                + "\n-----END PRIVATE KEY-----\n";
     }
 
     /** The public key. */

@@ -10,6 +10,9 @@ public final class BinanceError extends RuntimeException {
     /** The field that names what Bourse lacks: a call, a stream, a parameter or its value. */
     public static final String LACKING = "unsupported";
 
+    /** The status for an address that is banned. */
+    public static final int BANNED = 418;
+
     private static final long serialVersionUID = 1L;
 
     private final int status;
@@ -76,6 +79,10 @@ public final class BinanceError extends RuntimeException {
 
     public static BinanceError badSignature() {
         return of(-1022, "Signature for this request is not valid.");
+    }
+
+    public static BinanceError rejectedKey() {
+        return of(-2015, "Invalid API-key, IP, or permissions for action.").status(401);
     }
 
     public BinanceError status(int other) {
@@ -146,9 +153,7 @@ public final class BinanceError extends RuntimeException {
             case KEY_RESTRICTED -> rejected("This symbol is not permitted for this account.");
             default ->
                 switch (problem.code().status()) {
-                    case 401, 403 ->
-                        of(-2015, "Invalid API-key, IP, or permissions for action.")
-                                .status(401);
+                    case 401, 403 -> rejectedKey();
                     case 404, 405, 421, 426 ->
                         unsupported(problem.detail()).status(problem.code().status());
                     case 429 -> of(-1003, "Too many requests queued.").status(429);

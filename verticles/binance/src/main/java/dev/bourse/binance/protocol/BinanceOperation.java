@@ -47,6 +47,9 @@ public enum BinanceOperation {
     UNSUBSCRIBE("", "userDataStream.unsubscribe", Kind.PUBLIC, 2),
     SUBSCRIPTIONS("", "session.subscriptions", Kind.PUBLIC, 2),
     SESSION("", "session.status", Kind.PUBLIC, 2),
+    LOGON("", "session.logon", Kind.SIGNED, 2),
+    LOGOUT("", "session.logout", Kind.PUBLIC, 2),
+    SUBSCRIBE_SESSION("", "userDataStream.subscribe", Kind.PUBLIC, 2),
 
     // Clients call these beside the spot API, and some do not start if one of them fails.
     TRADE_FEES("GET /sapi/v1/asset/tradeFee", "", Kind.SIGNED, 1),
@@ -121,6 +124,16 @@ public enum BinanceOperation {
 
     public boolean cancels() {
         return kind == Kind.CANCEL;
+    }
+
+    /** Whether Binance charges the weight only if the request fails. */
+    public boolean isFreeOnSuccess() {
+        return kind == Kind.ORDER || kind == Kind.CANCEL;
+    }
+
+    /** Whether it belongs to the spot API. Binance counts the weight of its other APIs separately. */
+    public boolean isSpot() {
+        return !method.isEmpty() || route.contains(" /api/");
     }
 
     /**

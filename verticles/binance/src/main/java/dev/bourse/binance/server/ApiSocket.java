@@ -7,8 +7,8 @@ import dev.bourse.binance.protocol.BinanceRequest;
 import dev.bourse.binance.protocol.BinanceRequest.Action;
 import dev.bourse.binance.trading.OrderDirectory;
 import dev.bourse.binance.trading.UserDataStream;
+import dev.bourse.dialect.Caller;
 import dev.bourse.platform.http.ExactJson;
-import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.http.socket.WebSocketConnection;
@@ -16,27 +16,36 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A client of the WebSocket API: its requests, and its subscriptions to user data. */
+/** A client of the WebSocket API: its requests, its logon, and its subscriptions to user data. */
 final class ApiSocket extends BinanceSocket {
     private static final int MAX_PENDING = 256;
     private static final int MAX_SUBSCRIPTIONS = 1_000;
 
-    private final Address address;
+    private final Caller anonymous;
     private final OperationReaders readers;
     private final OrderDirectory directory;
     private final Clock clock;
     private final boolean showsLimits;
     private final long connectedMillis;
     private final Map<Long, UserDataStream> subscriptions = new TreeMap<>();
+    /** The subscriptions that a logout ends. */
+    private final Set<Long> ofLogon = new HashSet<>();
+
+    private @Nullable Logon logon;
     private long nextSubscription;
     private int pending;
+
+    /** @param key as the client has sent it */
+    private record Logon(Caller caller, String key, long sinceMillis) {}
 
     /** What the answer needs of a message, as far as it could be read. */
     private static final class Envelope {
@@ -48,12 +57,12 @@ final class ApiSocket extends BinanceSocket {
 
     ApiSocket(
             WebSocketConnection connection,
-            Address address,
+            Caller anonymous,
             OperationReaders readers,
             OrderDirectory directory,
             boolean showsLimits) {
         super(connection);
-        this.address = address;
+        this.anonymous = anonymous;
         this.readers = readers;
         this.directory = directory;
         this.showsLimits = showsLimits;
@@ -63,8 +72,12 @@ final class ApiSocket extends BinanceSocket {
 
     @Override
     void receive(String text) {
+        if (logon != null && !logon.caller().isLive()) {
+            logOut();
+            connection.send(refusal(BinanceError.rejectedKey()).putNull("id"));
+        }
         Envelope envelope = new Envelope();
-        RequestAdmission.Attempt attempt = readers.admission().begin(address);
+        RequestAdmission.Attempt attempt = readers.admission().begin(anonymous, /* overRest= */ false);
         pending++;
         Future<?> outcome = attempt.run(() -> parse(text, envelope), this::read);
         if (attempt.isSigned()) {
@@ -79,6 +92,9 @@ final class ApiSocket extends BinanceSocket {
                             (envelope.showsLimits ? answer.put("rateLimits", attempt.usedLimits()) : answer).encode();
                     attempt.answered(encoded.length());
                     connection.send(encoded);
+                    if (fields.getInteger("status") == BinanceError.BANNED) {
+                        connection.close(POLICY_VIOLATION, "the address is banned");
+                    }
                 });
     }
 
@@ -118,35 +134,73 @@ final class ApiSocket extends BinanceSocket {
         }
         BinanceParameters parameters = BinanceParameters.ofJson(fields);
         envelope.showsLimits = parameters.flag("returnRateLimits", showsLimits);
-        return new RequestAdmission.Received(
-                BinanceOperation.ofMethod(method),
-                parameters,
-                parameters.textOrEmpty("apiKey"),
-                parameters.sortedPayload());
+        BinanceOperation operation = BinanceOperation.ofMethod(method);
+        Optional<Caller> loggedOn = loggedOn(operation, parameters);
+        String key =
+                operation.isSigned() && loggedOn.isEmpty() ? parameters.text("apiKey") : parameters.textOrEmpty("apiKey");
+        return new RequestAdmission.Received(operation, parameters, key, parameters.sortedPayload(), loggedOn);
+    }
+
+    /** The caller who has logged on, unless the request needs or brings credentials of its own. */
+    private Optional<Caller> loggedOn(BinanceOperation operation, BinanceParameters parameters) {
+        boolean signs = operation == BinanceOperation.LOGON
+                || operation == BinanceOperation.SUBSCRIBE
+                || parameters.has("signature");
+        return Optional.ofNullable(logon)
+                .filter(present -> !signs && present.key().equals(parameters.text("apiKey", present.key())))
+                .map(Logon::caller);
     }
 
     private Action read(BinanceOperation operation, BinanceRequest request) {
         return switch (operation) {
-            case SUBSCRIBE -> () -> Future.succeededFuture(subscribe(request));
+            case SUBSCRIBE -> () -> Future.succeededFuture(subscribe(request.caller()));
+            case SUBSCRIBE_SESSION -> () -> Future.succeededFuture(subscribeLoggedOn());
             case UNSUBSCRIBE -> unsubscribe(request.parameters());
             case SUBSCRIPTIONS ->
                 Action.answering(subscriptions.keySet().stream()
                         .map(id -> JsonObject.of("subscriptionId", id))
                         .toList());
-            case SESSION ->
-                Action.answering(new JsonObject()
-                        .putNull("apiKey")
-                        .putNull("authorizedSince")
-                        .put("connectedSince", connectedMillis)
-                        .put("returnRateLimits", showsLimits)
-                        .put("serverTime", clock.millis())
-                        .put("userDataStream", !subscriptions.isEmpty()));
+            case SESSION -> this::status;
+            case LOGON ->
+                () -> {
+                    logon = new Logon(request.caller(), request.parameters().text("apiKey"), clock.millis());
+                    return status();
+                };
+            case LOGOUT ->
+                () -> {
+                    logOut();
+                    return status();
+                };
             default -> readers.read(operation, request);
         };
     }
 
-    private JsonObject subscribe(BinanceRequest request) {
-        String user = request.caller().user();
+    private Future<JsonObject> status() {
+        return Future.succeededFuture(new JsonObject()
+                .put("apiKey", logon == null ? null : logon.key())
+                .put("authorizedSince", logon == null ? null : logon.sinceMillis())
+                .put("connectedSince", connectedMillis)
+                .put("returnRateLimits", showsLimits)
+                .put("serverTime", clock.millis())
+                .put("userDataStream", !subscriptions.isEmpty()));
+    }
+
+    private void logOut() {
+        logon = null;
+        List.copyOf(ofLogon).forEach(this::end);
+    }
+
+    private JsonObject subscribeLoggedOn() {
+        if (logon == null) {
+            throw BinanceError.of(-1193, "WebSocket session not authenticated. Recommendation: use 'session.logon'.");
+        }
+        JsonObject subscribed = subscribe(logon.caller());
+        ofLogon.add(subscribed.getLong("subscriptionId"));
+        return subscribed;
+    }
+
+    private JsonObject subscribe(Caller caller) {
+        String user = caller.user();
         if (subscriptions.values().stream()
                 .anyMatch(stream -> stream.caller().user().equals(user))) {
             throw BinanceError.of(-2035, "User Data Stream subscription already active.");
@@ -154,8 +208,7 @@ final class ApiSocket extends BinanceSocket {
         if (subscriptions.size() == MAX_SUBSCRIPTIONS) {
             throw BinanceError.of(-2042, "Maximum subscription ID reached for this connection.");
         }
-        subscriptions.put(
-                nextSubscription, new UserDataStream(directory, request.caller(), connection, nextSubscription));
+        subscriptions.put(nextSubscription, new UserDataStream(directory, caller, connection, nextSubscription));
         return JsonObject.of("subscriptionId", nextSubscription++);
     }
 
@@ -173,6 +226,7 @@ final class ApiSocket extends BinanceSocket {
     }
 
     private void end(long id) {
+        ofLogon.remove(id);
         Optional.ofNullable(subscriptions.remove(id)).ifPresent(stream -> stream.end(clock.millis()));
     }
 

@@ -4,11 +4,10 @@ import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.binance.protocol.BinanceOperation;
 import dev.bourse.binance.protocol.BinanceParameters;
 import dev.bourse.binance.trading.OrderDirectory;
+import dev.bourse.dialect.Caller;
 import dev.bourse.dialect.market.MarketBroadcast;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
-import dev.bourse.platform.http.limit.Address;
-import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.http.socket.SocketClients;
@@ -25,6 +24,7 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -83,10 +83,10 @@ public final class BinanceRoutes {
 
     private void route(RoutingContext context) {
         String path = context.request().path();
-        Address address = ConnectionGuard.of(context).client();
+        Caller caller = admission.anonymous(context);
         Matcher streams = STREAMS.matcher(path);
         if (streams.matches()) {
-            BinanceParameters parameters = handshake(context, address);
+            BinanceParameters parameters = handshake(context, caller, /* toApi= */ false);
             List<String> names = Stream.of(
                             Objects.requireNonNullElse(streams.group(2), ""), parameters.textOrEmpty("streams"))
                     // Stream names have no spaces, so a space is the decoded plus sign of a time zone.
@@ -99,30 +99,30 @@ public final class BinanceRoutes {
             boolean combined = streams.group(1).equals("stream");
             sockets.accept(
                     context,
-                    Party.of(address),
+                    caller.machine(),
                     connection -> new StreamSocket(
                             connection,
-                            () -> admission.admitPublic(address),
+                            admission.streamMessages(caller),
                             broadcast,
                             shares,
-                            Party.of(address),
+                            caller.machine(),
                             combined,
                             names));
         } else if (path.equals("/ws-api/v3")) {
-            BinanceParameters parameters = handshake(context, address);
+            BinanceParameters parameters = handshake(context, caller, /* toApi= */ true);
             boolean showsLimits = parameters.flag("returnRateLimits", true);
             parameters.requireAllRead();
             sockets.accept(
                     context,
-                    Party.of(address),
-                    connection -> new ApiSocket(connection, address, readers, directory, showsLimits));
+                    caller.machine(),
+                    connection -> new ApiSocket(connection, caller, readers, directory, showsLimits));
         } else {
-            readBody(context, body -> answer(context, address, body));
+            readBody(context, body -> answer(context, caller, body));
         }
     }
 
-    private BinanceParameters handshake(RoutingContext context, Address address) {
-        admission.admitPublic(address);
+    private BinanceParameters handshake(RoutingContext context, Caller caller, boolean toApi) {
+        admission.admitConnection(caller, toApi);
         BinanceParameters parameters = BinanceParameters.ofForms(query(context), "");
         BinanceParameters.requireMillis(parameters.text("timeUnit", "MILLISECOND"));
         return parameters;
@@ -142,17 +142,15 @@ public final class BinanceRoutes {
                 .resume();
     }
 
-    private void answer(RoutingContext context, Address address, Buffer body) {
-        RequestAdmission.Attempt attempt = admission.begin(address);
+    private void answer(RoutingContext context, Caller caller, Buffer body) {
+        RequestAdmission.Attempt attempt = admission.begin(caller, /* overRest= */ true);
         Future<?> answer = attempt.run(() -> parse(context, body), readers::read);
         if (attempt.isSigned()) {
             ConnectionGuard.of(context).usedBy(attempt.party());
         }
         answer.map(Json::encode).onComplete(result -> {
-            String weight = String.valueOf(attempt.usedWeight());
-            HttpServerResponse response =
-                    context.response().putHeader("x-mbx-used-weight", weight).putHeader("x-mbx-used-weight-1m", weight);
-            attempt.usedOrders().ifPresent(used -> response.putHeader("x-mbx-order-count-10s", String.valueOf(used)));
+            HttpServerResponse response = context.response();
+            attempt.putUsedLimits(response.headers());
             if (result.succeeded()) {
                 attempt.answered(result.result().length());
                 end(response, result.result());
@@ -177,7 +175,8 @@ public final class BinanceRoutes {
                 operation,
                 BinanceParameters.ofForms(query(context), form),
                 Objects.requireNonNullElse(request.getHeader("X-MBX-APIKEY"), ""),
-                RequestSignature.payload(query(context), form));
+                RequestSignature.payload(query(context), form),
+                Optional.empty());
     }
 
     private static String query(RoutingContext context) {

@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A client of the market streams or of the WebSocket API. */
 abstract class BinanceSocket {
+    static final short POLICY_VIOLATION = 1008;
+
     /** Clients treat a connection as dead unless it gets pings as Binance sends them. */
     private static final int CHECKS_BETWEEN_PINGS = 20;
 

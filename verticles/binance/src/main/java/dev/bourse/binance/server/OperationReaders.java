@@ -55,7 +55,7 @@ public record OperationReaders(
             case OPEN_LISTS -> accounts.openLists(request);
             case ALL_LISTS -> accounts.allLists(request);
             case OWN_TRADES -> accounts.trades(request);
-            case ORDER_COUNT -> Action.answering(List.of(admission.orderCount(request)));
+            case ORDER_COUNT -> Action.answering(admission.orderCounts(request));
             case WALLET_COINS -> wallet.coins(request);
             case ASSET_DETAILS -> wallet.assetDetails(request);
             case HELD_ASSETS -> wallet.heldAssets(request);
@@ -74,7 +74,7 @@ public record OperationReaders(
                         .put("optionContracts", List.of())
                         .put("optionAssets", List.of())
                         .put("optionSymbols", List.of()));
-            case SUBSCRIBE, UNSUBSCRIBE, SUBSCRIPTIONS, SESSION ->
+            case SUBSCRIBE, UNSUBSCRIBE, SUBSCRIPTIONS, SESSION, LOGON, LOGOUT, SUBSCRIBE_SESSION ->
                 throw new IllegalArgumentException(operation + " needs a connection");
         };
     }

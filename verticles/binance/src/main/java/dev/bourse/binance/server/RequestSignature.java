@@ -2,10 +2,12 @@ package dev.bourse.binance.server;
 
 import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.binance.protocol.BinanceParameters;
+import dev.bourse.platform.access.SigningKey;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -14,12 +16,16 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /**
- * Binance's signature: HMAC-SHA256 of the parameters with the text of the secret, in hexadecimal.
+ * Binance's signature of the parameters: HMAC-SHA256 with the text of the secret in hexadecimal, or Ed25519 in base64.
  *
  * @param untilMillis the end of the request's {@code recvWindow}
  */
-record RequestSignature(String hex, long untilMillis) {
-    private static final Pattern HEX = Pattern.compile("[0-9a-fA-F]{64}");
+record RequestSignature(String text, long untilMillis) {
+    private static final Pattern HMAC = Pattern.compile("[0-9a-fA-F]{64}");
+    private static final Pattern ED25519 = Pattern.compile("[A-Za-z0-9+/]{86}(==)?");
+    /** Of a key with 2,048 bits or more. */
+    private static final Pattern RSA = Pattern.compile("[A-Za-z0-9+/]{342,}={0,2}");
+
     private static final String ALGORITHM = "HmacSHA256";
     private static final BigDecimal DEFAULT_WINDOW = BigDecimal.valueOf(5_000);
     private static final BigDecimal MAX_WINDOW = BigDecimal.valueOf(60_000);
@@ -27,7 +33,11 @@ record RequestSignature(String hex, long untilMillis) {
 
     /** Reads the signature of a request that has come in time. */
     static RequestSignature read(BinanceParameters parameters, long nowMillis) {
-        String hex = parameters.text("signature");
+        return new RequestSignature(parameters.text("signature"), requireInTime(parameters, nowMillis));
+    }
+
+    /** Fails unless a request has come within its {@code recvWindow}, and returns the end of that. */
+    static long requireInTime(BinanceParameters parameters, long nowMillis) {
         long timestamp = parameters.millis("timestamp");
         BigDecimal window = parameters.has("recvWindow") ? parameters.decimal("recvWindow") : DEFAULT_WINDOW;
         if (window.compareTo(MAX_WINDOW) > 0) {
@@ -39,11 +49,7 @@ record RequestSignature(String hex, long untilMillis) {
         if (nowMillis - timestamp > window.longValue()) {
             throw BinanceError.of(-1021, "Timestamp for this request is outside of the recvWindow.");
         }
-        if (!HEX.matcher(hex).matches()) {
-            throw BinanceError.badSignature()
-                    .because("Only HMAC keys are supported, whose signatures have 64 hexadecimal digits");
-        }
-        return new RequestSignature(hex, timestamp + window.longValue());
+        return timestamp + window.longValue();
     }
 
     /** What a client of REST signs: the query and then the body, as they were sent but without the signature. */
@@ -51,11 +57,30 @@ record RequestSignature(String hex, long untilMillis) {
         return unsigned(query) + unsigned(body);
     }
 
+    boolean isHmac() {
+        return HMAC.matcher(text).matches();
+    }
+
+    /** Only the form of a signature tells the kind of a foreign key. */
+    void requireFitForLogon() {
+        if (isHmac() || RSA.matcher(text).matches()) {
+            throw BinanceError.of(-2028, (isHmac() ? "HMAC-SHA-256" : "RSA") + " API key is not supported.")
+                    .because("session.logon needs an Ed25519 key");
+        }
+    }
+
+    /** The bytes of a signature that {@link #signs} has accepted. */
     byte[] bytes() {
-        return HexFormat.of().parseHex(hex);
+        return isHmac() ? HexFormat.of().parseHex(text) : Base64.getDecoder().decode(text);
     }
 
     boolean signs(String payload, String secret) {
+        if (!isHmac()) {
+            return ED25519.matcher(text).matches()
+                    && SigningKey.ofApiSecret(secret)
+                            .verifying()
+                            .verifies(payload, Base64.getUrlEncoder().encodeToString(bytes()));
+        }
         try {
             Mac mac = Mac.getInstance(ALGORITHM);
             mac.init(new SecretKeySpec(secret.getBytes(StandardCharsets.UTF_8), ALGORITHM));

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** A client of the market streams, whose errors have codes of their own. */
 final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscriber {
     private static final int MAX_STREAMS = 1_024;
-    private static final short POLICY_VIOLATION = 1008;
     private static final short TRY_AGAIN_LATER = 1013;
     private static final String SHARE_USED = "an address can have " + StreamShares.MAX_STREAMS + " streams";
 

@@ -4,56 +4,56 @@ import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.platform.http.limit.Party;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
+import java.util.Locale;
 import java.util.Map;
 
 /**
  * One of Binance's rate limits. It counts in fixed windows of the wall clock, because clients rely on those windows.
  */
-public final class WindowLimit {
+final class WindowLimit {
     /** Parties beyond this number in one window are not counted. The gateway's own limits still apply to them. */
     private static final int MAX_PARTIES = 100_000;
 
     private final String type;
     private final int number;
-    private final String unit;
+    private final Unit unit;
     private final long lengthMillis;
     private final int limit;
     private final BinanceError refusal;
     private final Map<Party, Integer> counts = new HashMap<>();
     private long window;
 
-    private WindowLimit(String type, int number, String unit, long lengthMillis, int limit, BinanceError refusal) {
+    enum Unit {
+        SECOND(1_000),
+        MINUTE(60_000),
+        DAY(86_400_000);
+
+        private final long millis;
+
+        Unit(long millis) {
+            this.millis = millis;
+        }
+    }
+
+    WindowLimit(String type, int number, Unit unit, int limit, BinanceError refusal) {
         this.type = type;
         this.number = number;
         this.unit = unit;
-        this.lengthMillis = lengthMillis;
         this.limit = limit;
         this.refusal = refusal.status(429);
+        lengthMillis = number * unit.millis;
     }
 
     /** The weight of the requests of a minute. */
-    public static WindowLimit ofWeight(int limit) {
-        return new WindowLimit(
-                "REQUEST_WEIGHT",
-                1,
-                "MINUTE",
-                60_000,
-                limit,
-                BinanceError.of(
-                        -1003,
-                        "Too much request weight used; current limit is " + limit + " request weight per 1 MINUTE."
-                                + " Please use WebSocket Streams for live updates to avoid polling the API."));
+    static WindowLimit ofWeight(int limit) {
+        String message = "Too much request weight used; current limit is " + limit + " request weight per 1 MINUTE."
+                + " Please use WebSocket Streams for live updates to avoid polling the API.";
+        return new WindowLimit("REQUEST_WEIGHT", 1, Unit.MINUTE, limit, BinanceError.of(-1003, message));
     }
 
-    /** The new orders of ten seconds. */
-    public static WindowLimit ofOrders(int limit) {
-        return new WindowLimit(
-                "ORDERS",
-                10,
-                "SECOND",
-                10_000,
-                limit,
-                BinanceError.of(-1015, "Too many new orders; current limit is " + limit + " orders per 10 SECOND."));
+    static WindowLimit ofOrders(int limit, int number, Unit unit) {
+        String message = "Too many new orders; current limit is " + limit + " orders per " + number + " " + unit + ".";
+        return new WindowLimit("ORDERS", number, unit, limit, BinanceError.of(-1015, message));
     }
 
     /** Fails if there is no room for an amount. */
@@ -64,9 +64,10 @@ public final class WindowLimit {
         }
     }
 
+    /** Adds an amount, which can be negative. No count falls below 0. */
     void add(Party party, int amount, long nowMillis) {
         if (used(party, nowMillis) > 0 || counts.size() < MAX_PARTIES) {
-            counts.merge(party, amount, Integer::sum);
+            counts.put(party, Math.max(0, used(party, nowMillis) + amount));
         }
     }
 
@@ -79,10 +80,15 @@ public final class WindowLimit {
     }
 
     JsonObject document() {
-        return JsonObject.of("rateLimitType", type, "interval", unit, "intervalNum", number, "limit", limit);
+        return JsonObject.of("rateLimitType", type, "interval", unit.name(), "intervalNum", number, "limit", limit);
     }
 
-    JsonObject document(int used) {
-        return document().put("count", used);
+    JsonObject document(Party party, long nowMillis) {
+        return document().put("count", used(party, nowMillis));
+    }
+
+    /** The end of its header's name, such as {@code 10s}. */
+    String interval() {
+        return number + unit.name().substring(0, 1).toLowerCase(Locale.ROOT);
     }
 }

@@ -122,6 +122,17 @@ public final class Signatures {
     }
 
     /**
+     * Whether this gateway has never issued a key. A revoked key is stored nowhere, but its secret gives it away.
+     *
+     * @param proof tells whether the request was signed with the text of a secret
+     */
+    public boolean isForeign(String key, Predicate<String> proof) {
+        return users.ofKey(key).isEmpty()
+                && !given.containsKey(key)
+                && !proof.test(secretOf(key).text());
+    }
+
+    /**
      * Uses up a signature that was {@linkplain #prove proved}. Returns false if a gateway has accepted it before.
      *
      * @param untilMillis time after which the request is too old anyway

@@ -65,6 +65,8 @@ public interface SandboxControl {
                     each.key(),
                     "secret",
                     each.secret(),
+                    "privateKey",
+                    each.privateKey(),
                     "url",
                     url(each)));
         }

@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.dialect.Caller;
 import dev.bourse.dialect.Dialects;
 import dev.bourse.dialect.WireFormat;
 import dev.bourse.dialect.wire.VenueError;
@@ -291,6 +292,7 @@ public final class Front extends VerticleBase {
         WireFormat format = formatOf(routing.normalizedPath());
         Backend backend = backendOf(format, routing.normalizedPath());
         HttpServerRequest request = routing.request().pause();
+        request.headers().set(Caller.MACHINE, traderOfPort + " at " + ConnectionGuard.of(routing).client());
         attached.future()
                 .compose(present -> present.port(backend).compose(port -> {
                     if (routing.response().closed()) {

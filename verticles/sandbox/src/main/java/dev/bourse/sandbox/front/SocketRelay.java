@@ -36,6 +36,7 @@ final class SocketRelay extends ClientStream {
     private final UnsupportedCalls unsupported;
     private final FlowControl flow;
     private final Deque<SocketCall> unanswered = new ArrayDeque<>();
+    private String sessionKey = "";
 
     SocketRelay(
             WireFormat format,
@@ -105,7 +106,7 @@ final class SocketRelay extends ClientStream {
             write(backend, () -> backend.writeTextMessage(text));
             return;
         }
-        belongTo(byKey.getOrDefault(request.key(), owner()));
+        belongTo(byKey.getOrDefault(request.key().isEmpty() ? sessionKey : request.key(), owner()));
         SocketCall call = new SocketCall(message.getValue("id"), text);
         call.answered
                 .future()
@@ -120,6 +121,7 @@ final class SocketRelay extends ClientStream {
             owner().push(this, format.pushed(protocol(), message, text));
             return;
         }
+        sessionKey = format.sessionKey(message).orElse(sessionKey);
         String id = WireFormat.text(message, "id");
         unanswered.stream()
                 .filter(call -> Objects.toString(call.id, "").equals(id))

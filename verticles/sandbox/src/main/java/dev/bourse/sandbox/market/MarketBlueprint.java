@@ -71,7 +71,7 @@ public final class MarketBlueprint {
     public MarketBlueprint(SandboxScenario scenario, Counterparties counterparties, Supplier<String> credentials) {
         if (counterparties instanceof Counterparties.Recorded && scenario.hasMarket()) {
             throw new StartFailure(
-                    "a recording has its own market, so its scenario may have only start, token and traders");
+                    "a recording has its own market, so its scenario may have only start, token, rateLimits and traders");
         }
         if (counterparties instanceof Counterparties.Absent && scenario.hasCrowd()) {
             throw new StartFailure("an empty market has no crowd, so its scenario may have neither crowd nor events");
@@ -92,6 +92,11 @@ public final class MarketBlueprint {
                     each.balances().orElseGet(this::usualBalances),
                     each.faults()));
         }
+    }
+
+    /** Whether dialects have the rate limits of their venues. */
+    public boolean hasRateLimits() {
+        return scenario.rateLimits();
     }
 
     private byte[] capacities() {

@@ -20,6 +20,7 @@ import java.util.Optional;
  * @param calendarSetting the same calendar as a value of the setting {@code calendar}
  * @param start the market's first time
  * @param token authenticates the calls that drive the sandbox
+ * @param rateLimits whether dialects have the rate limits of their venues
  * @param hasMarket whether the file names instruments, crowd, events or calendar, which a recording brings itself
  * @param hasCrowd whether the file names a crowd or events
  */
@@ -30,6 +31,7 @@ public record SandboxScenario(
         String calendarSetting,
         Optional<Instant> start,
         Optional<String> token,
+        boolean rateLimits,
         List<TraderSpec> traders,
         boolean hasMarket,
         boolean hasCrowd) {

@@ -55,7 +55,7 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
 
     @Override
     public List<String> sections() {
-        return List.of("calendar", "start", "token", "traders");
+        return List.of("calendar", "start", "token", "rateLimits", "traders");
     }
 
     @Override
@@ -110,6 +110,9 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                 setting(calendar, file),
                 top.value("start", "a time from 1980 to 2099, such as 2025-01-06T15:00:00Z", SandboxSections::time),
                 credential(top, "token", SHORTEST_KEY),
+                top.text("rateLimits", "true|false", "true or false")
+                        .map(Boolean::valueOf)
+                        .orElse(true),
                 traders,
                 hasCrowd || top.has("instruments") || top.has("calendar"),
                 hasCrowd);

@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.scenario;
 
+import dev.bourse.platform.access.SigningKey;
 import dev.bourse.sandbox.fault.FaultScript;
 import java.math.BigDecimal;
 import java.util.Map;
@@ -12,6 +13,11 @@ import java.util.Map;
  */
 public record SandboxTrader(
         String name, int account, String key, String secret, Map<String, BigDecimal> balances, FaultScript faults) {
+
+    /** The Ed25519 key in PEM that can sign in place of the secret, at an API that takes such signatures. */
+    public String privateKey() {
+        return SigningKey.ofApiSecret(secret).pem();
+    }
 
     /** Leaves out the secret. */
     @Override

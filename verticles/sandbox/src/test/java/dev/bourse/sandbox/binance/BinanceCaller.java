@@ -9,15 +9,22 @@ import dev.bourse.sandbox.scenario.SandboxTrader;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.net.URI;
+import java.net.URLEncoder;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.net.http.WebSocket;
 import java.nio.charset.StandardCharsets;
+import java.security.GeneralSecurityException;
+import java.security.KeyFactory;
+import java.security.Signature;
+import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.BlockingQueue;
@@ -41,6 +48,7 @@ final class BinanceCaller {
     private final String key;
     private final String secret;
     private final Clock clock;
+    private final Map<String, String> furtherHeaders = new HashMap<>();
 
     record Response(int status, String text, java.net.http.HttpHeaders headers) {
         JsonObject json() {
@@ -74,6 +82,11 @@ final class BinanceCaller {
         return new BinanceCaller("http://127.0.0.1:" + port, key, secret, other);
     }
 
+    BinanceCaller withHeader(String name, String value) {
+        furtherHeaders.put(name, value);
+        return this;
+    }
+
     Response get(String target) {
         return send("GET", "/api/v3/" + target, "");
     }
@@ -86,7 +99,7 @@ final class BinanceCaller {
     String sign(String query) {
         String payload =
                 query + "&recvWindow=60000&timestamp=" + (clock.millis() * 1_000 + REQUESTS.incrementAndGet() % 1_000);
-        return payload + "&signature=" + signature(payload);
+        return payload + "&signature=" + URLEncoder.encode(signature(payload), StandardCharsets.UTF_8);
     }
 
     JsonObject sign(JsonObject parameters) {
@@ -97,11 +110,27 @@ final class BinanceCaller {
                         .entrySet().stream().map(Object::toString).collect(Collectors.joining("&"))));
     }
 
+    /** With Ed25519 if the secret is a private key. */
     String signature(String payload) {
+        if (secret.startsWith("-----")) {
+            return ed25519(payload);
+        }
         return HexFormat.of()
                 .formatHex(Base64.getUrlDecoder()
                         .decode(Secret.of(secret.getBytes(StandardCharsets.UTF_8))
                                 .sign(payload)));
+    }
+
+    private String ed25519(String payload) {
+        byte[] encoded = Base64.getDecoder().decode(secret.lines().toList().get(1));
+        try {
+            Signature signature = Signature.getInstance("Ed25519");
+            signature.initSign(KeyFactory.getInstance("Ed25519").generatePrivate(new PKCS8EncodedKeySpec(encoded)));
+            signature.update(payload.getBytes(StandardCharsets.UTF_8));
+            return Base64.getEncoder().encodeToString(signature.sign());
+        } catch (GeneralSecurityException malformed) {
+            throw new IllegalStateException(malformed);
+        }
     }
 
     Response send(String method, String target, String form) {
@@ -121,7 +150,7 @@ final class BinanceCaller {
     }
 
     Messages connect(String target) {
-        return new Messages(URI.create(url.replace("http", "ws") + target));
+        return new Messages(URI.create(url.replace("http", "ws") + target), furtherHeaders);
     }
 
     Messages userData() {
@@ -148,12 +177,12 @@ final class BinanceCaller {
     }
 
     private Response exchange(String method, String target, String body, String... headers) {
-        HttpRequest request = HttpRequest.newBuilder(URI.create(url + target))
+        HttpRequest.Builder request = HttpRequest.newBuilder(URI.create(url + target))
                 .headers(headers)
-                .method(method, HttpRequest.BodyPublishers.ofString(body))
-                .build();
-        HttpResponse<String> response =
-                HTTP.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
+                .method(method, HttpRequest.BodyPublishers.ofString(body));
+        furtherHeaders.forEach(request::header);
+        HttpResponse<String> response = HTTP.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString())
+                .join();
         return new Response(response.statusCode(), response.body(), response.headers());
     }
 
@@ -163,8 +192,10 @@ final class BinanceCaller {
         private final StringBuilder parts = new StringBuilder();
         private final WebSocket socket;
 
-        Messages(URI address) {
-            socket = HTTP.newWebSocketBuilder().buildAsync(address, this).join();
+        Messages(URI address, Map<String, String> headers) {
+            WebSocket.Builder builder = HTTP.newWebSocketBuilder();
+            headers.forEach(builder::header);
+            socket = builder.buildAsync(address, this).join();
         }
 
         JsonObject call(String method, Object parameters) {
@@ -172,8 +203,12 @@ final class BinanceCaller {
                     .encode());
         }
 
-        JsonObject ask(String text) {
+        void send(String text) {
             socket.sendText(text, true).join();
+        }
+
+        JsonObject ask(String text) {
+            send(text);
             return until(message -> message.containsKey("id")).getLast();
         }
 

@@ -17,6 +17,7 @@ import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.binance.BinanceCaller.Messages;
 import dev.bourse.sandbox.binance.BinanceCaller.Response;
+import dev.bourse.sandbox.scenario.SandboxScenario;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.time.Duration;
@@ -52,7 +53,10 @@ class BinanceOrdersIT {
 
     @BeforeAll
     static void start() {
-        sandbox = Sandbox.start(SandboxOptions.DEFAULTS.withEmptyMarket().withPaused(true))
+        sandbox = Sandbox.start(SandboxOptions.DEFAULTS
+                        .withScenario(SandboxScenario.parse("fast", "rateLimits: false"))
+                        .withEmptyMarket()
+                        .withPaused(true))
                 .await();
     }
 
