@@ -1,18 +1,12 @@
-// Unchanged ccxt, with the address and the key that the crash test gives.
+// Unchanged ccxt, with its own addresses and the key that the crash test gives.
 
 // The class ccxt.pro.binance. Without the hundred other venues, it loads in a third of the time.
 const ccxt = import.meta.resolve('ccxt');
 const { default: Binance } = await import(new URL('src/pro/binance.js', ccxt));
 export const errors = await import(new URL('src/base/errors.js', ccxt));
 
-const { BOURSE_URL, BOURSE_WS_URL, BOURSE_KEY, BOURSE_SECRET } = process.env;
-if (!BOURSE_URL || !BOURSE_WS_URL) throw new Error('Start this bot with: ./bourse crashtest -- node BOT');
+const { BOURSE_KEY, BOURSE_SECRET } = process.env;
+if (!BOURSE_KEY) throw new Error('Start this bot with: ./bourse crashtest -- node BOT');
 
 export const SYMBOL = 'ETH/USDT';
 export const exchange = new Binance({ apiKey: BOURSE_KEY, secret: BOURSE_SECRET, enableRateLimit: false });
-exchange.urls.api = JSON.parse(
-  JSON.stringify(exchange.urls.api)
-    .replace(/https:\/\/[^/"]+/g, BOURSE_URL)
-    .replace(/wss:\/\/[^/"]+/g, BOURSE_WS_URL),
-);
-await exchange.loadHttpProxyAgent(); // ccxt needs it for ws://

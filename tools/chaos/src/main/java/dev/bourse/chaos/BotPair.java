@@ -15,6 +15,7 @@ import dev.bourse.platform.process.Program;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.seal.SealedNetwork;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
@@ -52,6 +54,11 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
         return Program.run("node", "--version").code() == 0 ? Optional.empty() : Optional.of("Node.js is missing");
     }
 
+    /** The sandboxes of these bots, which call Binance's own addresses. */
+    static SandboxPool sandboxes(Consumer<String> notices) {
+        return new SandboxPool(SandboxOptions.DEFAULTS, sandbox -> SealedNetwork.open(sandbox, List.of(), notices));
+    }
+
     /** Runs the scenario, and returns a sentence for each pair that was not told apart. */
     static List<String> runAll(RunContext context) throws IOException {
         Program.runOrThrow(Application.root().resolve("clients/binance/install").toString());
@@ -59,7 +66,7 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
                 .mapToObj(seed -> new Trial(seed, FaultScript.ofSeed(seed).faults(), false))
                 .toList();
         List<String> faults = new ArrayList<>();
-        try (SandboxPool sandboxes = new SandboxPool(SandboxOptions.DEFAULTS)) {
+        try (SandboxPool sandboxes = sandboxes(context::report)) {
             for (BotPair pair : ALL) {
                 pair.tellApart(sandboxes, trials, context).ifPresent(faults::add);
             }

@@ -10,8 +10,8 @@ import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
-import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.fault.FaultScript;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class BotPairsIT {
-    private static final SandboxPool SANDBOXES = new SandboxPool(SandboxOptions.DEFAULTS);
+    private static final SandboxPool SANDBOXES = BotPair.sandboxes(_ -> {});
     private static final Baseline FINITE = Baseline.unknown(Optional.of(Lifetime.FINITE));
     private static final Duration LONG = Duration.ofMinutes(2);
     private static final RunRules PATIENT = new RunRules(List.of(), LONG, LONG, LONG);
@@ -29,7 +29,7 @@ class BotPairsIT {
     private static final RunRules BRIEF = new RunRules(List.of(), LONG, Duration.ofSeconds(1), Duration.ofSeconds(2));
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         SANDBOXES.close();
     }
 

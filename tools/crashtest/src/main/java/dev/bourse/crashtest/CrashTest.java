@@ -8,7 +8,6 @@ import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.ShrunkFailure;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
-import dev.bourse.sandbox.Sandbox;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
@@ -66,13 +65,13 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
 
     /** Runs the program once. */
     public TrialResult run(Trial trial, Baseline baseline) {
-        return sandboxes.lend(trial, sandbox -> run(sandbox, trial, baseline));
+        return sandboxes.lend(trial, member -> run(member, trial, baseline));
     }
 
     /** Runs the program once in a fresh sandbox of the caller. */
-    public TrialResult run(Sandbox sandbox, Trial trial, Baseline baseline) {
+    public TrialResult run(SandboxPool.Member member, Trial trial, Baseline baseline) {
         try {
-            return new TrialRun(sandbox, rules, baseline).run(command, trial);
+            return new TrialRun(member.sandbox(), rules, baseline).run(member.network(), command, trial);
         } catch (IOException unstartable) {
             throw new UncheckedIOException(unstartable);
         } catch (InterruptedException interrupted) {

@@ -8,8 +8,6 @@ import java.io.Reader;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
-import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -46,15 +44,14 @@ final class TestedProcess implements AutoCloseable {
     private final Thread codeReader;
     private volatile OptionalInt exitCode = OptionalInt.empty();
 
-    TestedProcess(List<String> command, Map<String, String> environment, Clock clock) throws IOException {
-        ProcessBuilder builder =
-                new ProcessBuilder(Stream.concat(Stream.of("sh", "-c", LAUNCH, GUARD), command.stream())
-                        .toList());
-        builder.environment().putAll(environment);
+    TestedProcess(ProcessBuilder builder, Clock clock) throws IOException {
+        builder.command(Stream.concat(Stream.of("sh", "-c", LAUNCH, GUARD), builder.command().stream())
+                .toList());
+        String secret = builder.environment().get("BOURSE_SECRET");
         guard = ChildProcess.withoutLog(builder);
         outputReader = read(guard.inputReader(StandardCharsets.UTF_8), line -> {
             synchronized (output) {
-                output.add(clock.micros(), masked(line, environment));
+                output.add(clock.micros(), secret == null ? line : line.replace(secret, "***"));
             }
         });
         codeReader = read(guard.errorReader(StandardCharsets.UTF_8), line -> {
@@ -62,11 +59,6 @@ final class TestedProcess implements AutoCloseable {
                 exitCode = OptionalInt.of(Integer.parseInt(line));
             }
         });
-    }
-
-    private static String masked(String line, Map<String, String> environment) {
-        String secret = environment.get(TrialRun.SECRET);
-        return secret == null ? line : line.replace(secret, "***");
     }
 
     private static Thread read(Reader reader, Consumer<String> lines) {

@@ -6,8 +6,8 @@ import dev.bourse.crashtest.truth.AccountRecorder;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.Evidence;
 import dev.bourse.crashtest.verdict.ProgramOutput;
-import dev.bourse.crashtest.verdict.Referee;
 import dev.bourse.crashtest.verdict.Referee.Stage;
+import dev.bourse.crashtest.verdict.Referee;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
@@ -17,17 +17,15 @@ import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.sandbox.scenario.SandboxTrader;
+import dev.bourse.sandbox.seal.ProgramNetwork;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalInt;
 
 /** One run of a program as the first trader of a sandbox. It does what the referee says, on the caller's thread. */
 final class TrialRun {
-    static final String SECRET = "BOURSE_SECRET";
-
     private static final Duration LOOK_EVERY = Duration.ofMillis(200);
 
     private final Sandbox sandbox;
@@ -50,19 +48,27 @@ final class TrialRun {
         recorder = new AccountRecorder(trader.account(), clock::micros, Dialects::orderIds);
     }
 
-    TrialResult run(List<String> command, Trial trial) throws IOException, InterruptedException {
+    TrialResult run(ProgramNetwork network, List<String> command, Trial trial)
+            throws IOException, InterruptedException {
         await(sandbox.market().observe((_, buffer, offset, length) -> recorder.onOutput(buffer, offset, length)));
         await(sandbox.front().inject(trader.name(), new FaultScript(trial.faults())));
-        try (TestedProcess program = new TestedProcess(command, environment(trial), clock)) {
+        ProcessBuilder builder = network.program(command);
+        builder.environment().putAll(sandbox.environment());
+        // Otherwise Python would buffer the BELIEF lines, and lose them at SIGTERM.
+        builder.environment().put("PYTHONUNBUFFERED", "1");
+        try (TestedProcess program = new TestedProcess(builder, clock)) {
             if (follow(program) == Stage.STOPPING) {
                 program.awaitChildren(rules.grace());
             }
             OptionalInt exitCode = program.exitCode();
             await(sandbox.market().pause());
             program.kill();
+            network.killAll();
             program.awaitChildren(rules.grace());
             Evidence evidence = evidence(program, sandbox.front().finalTranscript(trader.name()));
-            return referee.verdict(trial, elapsed(), evidence, exitCode);
+            return referee.verdict(trial, elapsed(), evidence.masked(sandbox.front().keys()::mask), exitCode);
+        } finally {
+            network.killAll();
         }
     }
 
@@ -92,17 +98,5 @@ final class TrialRun {
         ProgramOutput output = program.output();
         Transcript transcript = await(asked);
         return new Evidence(now, await(sandbox.market().call(_ -> recorder.history())), transcript, output);
-    }
-
-    private Map<String, String> environment(Trial trial) {
-        return Map.ofEntries(
-                Map.entry("BOURSE_URL", sandbox.url()),
-                Map.entry("BOURSE_WS_URL", sandbox.url().replaceFirst("^http", "ws")),
-                Map.entry("BOURSE_FIX_PORT", Integer.toString(sandbox.fixPort())),
-                Map.entry("BOURSE_KEY", trader.key()),
-                Map.entry(SECRET, trader.secret()),
-                Map.entry("BOURSE_SEED", Long.toString(trial.seed())),
-                // Otherwise Python would buffer the BELIEF lines, and lose them at SIGTERM.
-                Map.entry("PYTHONUNBUFFERED", "1"));
     }
 }

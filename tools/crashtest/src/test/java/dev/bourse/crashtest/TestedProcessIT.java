@@ -7,7 +7,6 @@ import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class TestedProcessIT {
@@ -47,7 +46,9 @@ class TestedProcessIT {
     }
 
     private static TestedProcess start(String script) throws IOException {
-        return new TestedProcess(List.of("sh", "-c", script), Map.of(TrialRun.SECRET, "hush"), Clock.SYSTEM);
+        ProcessBuilder command = new ProcessBuilder("sh", "-c", script);
+        command.environment().put("BOURSE_SECRET", "hush");
+        return new TestedProcess(command, Clock.SYSTEM);
     }
 
     private static List<String> lines(TestedProcess program) {

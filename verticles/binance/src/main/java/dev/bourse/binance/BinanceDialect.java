@@ -14,13 +14,27 @@ import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.TradingVenue;
 import dev.bourse.dialect.WireFormat;
 import dev.bourse.dialect.market.MarketBroadcast;
+import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.time.Clock;
 import io.vertx.ext.web.Router;
+import java.util.List;
+import java.util.stream.Stream;
 
 /** Binance's spot API. */
 public final class BinanceDialect implements Dialect {
     static final String NAME = "binance";
+
+    /** With those of futures, options and the web site, because clients call them at their start. */
+    private static final String REST_HOSTS = """
+            api.binance.com api1.binance.com api2.binance.com api3.binance.com api4.binance.com api-gcp.binance.com
+            data-api.binance.vision demo-api.binance.com testnet.binance.vision api1.testnet.binance.vision
+            fapi.binance.com dapi.binance.com eapi.binance.com papi.binance.com www.binance.com""";
+
+    private static final String SOCKET_HOSTS = """
+            stream.binance.com data-stream.binance.com data-stream.binance.vision ws-api.binance.com
+            demo-stream.binance.com demo-ws-api.binance.com stream.testnet.binance.vision
+            ws-api.testnet.binance.vision""";
 
     @Override
     public String name() {
@@ -37,6 +51,16 @@ public final class BinanceDialect implements Dialect {
     public Api sandboxApi(boolean rateLimits) {
         BinanceOptions options = BinanceOptions.LOOPBACK;
         return new Api(true, true, options.address(), venue -> router(venue, options, rateLimits ? 1 : 1_000));
+    }
+
+    @Override
+    public List<HostPort> hosts() {
+        return Stream.concat(hosts(REST_HOSTS + " " + SOCKET_HOSTS, 443), hosts(SOCKET_HOSTS, 9443))
+                .toList();
+    }
+
+    private static Stream<HostPort> hosts(String names, int port) {
+        return Stream.of(names.split("\\s+", -1)).map(name -> new HostPort(name, port));
     }
 
     @Override

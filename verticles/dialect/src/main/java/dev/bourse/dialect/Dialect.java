@@ -4,6 +4,7 @@ import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.time.Clock;
 import io.vertx.ext.web.Router;
+import java.util.List;
 import java.util.function.Function;
 
 /**
@@ -32,6 +33,9 @@ public interface Dialect {
      * @param rateLimits whether it has the rate limits of the real venue, or far higher ones
      */
     Api sandboxApi(boolean rateLimits);
+
+    /** The servers of the real venue, which speak TLS. In a sealed network, they all lead to the sandbox. */
+    List<HostPort> hosts();
 
     /** The id by which its clients know an order of the core. */
     String orderId(long coreId);

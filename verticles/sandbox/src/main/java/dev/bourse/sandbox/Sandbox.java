@@ -23,6 +23,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.HexFormat;
@@ -167,6 +168,24 @@ public final class Sandbox implements SandboxControl {
      */
     public List<String> unsupportedCalls() {
         return front.unsupportedCalls();
+    }
+
+    /** The variables by which a program finds this sandbox, and trades as its first trader. */
+    public Map<String, String> environment() {
+        SandboxTrader trader = traders().getFirst();
+        return Map.of(
+                "BOURSE_URL", url(),
+                "BOURSE_WS_URL", url().replaceFirst("^http", "ws"),
+                "BOURSE_FIX_PORT", Integer.toString(fixPort()),
+                "BOURSE_KEY", trader.key(),
+                "BOURSE_SECRET", trader.secret(),
+                "BOURSE_SEED", Long.toString(market().seed()));
+    }
+
+    /** Listens for a sealed network, in which the dialects take each unknown key for the first trader's. */
+    public Future<Void> listenSealed(Path socket) {
+        SandboxTrader trader = traders().getFirst();
+        return front.listenSealed(socket, trader.key() + ":" + trader.secret());
     }
 
     /** The present market. A reset or a restore ends it. */

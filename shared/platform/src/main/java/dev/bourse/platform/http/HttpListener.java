@@ -10,9 +10,11 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
 import io.vertx.core.net.ServerSSLOptions;
+import io.vertx.core.net.SocketAddress;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.net.BindException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -37,6 +39,7 @@ public final class HttpListener {
     private AllowedOrigins origins = new AllowedOrigins(List::of);
     private ConnectionGuard guard;
     private @Nullable Certificate certificate;
+    private @Nullable Path unixSocket;
 
     /**
      * @param settings prefix of the settings {@code host} and {@code port}, such as {@code web}, for error messages
@@ -105,6 +108,12 @@ public final class HttpListener {
         return this;
     }
 
+    /** Listens on a Unix socket in place of host and port, so that the rights of its folder decide who can connect. */
+    public HttpListener unixSocket(Path file) {
+        unixSocket = file;
+        return this;
+    }
+
     /** Starts to listen. Fails with a {@link StartFailure} if the address cannot be used. */
     public Future<HttpServer> start(Router router) {
         router.route().order(Integer.MIN_VALUE).handler(guard::begin).handler(this::checkSender);
@@ -138,9 +147,11 @@ public final class HttpListener {
             PingLimit.addTo(opened);
             guard.connected(opened);
         });
-        return new CommonHeaders(clock)
-                .serve(server, router)
-                .listen()
+        HttpServer served = new CommonHeaders(clock).serve(server, router);
+        if (unixSocket != null) {
+            return served.listen(SocketAddress.domainSocketAddress(unixSocket.toString()));
+        }
+        return served.listen()
                 .recover(failure -> Future.failedFuture(
                         failure instanceof BindException
                                 ? StartFailure.cannotListen(portSetting, options.getHost(), options.getPort(), failure)

@@ -63,6 +63,15 @@ public record ChildProcess(Process process, CompletableFuture<Void> logged) {
         return command.start();
     }
 
+    /**
+     * Starts a process with the input and the outputs of this one. The caller must see to it that it ends.
+     *
+     * @throws IOException if the process cannot be started
+     */
+    public static Process inForeground(ProcessBuilder command) throws IOException {
+        return command.inheritIO().start();
+    }
+
     private static void read(Process process, RotatingLog log, Consumer<String> lines) {
         try (BufferedReader reader = process.inputReader(StandardCharsets.UTF_8)) {
             for (String line = reader.readLine(); line != null; line = reader.readLine()) {

@@ -26,6 +26,7 @@ final class Packages {
             "sandbox.market",
             "sandbox.page",
             "sandbox.scenario",
+            "sandbox.seal",
             "simulator.scenario",
             "exchange",
             "exchange.access",
@@ -196,6 +197,9 @@ final class Packages {
         // The main thread of a command.
         "dev.bourse.cli.configure.ConfigCommand",
         "dev.bourse.sandbox.command.SandboxCommand",
+        // The thread that starts a program, and the main thread of the relay, which has no event loop.
+        "dev.bourse.sandbox.seal.SealedNetwork",
+        "dev.bourse.sandbox.seal.RelayApplication",
         // The main thread and the shutdown hook, while a strategy runs in its own process.
         "dev.bourse.cli.strategy.TradeCommand",
         "dev.bourse.platform.redis.RedisDump",

@@ -16,8 +16,10 @@ import dev.bourse.platform.file.FileFailures;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.sandbox.SandboxOptions;
+import dev.bourse.sandbox.command.NetworkOptions;
 import dev.bourse.sandbox.command.SandboxMarketOptions;
 import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.seal.ProgramNetwork;
 import io.vertx.core.json.DecodeException;
 import io.vertx.core.json.JsonArray;
 import java.io.IOException;
@@ -51,8 +53,8 @@ import picocli.CommandLine.Spec;
         exitCodeOnExecutionException = CrashReport.UNTESTED,
         description = {
             "Finds the races in which a trading program loses money.",
-            "It runs the program against a sandbox with faults for each seed, with BOURSE_URL, BOURSE_WS_URL,"
-                    + " BOURSE_FIX_PORT, BOURSE_KEY and BOURSE_SECRET in its environment.",
+            "It runs the program against a sandbox with faults for each seed, in a sealed network in which Binance's"
+                    + " addresses lead to the sandbox and nothing else answers.",
             "The exit code is 1 if the program has failed, and 2 if it could not be tested."
         })
 public final class CrashTestCommand implements Callable<Integer> {
@@ -128,6 +130,9 @@ public final class CrashTestCommand implements Callable<Integer> {
     @Mixin
     private final SandboxMarketOptions market = new SandboxMarketOptions();
 
+    @Mixin
+    private final NetworkOptions network = new NetworkOptions();
+
     @Override
     public Integer call() {
         try (market) {
@@ -135,12 +140,13 @@ public final class CrashTestCommand implements Callable<Integer> {
             List<Trial> trials = trials();
             requireUpTo("--jobs", jobs, MAX_JOBS);
             requireUpTo("--max-failures", maxFailures, MAX_FAILURES);
+            ProgramNetwork.Opener networks = network.read(this::print);
             SandboxOptions options = market.read();
             // If this test aborts, an earlier report must not be mistaken for its result.
             Files.deleteIfExists(Files.createDirectories(folder).resolve("report.html"));
             Files.deleteIfExists(folder.resolve("junit.xml"));
-            try (SandboxPool sandboxes = new SandboxPool(options)) {
-                return report(test(new CrashTest(sandboxes, program, rules, jobs), trials, options));
+            try (SandboxPool sandboxes = new SandboxPool(options, networks)) {
+                return report(test(new CrashTest(sandboxes, program, rules, jobs), trials), sandboxes);
             }
         } catch (IOException
                 | UncheckedIOException
@@ -155,7 +161,7 @@ public final class CrashTestCommand implements Callable<Integer> {
         }
     }
 
-    private List<SeedResult> test(CrashTest test, List<Trial> trials, SandboxOptions options) throws IOException {
+    private List<SeedResult> test(CrashTest test, List<Trial> trials) throws IOException {
         print("Running the program without faults, to learn its habits.");
         TrialResult rehearsal = test.runWithoutFaults(trials.getFirst(), Optional.ofNullable(lifetime));
         print(CrashReport.baseline(rehearsal));
@@ -164,19 +170,21 @@ public final class CrashTestCommand implements Callable<Integer> {
         }
         Baseline baseline = rehearsal.failed() ? Baseline.unknown(Optional.ofNullable(lifetime)) : rehearsal.baseline();
         if (watch) {
-            return List.of(WatchedRun.run(test, options, trials.getFirst(), baseline, this::print));
+            return List.of(WatchedRun.run(test, trials.getFirst(), baseline, this::print));
         }
         return rehearsal.failed()
                 ? List.of(test.conclude(rehearsal, baseline))
                 : test.search(trials.stream(), baseline, maxFailures, this::print);
     }
 
-    private int report(List<SeedResult> results) throws IOException {
-        CrashReport report = new CrashReport(forShell(program), results, this::repeatCommand);
+    private int report(List<SeedResult> results, SandboxPool sandboxes) throws IOException {
+        String command = forShell(program.stream().map(sandboxes::mask).toList());
+        CrashReport report = new CrashReport(command, results, trial -> repeatOptions(trial) + " -- " + command);
         print("");
         report.failures().forEach(failure -> print(report.text(failure)));
         print(report.summary());
         report.coverageLines().forEach(this::print);
+        sandboxes.unsupportedCalls().forEach(call -> print("Not supported: " + call));
         print("Reports: " + Files.writeString(folder.resolve("report.html"), report.html()) + " and "
                 + Files.writeString(folder.resolve("junit.xml"), report.junitXml()));
         return report.exitCode();
@@ -231,7 +239,8 @@ public final class CrashTestCommand implements Callable<Integer> {
         }
     }
 
-    private String repeatCommand(Trial trial) {
+    /** The command that repeats a trial, without the program. */
+    private String repeatOptions(Trial trial) {
         String script = new JsonArray(new FaultScript(trial.faults()).write()).encode();
         List<String> words = new ArrayList<>(
                 List.of(launcher(), "crashtest", "--watch", "--seed=" + trial.seed(), "--faults", script));
@@ -247,7 +256,7 @@ public final class CrashTestCommand implements Callable<Integer> {
                                 words.addAll(option.typeInfo().isBoolean() ? List.of(name) : List.of(name, value)));
             }
         }
-        return forShell(words) + " -- " + forShell(program);
+        return forShell(words);
     }
 
     /** The script of the source tree or of the release, as it can be called from here. */

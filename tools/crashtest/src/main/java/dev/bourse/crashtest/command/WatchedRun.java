@@ -1,6 +1,7 @@
 package dev.bourse.crashtest.command;
 
 import dev.bourse.crashtest.CrashTest;
+import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.SeedResult;
@@ -9,7 +10,6 @@ import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
 import dev.bourse.platform.process.Program;
 import dev.bourse.sandbox.Sandbox;
-import dev.bourse.sandbox.SandboxOptions;
 import java.io.BufferedReader;
 import java.io.Console;
 import java.io.IOException;
@@ -24,35 +24,28 @@ final class WatchedRun {
 
     private WatchedRun() {}
 
-    static SeedResult run(CrashTest test, SandboxOptions options, Trial trial, Baseline baseline, Consumer<String> out)
-            throws IOException {
+    static SeedResult run(CrashTest test, Trial trial, Baseline baseline, Consumer<String> out) throws IOException {
         BufferedReader in = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
-        Sandbox sandbox = Sandbox.start(options.withSeed(trial.seed())
-                        .withPaused(trial.paused())
-                        .withPage(true))
-                .await();
-        try {
-            String page = sandbox.url() + "/#token=" + sandbox.token();
-            if (Optional.ofNullable(System.console())
-                    .filter(Console::isTerminal)
-                    .isPresent()) {
-                Program.run("sh", "-c", OPEN, page);
-            }
-            out.accept("The page is at " + page + "\nPress Enter to start the program.");
-            in.readLine();
-            sandbox.reset().await();
-            TrialResult run = test.run(sandbox, trial, baseline);
-            SeedResult result = SeedResult.of(
-                    run,
-                    run.findings().stream()
-                            .findFirst()
-                            .map(finding -> new ShrunkFailure(
-                                    run, finding, trial.faults().size(), false)));
-            out.accept(CrashReport.lastOutput(run) + CrashReport.line(result) + "\nPress Enter to end the sandbox.");
-            in.readLine();
-            return result;
-        } finally {
-            sandbox.stop().await();
+        SandboxPool.Member member = test.sandboxes().start(trial, /* page= */ true);
+        Sandbox sandbox = member.sandbox();
+        String page = sandbox.url() + "/#token=" + sandbox.token();
+        if (Optional.ofNullable(System.console())
+                .filter(Console::isTerminal)
+                .isPresent()) {
+            Program.run("sh", "-c", OPEN, page);
         }
+        out.accept("The page is at " + page + "\nPress Enter to start the program.");
+        in.readLine();
+        sandbox.reset().await();
+        TrialResult run = test.run(member, trial, baseline);
+        SeedResult result = SeedResult.of(
+                run,
+                run.findings().stream()
+                        .findFirst()
+                        .map(finding -> new ShrunkFailure(
+                                run, finding, trial.faults().size(), false)));
+        out.accept(CrashReport.lastOutput(run) + CrashReport.line(result) + "\nPress Enter to end the sandbox.");
+        in.readLine();
+        return result;
     }
 }

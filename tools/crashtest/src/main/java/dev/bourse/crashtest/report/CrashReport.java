@@ -86,7 +86,7 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
         if (!rehearsal.evidence().connected()) {
             String ending =
                     rehearsal.failed() ? ": " + rehearsal.findings().getLast().phrase() : "";
-            return lastOutput(rehearsal) + "It never connected to BOURSE_URL or BOURSE_FIX_PORT" + ending + ".";
+            return lastOutput(rehearsal) + "It never connected to the sandbox" + ending + ".";
         }
         String orders = (rehearsal.evidence().traded() ? "" : lastOutput(rehearsal)) + "It placed "
                 + count(rehearsal.evidence().history().orders().size(), "order");

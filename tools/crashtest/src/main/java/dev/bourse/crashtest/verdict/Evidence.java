@@ -3,9 +3,10 @@ package dev.bourse.crashtest.verdict;
 import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.Transcript;
-import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
+import dev.bourse.sandbox.fault.TranscriptEntry;
 import java.util.List;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** All that is known of a run at a time, which is in microseconds on the wall clock. */
@@ -18,6 +19,11 @@ public record Evidence(long micros, AccountHistory history, Transcript transcrip
     /** Whether the core has accepted an order. */
     public boolean traded() {
         return !history.orders().isEmpty();
+    }
+
+    /** The same with a mask applied to all that the program has printed. A transcript has no keys anyway. */
+    public Evidence masked(UnaryOperator<String> mask) {
+        return new Evidence(micros, history, transcript, output.masked(mask));
     }
 
     /** The faults that the program has encountered, in order. */

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /** The last lines that a program has printed, and its latest beliefs. Not thread-safe. */
@@ -41,10 +42,15 @@ public final class ProgramOutput {
 
     /** A copy that later lines do not change. */
     public ProgramOutput copy() {
+        return masked(UnaryOperator.identity());
+    }
+
+    ProgramOutput masked(UnaryOperator<String> mask) {
+        UnaryOperator<PrintedLine> ofLine = line -> new PrintedLine(line.micros(), mask.apply(line.text()));
         ProgramOutput copy = new ProgramOutput();
-        copy.lines.addAll(lines);
+        lines.stream().map(ofLine).forEach(copy.lines::add);
         copy.beliefs.putAll(beliefs);
-        copy.unreadable = unreadable;
+        copy.unreadable = unreadable.map(ofLine);
         copy.beliefMicros = beliefMicros;
         return copy;
     }

@@ -4,10 +4,12 @@ import dev.bourse.platform.launch.Application;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.scenario.SandboxTrader;
+import dev.bourse.sandbox.seal.ProgramNetwork;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -15,26 +17,33 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** {@code bourse sandbox}: runs a sandbox until the process is ended. There is nothing to save then. */
+/** {@code bourse sandbox}: runs a sandbox until its program or the process ends. There is nothing to save then. */
 @Command(
         name = "sandbox",
         description = {
             "Runs an exchange for tests of trading programs.",
-            "It keeps nothing on disk, and prints its address and keys when it is ready."
+            "It keeps nothing on disk, and prints its address and keys when it is ready.",
+            "With a program, it runs that in a sealed network, in which Binance's addresses lead to the sandbox and"
+                    + " nothing else answers, and ends with the program's exit code."
         })
 public final class SandboxCommand implements Callable<Integer> {
+    private static final int USUAL_PORT = 8080;
 
     @Spec
     private @Nullable CommandSpec spec;
 
+    @Parameters(paramLabel = "PROGRAM", description = "A trading program and its arguments, after --.")
+    private List<String> program = List.of();
+
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description =
-                    "Port of HTTP. FIX and the binary protocol get the next two, or with 0 free ones (default: 8080).")
-    private int port = 8080;
+            description = "Port of HTTP. FIX and the binary protocol get the next two, or with 0 free ones"
+                    + " (default: 8080, or 0 with a program).")
+    private @Nullable Integer port;
 
     @Option(names = "--host", paramLabel = "HOST", description = "Address to listen on (default: 127.0.0.1).")
     private @Nullable String host;
@@ -57,12 +66,18 @@ public final class SandboxCommand implements Callable<Integer> {
     @Mixin
     private final SandboxMarketOptions market = new SandboxMarketOptions();
 
+    @Mixin
+    private final NetworkOptions network = new NetworkOptions();
+
     @Override
-    public Integer call() throws IOException {
-        SandboxOptions options = market.read().withPort(port).withPaused(paused).withPage(true);
-        options = host == null ? options : options.withHost(host);
-        options = seed == null ? options : options.withSeed(seed);
-        Sandbox sandbox = Sandbox.start(options).await();
+    public Integer call() throws IOException, InterruptedException {
+        if (!program.isEmpty()) {
+            return runProgram();
+        }
+        if (network.isGiven()) {
+            throw new IllegalArgumentException("--allow and --unsealed need a program after --");
+        }
+        Sandbox sandbox = start(USUAL_PORT);
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         if (json) {
             out.println(JsonObject.of(
@@ -78,13 +93,63 @@ public final class SandboxCommand implements Callable<Integer> {
         }
         out.flush();
         if (!untilEof) {
+            Runtime.getRuntime().addShutdownHook(new Thread(() -> listUnsupported(sandbox), "unsupported-calls"));
             return Application.RUNNING;
         }
         try (market) {
             System.in.transferTo(OutputStream.nullOutputStream());
             sandbox.stop().await();
         }
+        listUnsupported(sandbox);
         return 0;
+    }
+
+    private Sandbox start(int usualPort) throws IOException {
+        SandboxOptions options = market.read()
+                .withPort(Objects.requireNonNullElse(port, usualPort))
+                .withPaused(paused)
+                .withPage(true);
+        options = host == null ? options : options.withHost(host);
+        options = seed == null ? options : options.withSeed(seed);
+        return Sandbox.start(options).await();
+    }
+
+    private int runProgram() throws IOException, InterruptedException {
+        if (!Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs().contains("--")) {
+            throw new IllegalArgumentException(
+                    "a program must follow --, as in 'bourse sandbox -- " + program.getFirst() + "'");
+        }
+        if (json || untilEof) {
+            throw new IllegalArgumentException(
+                    "--json and --until-eof are not allowed with a program, which has the input and the output");
+        }
+        ProgramNetwork.Opener opener = network.read(this::tell);
+        try (market) {
+            // Many bots have a server of their own on port 8080.
+            Sandbox sandbox = start(0);
+            try (ProgramNetwork opened = opener.open(sandbox)) {
+                ProcessBuilder command = opened.program(program);
+                command.environment().putAll(sandbox.environment());
+                command.environment().put("BOURSE_TOKEN", sandbox.token());
+                tell("The program trades as " + sandbox.traders().getFirst().name() + " with the seed "
+                        + sandbox.market().seed() + ". Watch it at " + sandbox.url() + "/#token=" + sandbox.token());
+                return ForegroundProgram.run(command);
+            } finally {
+                listUnsupported(sandbox);
+                sandbox.stop().await();
+            }
+        }
+    }
+
+    private void listUnsupported(Sandbox sandbox) {
+        sandbox.unsupportedCalls().forEach(call -> tell("Not supported: " + call));
+    }
+
+    /** The standard output belongs to the program, or to the reader of {@code --json}. */
+    private void tell(String line) {
+        PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+        err.println("bourse: " + line);
+        err.flush();
     }
 
     private static void announce(Sandbox sandbox, PrintWriter out) {

@@ -60,6 +60,7 @@ final class FaultInjector {
     private final Clock clock;
     private final long account;
     private final Backends backends;
+    private final ClientKeys keys;
     private final Transcript.Recorder recorder = new Transcript.Recorder();
     private final Set<ClientStream> streams = new LinkedHashSet<>();
     private final Map<VenueError, Long> refusingUntilNanos = new EnumMap<>(VenueError.class);
@@ -72,11 +73,12 @@ final class FaultInjector {
     private String lastSymbol = "";
     private long calls;
 
-    FaultInjector(Context context, Clock clock, long account, Backends backends) {
+    FaultInjector(Context context, Clock clock, long account, Backends backends, ClientKeys keys) {
         this.context = context;
         this.clock = clock;
         this.account = account;
         this.backends = backends;
+        this.keys = keys;
     }
 
     /** Replaces the script, and ends the faults of the previous one that are still active. */
@@ -126,6 +128,7 @@ final class FaultInjector {
      */
     Future<?> handle(ClientProtocol protocol, ParsedRequest parsed, ClientCall call) {
         ClientRequest request = parsed.request();
+        keys.note(parsed.key());
         recorder.add(new TranscriptEntry.Requested(clock.micros(), ++calls, protocol, request));
         if (!request.symbol().isEmpty()) {
             lastSymbol = request.symbol();

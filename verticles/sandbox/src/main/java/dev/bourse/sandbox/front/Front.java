@@ -1,11 +1,13 @@
 package dev.bourse.sandbox.front;
 
 import dev.bourse.dialect.Caller;
+import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.Dialects;
 import dev.bourse.dialect.WireFormat;
 import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.http.AllowedHosts;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.HttpListener;
 import dev.bourse.platform.http.HttpOptions;
@@ -20,6 +22,7 @@ import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.web.proxy.ApiProxy;
 import dev.bourse.web.proxy.Upstreams;
 import io.vertx.core.Future;
+import io.vertx.core.MultiMap;
 import io.vertx.core.Promise;
 import io.vertx.core.VerticleBase;
 import io.vertx.core.http.HttpClient;
@@ -41,13 +44,16 @@ import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -55,7 +61,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Listens on the addresses of a sandbox, and passes what arrives to the APIs of the present generation. A request
@@ -74,15 +80,16 @@ public final class Front extends VerticleBase {
     private final Consumer<Router> control;
     private final Clock clock = Clock.SYSTEM;
     private final WireFormat bourse = new BourseWireFormat();
-    private final List<WireFormat> formats = Stream.concat(
-                    Dialects.ALL.stream().map(dialect -> dialect.wireFormat(clock)), Stream.of(bourse))
-            .toList();
+    private final List<WireFormat> formats = new ArrayList<>();
+    private final Map<String, WireFormat> formatsOfHosts = new HashMap<>();
+    private final ClientKeys keys = new ClientKeys();
     private final ConnectionGuard guard;
     private final Map<String, Integer> ports = new ConcurrentHashMap<>();
     private final UnsupportedCalls unsupported = new UnsupportedCalls();
     private volatile int fixPort;
     private volatile int binaryPort;
     private Promise<Attachment> attached = Promise.promise();
+    private @Nullable Connectors started;
 
     /** A trader, with the faults that it has at the beginning of each generation. */
     public record Client(String name, long account, String key, FaultScript faults) {}
@@ -109,9 +116,9 @@ public final class Front extends VerticleBase {
 
         Attachment(Backends backends) {
             this.backends = backends;
-            nobody = new FaultInjector(context, clock, 0, backends);
+            nobody = new FaultInjector(context, clock, 0, backends, keys);
             for (Client client : options.clients()) {
-                FaultInjector trader = new FaultInjector(context, clock, client.account(), backends);
+                FaultInjector trader = new FaultInjector(context, clock, client.account(), backends, keys);
                 trader.inject(client.faults());
                 byName.put(client.name(), trader);
                 byKey.put(client.key(), trader);
@@ -162,6 +169,11 @@ public final class Front extends VerticleBase {
     public Front(Options options, Consumer<Router> control) {
         this.options = options;
         this.control = control;
+        for (Dialect dialect : Dialects.ALL) {
+            formats.add(dialect.wireFormat(clock));
+            dialect.hosts().forEach(server -> formatsOfHosts.put(server.host(), formats.getLast()));
+        }
+        formats.add(bourse);
         guard = new ConnectionGuard(
                 ConnectionGuard.Limits.of(options.http().proxies(), MAX_CONNECTIONS, MAX_CONNECTIONS),
                 clock,
@@ -189,6 +201,26 @@ public final class Front extends VerticleBase {
     /** What the APIs of all generations have lacked. */
     public List<String> unsupportedCalls() {
         return unsupported.lines();
+    }
+
+    /** The keys that the clients of all generations have sent. */
+    public ClientKeys keys() {
+        return keys;
+    }
+
+    /**
+     * Also listens on a Unix socket, for the relay of a sealed network. Requests may name the hosts of the dialects
+     * there, and count as the first trader's unless they have the key of another.
+     *
+     * @param standIn the value of {@link Caller#STAND_IN} for them
+     */
+    public Future<Void> listenSealed(Path socket, String standIn) {
+        HttpOptions http = new HttpOptions(
+                new AllowedHosts(List.of("*")), options.http().proxies());
+        return onContext(() -> httpListener(0, http)
+                .unixSocket(socket)
+                .start(router(options.clients().getFirst().name(), Optional.of(standIn)))
+                .mapEmpty());
     }
 
     /** Starts to serve a generation, with the clients' initial faults and empty transcripts. */
@@ -252,9 +284,10 @@ public final class Front extends VerticleBase {
                         .setMaxFrameSize(MAX_BACKEND_MESSAGE_BYTES)
                         .setMaxMessageSize(MAX_BACKEND_MESSAGE_BYTES)),
                 vertx.createNetClient());
+        started = connectors;
         List<Future<?>> listening = new ArrayList<>();
         for (Client client : options.clients()) {
-            listening.add(listenForHttp(client.name(), listening.isEmpty() ? options.port() : 0, connectors));
+            listening.add(listenForHttp(client.name(), listening.isEmpty() ? options.port() : 0));
         }
         listening.add(
                 listenForTcp(Backend.FIX, options.fixPort(), connectors.tcp()).onSuccess(port -> fixPort = port));
@@ -268,12 +301,27 @@ public final class Front extends VerticleBase {
         return release();
     }
 
-    private Future<?> listenForHttp(String trader, int port, Connectors connectors) {
+    private Future<?> listenForHttp(String trader, int port) {
+        return httpListener(port, options.http())
+                .start(router(trader, Optional.empty()))
+                .onSuccess(server -> ports.put(trader, server.actualPort()));
+    }
+
+    private Router router(String trader, Optional<String> standIn) {
+        Connectors connectors = Objects.requireNonNull(started);
         // A path with a wrong escape reaches no route.
         Router router = Router.router(vertx)
                 .errorHandler(400, request -> Responses.fail(request, Problem.of(ErrorCode.MALFORMED_REQUEST)));
         control.accept(router);
-        router.route().handler(request -> route(request, trader, connectors));
+        router.route().handler(routing -> {
+            MultiMap headers = routing.request().headers().remove(Caller.STAND_IN);
+            standIn.filter(_ -> !formatOf(routing).equals(bourse)).ifPresent(key -> headers.set(Caller.STAND_IN, key));
+            route(routing, trader, connectors);
+        });
+        return router;
+    }
+
+    private HttpListener httpListener(int port, HttpOptions http) {
         // The APIs have lower limits, and reject with their own errors.
         HttpServerOptions server = HttpListener.bounded(new HostPort(options.host(), port))
                 // A long step is answered after minutes. The guard bounds the number of connections.
@@ -281,15 +329,11 @@ public final class Front extends VerticleBase {
                 .setMaxInitialLineLength(RestRelay.MAX_BODY_BYTES)
                 .setMaxWebSocketFrameSize(RestRelay.MAX_BODY_BYTES)
                 .setMaxWebSocketMessageSize(RestRelay.MAX_BODY_BYTES);
-        return new HttpListener(vertx, "sandbox", server, options.http())
-                .addressSetting("port")
-                .guard(guard)
-                .start(router)
-                .onSuccess(started -> ports.put(trader, started.actualPort()));
+        return new HttpListener(vertx, "sandbox", server, http).addressSetting("port").guard(guard);
     }
 
     private void route(RoutingContext routing, String traderOfPort, Connectors connectors) {
-        WireFormat format = formatOf(routing.normalizedPath());
+        WireFormat format = formatOf(routing);
         Backend backend = backendOf(format, routing.normalizedPath());
         HttpServerRequest request = routing.request().pause();
         request.headers().set(Caller.MACHINE, traderOfPort + " at " + ConnectionGuard.of(routing).client());
@@ -333,8 +377,14 @@ public final class Front extends VerticleBase {
                 .onFailure(failure -> fail(routing, format, failure));
     }
 
-    private WireFormat formatOf(String path) {
-        return formats.stream().filter(each -> each.serves(path)).findFirst().orElseThrow();
+    /** A venue's host has only the venue's API, whatever the path is. */
+    private WireFormat formatOf(RoutingContext routing) {
+        return Optional.ofNullable(routing.request().authority())
+                .map(authority -> formatsOfHosts.get(authority.host().toLowerCase(Locale.ROOT)))
+                .or(() -> formats.stream()
+                        .filter(each -> each.serves(routing.normalizedPath()))
+                        .findFirst())
+                .orElseThrow();
     }
 
     private Backend backendOf(WireFormat format, String path) {

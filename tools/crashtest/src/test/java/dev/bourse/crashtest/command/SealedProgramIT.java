@@ -1,0 +1,262 @@
+package dev.bourse.crashtest.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import dev.bourse.platform.launch.CommandLines;
+import dev.bourse.platform.process.ChildProcess;
+import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.platform.process.Processes;
+import dev.bourse.platform.process.Program;
+import dev.bourse.sandbox.command.SandboxCommand;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
+import java.net.Inet4Address;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.net.StandardProtocolFamily;
+import java.net.UnixDomainSocketAddress;
+import java.nio.ByteBuffer;
+import java.nio.channels.DatagramChannel;
+import java.nio.channels.ServerSocketChannel;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** {@code bourse sandbox -- PROGRAM} and {@code bourse crashtest -- PROGRAM}, as a user runs them. */
+class SealedProgramIT {
+    private static final boolean ROOT = Program.runOrThrow("id", "-u").equals("0");
+
+    @TempDir
+    Path folder;
+
+    private Path jar = Path.of("target/bourse-crashtest-program.jar").toAbsolutePath();
+
+    @BeforeEach
+    void copyTheProbe() throws IOException {
+        String name = SealProbe.class.getName().replace('.', '/') + ".class";
+        Files.createDirectories(folder.resolve(name).getParent());
+        Files.copy(Path.of("target/test-classes", name), folder.resolve(name));
+    }
+
+    @Test
+    void aProgramOfRootReachesTheSandboxAndNothingElse() throws Exception {
+        probe(ROOT ? List.of() : List.of("unshare", "--user", "--map-root-user"), "0");
+    }
+
+    @Test
+    void aProgramOfAnotherUserReachesTheSandboxAndNothingElse() throws Exception {
+        // The checkout may be in root's home.
+        Program.runOrThrow("cp", "-r", jar.toString(), "target/lib", folder.toString());
+        jar = folder.resolve(jar.getFileName());
+
+        probe(
+                ROOT ? List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups") : List.of(),
+                ROOT ? "65534" : Program.runOrThrow("id", "-u"));
+    }
+
+    private void probe(List<String> asUser, String user) throws Exception {
+        Path unix = Files.createDirectories(folder.resolve("far/from/the/top")).resolve("docker.sock");
+        try (ServerSocketChannel tcp = ServerSocketChannel.open().bind(null);
+                DatagramChannel udp = DatagramChannel.open().bind(null);
+                ServerSocketChannel docker = ServerSocketChannel.open(StandardProtocolFamily.UNIX);
+                ServerSocket database = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            docker.bind(UnixDomainSocketAddress.of(unix)).configureBlocking(false);
+            Program.runOrThrow("chmod", "-R", "a+rwX", folder.toString());
+            Thread.ofVirtual().start(() -> greet(database));
+            List<String> command = new ArrayList<>(asUser);
+            command.addAll(bourse("sandbox", "--empty", "--allow=localhost:" + database.getLocalPort(), "--"));
+            command.addAll(List.of(JavaCommand.java(), "-XX:TieredStopAtLevel=1", SealProbe.class.getName()));
+            command.addAll(List.of(
+                    machine(),
+                    String.valueOf(((InetSocketAddress) tcp.getLocalAddress()).getPort()),
+                    String.valueOf(((InetSocketAddress) udp.getLocalAddress()).getPort()),
+                    String.valueOf(database.getLocalPort()),
+                    unix.toString()));
+
+            Program.Result result = run(command);
+
+            assertThat(result.code()).as(result.text()).isEqualTo(7);
+            assertThat(folder.resolve("result")).hasContent("user " + user + "\n" + """
+                    foreign key: 2
+                    own key: 4
+                    foreign key at BOURSE_URL: 2
+                    allowed: hello
+                    loopback: fails
+                    machine: fails
+                    internet: fails
+                    other venue: fails
+                    other venue again: fails
+                    udp to loopback: fails
+                    udp to the internet: fails
+                    child: fails
+                    child that unmounts: fails
+                    child that leaves: fails
+                    unix socket: fails
+                    own unix socket: true
+                    unknown call: 4
+                    """);
+            assertThat(result.text())
+                    .containsOnlyOnce("api.venue.example")
+                    .contains("will write invented trades", "Not supported: GET /bapi/none")
+                    .doesNotContain("the-key-that-it-has");
+            tcp.configureBlocking(false);
+            udp.configureBlocking(false);
+            assertThat(new Object[] {tcp.accept(), udp.receive(ByteBuffer.allocate(1)), docker.accept()})
+                    .containsOnlyNulls();
+        }
+    }
+
+    @Test
+    void aProgramThatIsToldToStopCanStillCallTheSandboxAndLeavesNothingBehind() throws Exception {
+        String script = """
+                import { spawn } from 'node:child_process';
+                const daemon = spawn('sleep', ['600'], { detached: true, stdio: 'ignore' });
+                process.on('SIGTERM', async () => {
+                  console.log((await fetch('https://api.binance.com/api/v3/ping')).status);
+                  process.exit(3);
+                });
+                console.log(`${daemon.pid} ${process.env.SSL_CERT_FILE}`);
+                """;
+        Process bourse = ChildProcess.withoutLog(
+                new ProcessBuilder(bourse("sandbox", "--empty", "--", "node", "--input-type=module", "-e", script))
+                        .redirectError(folder.resolve("errors").toFile()));
+        try (BufferedReader lines = bourse.inputReader(StandardCharsets.UTF_8)) {
+            String[] started = String.valueOf(lines.readLine()).split(" ", -1);
+            assertThat(started).as(Files.readString(folder.resolve("errors"))).hasSize(2);
+            Path authorities = Path.of(started[1]);
+            assertThat(Program.run("grep", "-rl", "PRIVATE", authorities.resolve("..").toString()).text()).isEmpty();
+
+            Processes.signal(bourse.pid(), "TERM");
+
+            assertThat(lines.readLine()).isEqualTo("200");
+            assertThat(bourse.waitFor()).isEqualTo(3);
+            assertThat(Path.of("/proc", started[0], "cwd")).doesNotExist();
+            assertThat(authorities.getParent()).doesNotExist();
+        } finally {
+            Processes.killTree(bourse);
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aProgramEndsWhenTheSandboxIsKilled() throws Exception {
+        Process bourse = ChildProcess.withoutLog(
+                new ProcessBuilder(bourse("sandbox", "--empty", "--", "sh", "-c", "echo $$; exec sleep 3600")));
+        try (BufferedReader lines = bourse.inputReader(StandardCharsets.UTF_8)) {
+            CompletableFuture<ProcessHandle> ended = ProcessHandle.of(Long.parseLong(lines.readLine()))
+                    .orElseThrow()
+                    .onExit();
+
+            Processes.signal(bourse.pid(), "KILL");
+
+            assertThat(ended.get().isAlive()).isFalse();
+        }
+    }
+
+    @Test
+    @Tag("long")
+    void aReportHasNoKeyOfTheProgram() throws IOException {
+        String secret = "NhqPtmdSJYdKjVHj".repeat(4);
+        String script = """
+                console.log('my key is', process.argv[1], 'with', process.argv[2]);
+                fetch('https://api.binance.com/api/v3/account', { headers: { 'X-MBX-APIKEY': process.argv[1] } })
+                  .then(() => process.exit(5));
+                """;
+
+        Program.Result result = run(bourse("crashtest", "--empty", "--", "node", "-e", script, "my-own-key", secret));
+
+        assertThat(result.text()).contains("| my key is *** with ***");
+        assertThat(List.of(
+                        result.text(),
+                        Files.readString(folder.resolve("crashtest/report.html")),
+                        Files.readString(folder.resolve("crashtest/junit.xml"))))
+                .allSatisfy(text -> assertThat(text).doesNotContain("my-own-key", secret));
+    }
+
+    @Test
+    @Tag("long")
+    void whereNamespacesAreForbiddenOnlyAnUnsealedProgramRuns() {
+        List<String> forbidding = List.of(
+                "unshare", "-Ur", "sh", "-c", "echo 0 >/proc/sys/user/max_user_namespaces && exec \"$@\"", "sh");
+        assumeTrue(run(joined(forbidding, List.of("true"))).code() == 0, "/proc/sys is read-only");
+
+        Program.Result sealed = run(joined(forbidding, bourse("crashtest", "--empty", "--", "touch", "ran")));
+        assertThat(sealed.text()).contains("cannot seal", "apparmor_restrict_unprivileged_userns=0", "--unsealed");
+        assertThat(sealed.code()).isEqualTo(2);
+        assertThat(folder.resolve("ran")).doesNotExist();
+
+        Program.Result unsealed =
+                run(joined(forbidding, bourse("sandbox", "--empty", "--unsealed", "--", "printenv", "BOURSE_URL")));
+        assertThat(unsealed.text()).contains("not sealed off").containsPattern("(?m)^http://127.0.0.1:\\d+$");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "--allow=api.binance.com:443 -- true | must not lead to a real venue",
+                "--allow=FIX-OE.binance.com.:9000 -- true | must not lead to a real venue",
+                "--allow=localhost -- true | --allow must be HOST:PORT",
+                "--allow=db:1 --unsealed -- true | give one of them",
+                "--unsealed | need a program",
+                "--json -- true | not allowed with a program",
+                "true | must follow --"
+            })
+    void aWrongCommandLineIsRefused(String options, String message) {
+        StringWriter errors = new StringWriter();
+
+        int code = CommandLines.of(new SandboxCommand())
+                .setErr(new PrintWriter(errors))
+                .execute(options.split(" ", -1));
+
+        assertThat(errors.toString()).contains(message);
+        assertThat(code).isEqualTo(1);
+    }
+
+    private static void greet(ServerSocket server) {
+        try (Socket client = server.accept()) {
+            client.getOutputStream().write("hello".getBytes(StandardCharsets.UTF_8));
+        } catch (IOException ignored) {
+            // The probe reports what it has got.
+        }
+    }
+
+    /** An address of this machine other than 127.0.0.1. */
+    private static String machine() throws IOException {
+        return NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .filter(address -> address instanceof Inet4Address && !address.isLoopbackAddress())
+                .map(InetAddress::getHostAddress)
+                .findFirst()
+                .orElse("127.0.0.2");
+    }
+
+    private Program.Result run(List<String> command) {
+        return Program.run(new ProcessBuilder(command).directory(folder.toFile()));
+    }
+
+    private List<String> bourse(String... arguments) {
+        return joined(JavaCommand.of(jar, JavaCommand.quick()), List.of(arguments));
+    }
+
+    private static List<String> joined(List<String> first, List<String> second) {
+        List<String> all = new ArrayList<>(first);
+        all.addAll(second);
+        return all;
+    }
+}
