@@ -139,7 +139,7 @@ class SealedProgramIT {
             String[] started = String.valueOf(lines.readLine()).split(" ", -1);
             assertThat(started).as(Files.readString(folder.resolve("errors"))).hasSize(2);
             Path authorities = Path.of(started[1]);
-            assertThat(Program.run("grep", "-rl", "PRIVATE", authorities.resolve("..").toString()).text()).isEmpty();
+            assertThat(Program.run("grep", "-rl", "PRIVATE", String.valueOf(authorities.getParent())).text()).isEmpty();
 
             Processes.signal(bourse.pid(), "TERM");
 
