@@ -78,3 +78,19 @@ test('it trades over the WebSocket API, and sees its stop order and its OCO in t
   await events.find(({ g, L }) => g === list.orderListId && L === 'ALL_DONE');
   await events.find(({ e }) => e === 'outboundAccountPosition');
 });
+
+test('it signs with an Ed25519 key, and logs on with it', async () => {
+  const headers = { Authorization: `Bearer ${process.env.BOURSE_TOKEN}` };
+  const [{ privateKey }] = (await (await fetch(`${url}/v1/sandbox`, { headers })).json()).traders;
+  const { restAPI, websocketAPI } = new Spot({
+    configurationRestAPI: { apiKey, privateKey, basePath: url, timeout },
+    configurationWebsocketAPI: { apiKey, privateKey, wsURL: `${wsUrl}/ws-api/v3`, timeout },
+  });
+  assert.equal((await (await restAPI.getAccount()).data()).canTrade, true);
+  const api = await websocketAPI.connect();
+  const events = new Events();
+  await api.sessionLogon();
+  (await api.userDataStreamSubscribe()).stream.on('message', events.add);
+  const { orderId } = (await api.orderPlace({ symbol, side: 'BUY', type: 'MARKET', quantity: 0.01 })).data;
+  await events.find(({ i, X }) => i === orderId && X === 'FILLED');
+});

@@ -11,6 +11,7 @@ import java.security.interfaces.EdECPrivateKey;
 import java.security.spec.NamedParameterSpec;
 import java.util.Arrays;
 import java.util.Base64;
+import java.util.HexFormat;
 
 /**
  * A private Ed25519 key, such as the gateway's for access tokens. Others check signatures with the
@@ -18,6 +19,8 @@ import java.util.Base64;
  */
 public final class SigningKey {
     static final String ALGORITHM = "Ed25519";
+    private static final String OF_CLIENT = "private-key";
+    private static final String PKCS8_PREFIX = "302e020100300506032b657004220420";
 
     private final PrivateKey key;
     private final VerifyingKey verifying;
@@ -46,12 +49,14 @@ public final class SigningKey {
 
     /** The key with which a client of a sandbox can sign in place of the secret of its API key. */
     public static SigningKey ofApiSecret(String secret) {
-        return of(Secret.of(secret.getBytes(StandardCharsets.UTF_8)), "private-key");
+        return of(Secret.of(secret.getBytes(StandardCharsets.UTF_8)), OF_CLIENT);
     }
 
-    /** This key as PKCS #8 in PEM, which is how clients read it. */
-    public String pem() {
-        return "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(key.getEncoded())
+    /** The same key as PKCS #8 in PEM. It skips the costly public key, because each step of a sandbox shows it. */
+    public static String pemOfApiSecret(String secret) {
+        Secret seed = Secret.of(secret.getBytes(StandardCharsets.UTF_8)).derive(OF_CLIENT);
+        byte[] encoded = HexFormat.of().parseHex(PKCS8_PREFIX + HexFormat.of().formatHex(seed.bytes()));
+        return "-----BEGIN PRIVATE KEY-----\n" + Base64.getEncoder().encodeToString(encoded)
                 + "\n-----END PRIVATE KEY-----\n";
     }
 

@@ -136,8 +136,8 @@ final class ApiSocket extends BinanceSocket {
         envelope.showsLimits = parameters.flag("returnRateLimits", showsLimits);
         BinanceOperation operation = BinanceOperation.ofMethod(method);
         Optional<Caller> loggedOn = loggedOn(operation, parameters);
-        String key =
-                operation.isSigned() && loggedOn.isEmpty() ? parameters.text("apiKey") : parameters.textOrEmpty("apiKey");
+        boolean needsKey = operation.isSigned() && loggedOn.isEmpty();
+        String key = needsKey ? parameters.text("apiKey") : parameters.textOrEmpty("apiKey");
         return new RequestAdmission.Received(operation, parameters, key, parameters.sortedPayload(), loggedOn);
     }
 

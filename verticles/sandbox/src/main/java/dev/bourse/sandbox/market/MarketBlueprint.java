@@ -70,8 +70,8 @@ public final class MarketBlueprint {
      */
     public MarketBlueprint(SandboxScenario scenario, Counterparties counterparties, Supplier<String> credentials) {
         if (counterparties instanceof Counterparties.Recorded && scenario.hasMarket()) {
-            throw new StartFailure(
-                    "a recording has its own market, so its scenario may have only start, token, rateLimits and traders");
+            throw new StartFailure("a recording has its own market, so its scenario may have only start, token,"
+                    + " rateLimits and traders");
         }
         if (counterparties instanceof Counterparties.Absent && scenario.hasCrowd()) {
             throw new StartFailure("an empty market has no crowd, so its scenario may have neither crowd nor events");

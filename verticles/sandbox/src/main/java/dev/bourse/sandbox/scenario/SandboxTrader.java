@@ -16,7 +16,7 @@ public record SandboxTrader(
 
     /** The Ed25519 key in PEM that can sign in place of the secret, at an API that takes such signatures. */
     public String privateKey() {
-        return SigningKey.ofApiSecret(secret).pem();
+        return SigningKey.pemOfApiSecret(secret);
     }
 
     /** Leaves out the secret. */

@@ -44,8 +44,7 @@ class BinanceAdmissionIT {
     private static final String BUY = "symbol=ETHUSDT&side=BUY&type=MARKET&quantity=";
     private static final String WEIGHS_250 = "depth?symbol=ETHUSDT&limit=5000";
     private static final String FOREIGN_SECRET = "f".repeat(64);
-    private static final String FOREIGN_PRIVATE_KEY =
-            SigningKey.ofApiSecret(FOREIGN_SECRET).pem();
+    private static final String FOREIGN_PRIVATE_KEY = SigningKey.pemOfApiSecret(FOREIGN_SECRET);
 
     private static Sandbox sandbox;
 
