@@ -20,6 +20,7 @@ import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.binance.BinanceCaller.Messages;
 import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.scenario.SandboxScenario;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -58,7 +59,10 @@ class BinanceMarketIT {
 
     @BeforeAll
     static void start() {
-        sandbox = Sandbox.start(SandboxOptions.DEFAULTS.withPaused(true).withSeed(1))
+        sandbox = Sandbox.start(SandboxOptions.DEFAULTS
+                        .withScenario(SandboxScenario.parse("fast", "rateLimits: false"))
+                        .withPaused(true)
+                        .withSeed(1))
                 .await();
     }
 

@@ -80,6 +80,7 @@ class FaultMatrixIT {
                 .withEmptyMarket()
                 .withPaused(true)
                 .withScenario(SandboxScenario.parse("test", """
+                rateLimits: false
                 traders: [{name: other}, {name: binance-rest}, {name: binance-socket},
                           {name: bourse-rest}, {name: bourse-socket}, {name: fix}]
                 """))));
