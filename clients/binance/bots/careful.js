@@ -25,6 +25,9 @@ export function ignoreNotFound(error) {
   if (!(error instanceof errors.OrderNotFound)) throw error;
 }
 
+/** What is left of a buy at the market, whose fee is paid in the coin. */
+export const afterFee = (bought) => bought * (1 - exchange.market(SYMBOL).taker);
+
 export const lastPrice = async () => (await retry(() => exchange.fetchTrades(SYMBOL, undefined, 1)))[0].price;
 export const refresh = (order) => retry(() => exchange.fetchOrder(order.id, SYMBOL));
 

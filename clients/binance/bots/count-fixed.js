@@ -1,5 +1,5 @@
 // Buys in three equal slices, and follows its position on the stream.
-import { ended, onReport, pause, place } from './careful.js';
+import { afterFee, ended, onReport, pause, place } from './careful.js';
 
 // The total of an order only grows, so it does not matter how often and in which order we hear of it.
 const filled = new Map();
@@ -11,5 +11,5 @@ for (let slice = 0; slice < 3; slice++) {
   await pause();
   if (filled.get(order.id) !== order.amount) note(await ended(order));
 }
-console.log(`BELIEF position ${[...filled.values()].reduce((sum, amount) => sum + amount, 0)}`);
+console.log(`BELIEF position ${afterFee([...filled.values()].reduce((sum, amount) => sum + amount, 0))}`);
 process.exit();

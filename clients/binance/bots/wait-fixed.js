@@ -1,5 +1,5 @@
 // Buys, waits until the order has ended, and sells what it has got.
-import { isOpen, onReport, pause, place, refresh } from './careful.js';
+import { afterFee, isOpen, onReport, pause, place, refresh } from './careful.js';
 
 const done = new Map();
 const note = (order) => isOpen(order) || done.set(order.id, order);
@@ -11,5 +11,5 @@ while (!done.has(order.id)) {
   if (!done.has(order.id)) note(await refresh(order)); // If the stream says nothing, ask.
 }
 const { filled } = done.get(order.id);
-if (filled > 0) await place('sell', filled);
+if (filled > 0) await place('sell', afterFee(filled));
 process.exit();

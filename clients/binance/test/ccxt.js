@@ -45,7 +45,7 @@ test('it places, replaces and cancels a limit order', async () => {
 
 test('it buys a quantity and an amount at the market, and finds its trades', async () => {
   const order = await exchange.createMarketBuyOrder(SYMBOL, 0.5);
-  assert.deepEqual([order.status, order.filled, order.fee.currency], ['closed', 0.5, 'USDT']);
+  assert.deepEqual([order.status, order.filled, order.fee.currency], ['closed', 0.5, 'ETH']);
   assert.equal((await exchange.fetchMyTrades(SYMBOL))[0].id, order.trades[0].id);
   const { cost } = await exchange.createMarketBuyOrderWithCost(SYMBOL, 1000);
   assert.ok(cost > 990 && cost <= 1000);

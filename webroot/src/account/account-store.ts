@@ -23,7 +23,7 @@ import { Emitter, type Value } from '../kit/value.ts';
 import { marketTime } from '../market-time.ts';
 import { Algorithms, parentOf } from './algorithms.ts';
 import { Blotter, MAX_EXECUTIONS, MAX_ORDERS } from './blotter.ts';
-import { withFees, type TradedInstrument } from './fees.ts';
+import { forAccount, type TradedInstrument } from './fees.ts';
 import type { SessionStore } from './session-store.ts';
 import { Store } from './store.ts';
 import { StreamedBalances } from './streamed-balances.ts';
@@ -138,7 +138,7 @@ export class AccountStore extends Store {
   /** An instrument with the fees that the account pays. */
   instrument(symbol: string): TradedInstrument | undefined {
     const instrument = this.instruments.get(symbol);
-    return instrument && withFees(instrument, this.details?.feeSchedule);
+    return instrument && forAccount(instrument, this.details);
   }
 
   /** Like `instrument`, and also finds one that was listed after the sign-in. */

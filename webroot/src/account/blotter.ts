@@ -97,8 +97,9 @@ function amended(
   const { price = execution.price, quantity = '0', value = '0', fee = '0', revision, time, reason, before } = event;
   const status = event.event === 'trade-cancelled' ? 'cancelled' : 'corrected';
   const amendment = { status, revision, time, reason, matched: execution.amendment?.matched ?? before } as const;
+  const baseFee = execution.baseFee === undefined ? {} : { baseFee: event.baseFee ?? '0' };
   return (execution.amendment?.revision ?? 0) < revision
-    ? { ...execution, price, quantity, value, fee, amendment }
+    ? { ...execution, price, quantity, value, fee, ...baseFee, amendment }
     : execution;
 }
 

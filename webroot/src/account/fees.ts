@@ -15,7 +15,18 @@ export function withFees(instrument: Instrument, schedule: Schema<'FeeSchedule'>
     makerFeeBps,
     takerFeeBps,
     ...(minimumAsset === instrument.quote && { minimumFee, feePerShare }),
+    ...((makerFeeBps < 0 || minimumAsset === instrument.quote) && inQuote(instrument)),
   };
+}
+
+/** An instrument with the fees that an account pays. Margin and block accounts always pay in the quote asset. */
+export function forAccount(instrument: Instrument, account: Schema<'Account'> | undefined): TradedInstrument {
+  const fees = withFees(instrument, account?.feeSchedule);
+  return account?.margin !== undefined || account?.block ? { ...fees, ...inQuote(instrument) } : fees;
+}
+
+function inQuote({ feeAsset }: Instrument): Pick<Instrument, 'feeAsset'> {
+  return feeAsset === 'received' ? { feeAsset: 'quote' } : {};
 }
 
 /** The higher fee of an instrument, as a part of the value. */

@@ -88,11 +88,13 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun, ac
   const shares = plus(open, decimal(run.filledQuantity));
   const feeOf = (amount: Decimal): Decimal => highestFee(instrument, amount, shares, decimalsOf(run.value));
   const value = plus(decimal(run.value), times(open, price));
-  const fee = open.units === 0n ? decimal(run.fee) : feeOf(value);
+  // A fee in the base asset is shown with what it is worth. It lowers the result, but is not paid on top.
+  const inBase = order.side === 'buy' && instrument.feeAsset === 'received';
+  const fee = open.units === 0n && !inBase ? decimal(run.fee) : feeOf(value);
   const total = order.side === 'buy' ? plus(value, fee) : minus(value, fee);
   facts.push(
-    [open.units === 0n ? 'Fee' : 'Fee at most', money(fee)],
-    [order.side === 'buy' ? 'Cost' : 'Proceeds', money(total)],
+    [open.units === 0n ? 'Fee' : 'Fee at most', inBase ? `${instrument.base} worth ${money(fee)}` : money(fee)],
+    [order.side === 'buy' ? 'Cost' : 'Proceeds', money(inBase ? value : total)],
   );
 
   const resultAt = (field: 'takeProfitPrice' | 'stopLossPrice'): Decimal | undefined => {

@@ -10,8 +10,9 @@ export function tradeFacts({ match, symbol, time, status, revision, buyer, selle
   const { amendment } = buyer;
   const terms = ({ quantity, price, value }: Pick<typeof buyer, 'quantity' | 'price' | 'value'>): string =>
     `${formatDecimal(quantity)} ${symbol} at ${formatDecimal(price)}, worth ${formatDecimal(value)}`;
-  const party = ({ account, orderId, liquidity, fee }: typeof buyer): string =>
-    `Account ${account}, order ${orderId}, ${liquidity}, fee ${formatDecimal(fee)}`;
+  const party = ({ account, orderId, liquidity, fee, baseFee }: typeof buyer): string =>
+    `Account ${account}, order ${orderId}, ${liquidity}, fee ${formatDecimal(baseFee ?? fee)}` +
+    (baseFee === undefined ? '' : ' in the base asset');
   return facts({
     Trade: html`${match} ${badge(status)}`,
     Time: timeText(time),

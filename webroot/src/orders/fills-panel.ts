@@ -3,12 +3,20 @@ import { pathOf } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
 import { numberColumn, SIDE, SYMBOL, timeColumn } from '../account/columns.ts';
 import { trading } from '../account/trading.ts';
+import { formatDecimal } from '../format/number.ts';
 import { poll } from '../kit/schedule.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { amendmentText, executionIdOf, type Fill } from './fill.ts';
 import { HistoryTable, UPDATE_EVERY } from './history-table.ts';
 
 const LIQUIDITY: Readonly<Record<string, string>> = { maker: 'Added', taker: 'Removed', auction: 'Auction' };
+
+/** Only a fee in the base asset names its asset. */
+function feeText({ symbol, fee, baseFee }: Fill): string {
+  return baseFee === undefined
+    ? formatDecimal(fee)
+    : `${formatDecimal(baseFee)} ${trading.account.instrument(symbol)?.base ?? ''}`;
+}
 
 export function mount(panel: Panel): void {
   const history = new HistoryTable<Fill>({
@@ -33,7 +41,7 @@ export function mount(panel: Panel): void {
       numberColumn('Quantity', (fill) => fill.quantity),
       numberColumn('Price', (fill) => fill.price),
       numberColumn('Value', (fill) => fill.value),
-      numberColumn('Fee', (fill) => fill.fee),
+      { ...numberColumn<Fill>('Fee', (fill) => fill.baseFee ?? fill.fee), cell: feeText },
       {
         title: 'Liquidity',
         text: (fill) => fill.liquidity,

@@ -52,6 +52,7 @@ const OWN: Readonly<Record<string, Report>> = {
       ['price', 'Price', 'number'],
       ['value', 'Value', 'number'],
       ['fee', 'Fee', 'number'],
+      ['baseFee', 'Fee in base asset', 'number'],
       ['liquidity', 'Liquidity', 'word'],
       ['amendment', 'Amended', 'word'],
       ['reason', 'Reason', 'word'],

@@ -379,7 +379,7 @@ export function sized(
   }
   const rest = minus(part, decimal(instrument.minimumFee ?? '0'));
   const value = times(lot, price);
-  const cost = plus(value, exactFee(instrument, value, lot));
+  const cost = instrument.feeAsset === 'received' ? value : plus(value, exactFee(instrument, value, lot));
   return compare(times(rest, cost), times(part, value)) < 0
     ? inLots(value, rest.units < 0n ? ZERO : rest)
     : inLots(cost);

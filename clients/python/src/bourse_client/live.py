@@ -205,6 +205,7 @@ class _LiveMarket:
             name = _name(message, message.get("orderId", ""))
             if kind == "executed":
                 numbers = [float(message[field]) for field in ("price", "quantity", "fee", "remainingQuantity")]
+                numbers[2] += float(message.get("baseFee", 0)) * numbers[0]  # A strategy counts its fees in money.
                 events.append(["fill", name, message["symbol"], message["time"], message["side"], *numbers,
                                message["liquidity"] == "maker"])
             elif kind in ("accepted", "replaced"):

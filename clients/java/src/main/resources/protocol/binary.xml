@@ -203,6 +203,7 @@
         <field name="remaining" id="4" type="int64" description="Lots that would stay open"/>
         <field name="value" id="5" type="int64" description="Quote units of the trades, without the fee"/>
         <field name="fee" id="6" type="int64" description="Quote units"/>
+        <field name="baseFee" id="7" type="int64" sinceVersion="1" description="As in OrderExecuted"/>
     </sbe:message>
     <sbe:message name="InstrumentDescribed" id="35" sinceVersion="1" description="Answer: the ticks and lots of an instrument">
         <field name="requestId" id="1" type="int64" description="As in the request"/>
@@ -231,6 +232,7 @@
         <field name="fee" id="7" type="int64" description="Quote units"/>
         <field name="liquidity" id="8" type="Liquidity" description="How the order traded"/>
         <field name="tickDivisor" id="90" type="int32" sinceVersion="1" description="Names the ticks of these prices. Twice the divisor means ticks of half the size"/>
+        <field name="baseFee" id="91" type="int64" sinceVersion="1" description="Fee in smallest units of the base asset, if a buy pays in the received asset"/>
     </sbe:message>
     <sbe:message name="TradeAmended" id="39" sinceVersion="1" description="Event: an operator cancelled or corrected a trade. The order has not changed">
         <field name="order" id="1" type="OrderEvent" description="The event and its order"/>
@@ -245,6 +247,8 @@
         <field name="oldFee" id="10" type="int64" description="Fee before this event"/>
         <field name="revision" id="11" type="int32" description="Number of this change of the trade, from 1"/>
         <field name="reason" id="12" type="Text256" description="What the operator gave"/>
+        <field name="baseFee" id="13" type="int64" description="As in OrderExecuted, from now on"/>
+        <field name="oldBaseFee" id="14" type="int64" description="Fee in the base asset before this event"/>
     </sbe:message>
     <sbe:message name="OrderReplaced" id="22" description="Event: the prices or the quantity of an order changed">
         <field name="order" id="1" type="OrderEvent" description="The event and its order"/>

@@ -3195,7 +3195,7 @@ paths:
       operationId: setFees
       tags: [Instruments]
       summary: Set the fees of an instrument
-      description: 'Roles: operator. The fees apply to new orders. An absent fee stays unchanged.'
+      description: 'Roles: operator. The fees and their asset apply to new orders. An absent field stays unchanged.'
       x-roles: [operator]
       x-worst-case:
         harm: loss
@@ -4988,6 +4988,7 @@ components:
         averagePrice: {$ref: '#/components/schemas/DecimalText', description: Rounded average price of the filled quantity. Missing if nothing is filled}
         value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the filled quantity in the quote asset, without fee'}
         fee: {$ref: '#/components/schemas/DecimalText', description: Fee so far in the quote asset}
+        baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
         status: {type: string, enum: [new, filled, cancelled], description: 'A new order is open, maybe partly filled'}
         cancelReason: {type: string, description: 'Reason why the open quantity was cancelled, such as requested or expired'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
@@ -5010,6 +5011,7 @@ components:
         averagePrice: {$ref: '#/components/schemas/DecimalText', description: 'Missing if nothing would trade'}
         value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the trades, without fee'}
         fee: {$ref: '#/components/schemas/DecimalText', description: 'Fee of the trades'}
+        baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
         total: {$ref: '#/components/schemas/DecimalText', description: 'Value plus fee for a buy, and minus fee for a sell'}
         held: {$ref: '#/components/schemas/DecimalText', description: 'Money that a buy needs, or shares that a sell needs'}
         margin: {$ref: '#/components/schemas/DecimalText', description: 'Buying power that the order would use, in the currency of the account. Only if it has a loan or needs one'}
@@ -5148,6 +5150,7 @@ components:
         averagePrice: {$ref: '#/components/schemas/DecimalText', description: Rounded average price of the filled quantity. Missing if nothing is filled}
         value: {$ref: '#/components/schemas/DecimalText', description: 'Value of the filled quantity in the quote asset, without fee'}
         fee: {$ref: '#/components/schemas/DecimalText', description: Fee so far in the quote asset}
+        baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
         status: {type: string, enum: [new, filled, cancelled], description: 'A new order is open, maybe partly filled'}
         cancelReason: {type: string, description: 'Reason why the open quantity was cancelled, such as requested or expired'}
         creationTime: {$ref: '#/components/schemas/Timestamp', description: 'Time of creation'}
@@ -5186,6 +5189,7 @@ components:
         remainingQuantity: {$ref: '#/components/schemas/DecimalText', description: Open quantity of the order after the execution}
         value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
         fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
+        baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
         liquidity: {type: string, enum: [maker, taker, auction], description: A maker order was in the book before}
         amendment: {$ref: '#/components/schemas/Amendment', description: 'Only if an operator has changed price, quantity, value and fee'}
         account: {type: integer, format: int64, description: Account number. Only for accounts of firms}
@@ -5247,6 +5251,7 @@ components:
         match: {type: string, description: Number of the match. The executions of both orders have it}
         value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
         fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
+        baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
         liquidity: {type: string, enum: [maker, taker, auction], description: A maker order was in the book before}
         reason: {type: string, description: 'Why the quantity was cancelled, such as requested or expired. For an amended trade, what the operator gave'}
         executionId: {type: string, description: Id of the execution that was cancelled or corrected}
@@ -5265,6 +5270,7 @@ components:
         quantity: {$ref: '#/components/schemas/DecimalText', description: In units of the base asset}
         value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
         fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
+        baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
     Amendment:
       description: The latest cancellation or correction of an execution. A cancelled execution has the quantity 0
       type: object
@@ -5287,6 +5293,7 @@ components:
         quantity: {$ref: '#/components/schemas/DecimalText', description: In units of the base asset}
         value: {$ref: '#/components/schemas/DecimalText', description: 'In the quote asset, without fee'}
         fee: {$ref: '#/components/schemas/DecimalText', description: In the quote asset}
+        baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
         amendment: {$ref: '#/components/schemas/Amendment'}
     WholeTrade:
       type: object
@@ -6049,6 +6056,7 @@ components:
         lotSize: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: step of quantities in the base asset'}
         makerFeeBps: {$ref: '#/components/schemas/FeeBps', description: 'a multiple of 0.01 from -100 to 10000: basis points of the value, or a rebate if it is negative. Default: 0'}
         takerFeeBps: {$ref: '#/components/schemas/FeeBps', description: 'a multiple of 0.01 from 0 to 10000: basis points of the value. Default: 0'}
+        feeAsset: {$ref: '#/components/schemas/FeeAsset'}
         referencePrice: {$ref: '#/components/schemas/Positive', description: 'a decimal number above 0: first centre of the price band'}
         matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
       examples: [{symbol: ACME, base: ACME, quote: USD, tickSize: '0.05', lotSize: '0.1', makerFeeBps: 10, takerFeeBps: 20}]
@@ -6521,6 +6529,7 @@ components:
       properties:
         makerFeeBps: {$ref: '#/components/schemas/FeeBps', description: 'a multiple of 0.01 from -100 to 10000: basis points of the value, or a rebate if it is negative'}
         takerFeeBps: {$ref: '#/components/schemas/FeeBps', description: 'a multiple of 0.01 from 0 to 10000: basis points of the value'}
+        feeAsset: {$ref: '#/components/schemas/FeeAsset'}
       examples: [{takerFeeBps: 100}]
     FeesSet:
       description: A maker order was in the book before, a taker order trades on arrival. Both sides of an auction pay the maker fee
@@ -6529,6 +6538,11 @@ components:
       properties:
         makerFeeBps: {type: number, format: double, description: Basis points of the value}
         takerFeeBps: {type: number, format: double, description: Basis points of the value}
+        feeAsset: {$ref: '#/components/schemas/FeeAsset'}
+    FeeAsset:
+      description: With received, a buy pays its fee in the base asset and a sell in the quote asset. The default is quote
+      type: string
+      enum: [quote, received]
     FeeBps:
       description: a number of basis points with at most two decimals
       type: number
@@ -6962,6 +6976,7 @@ components:
         phase: {$ref: '#/components/schemas/Phase'}
         makerFeeBps: {type: number, format: double, description: 'Fee in basis points of the value, for orders that were in the book before'}
         takerFeeBps: {type: number, format: double, description: 'Fee in basis points of the value, for orders that trade on arrival'}
+        feeAsset: {$ref: '#/components/schemas/FeeAsset'}
         matchingPolicy: {$ref: '#/components/schemas/MatchingPolicy'}
         margin: {$ref: '#/components/schemas/InstrumentMargin', description: Only in the gateway}
         delisted: {type: boolean, description: Whether the instrument is delisted permanently}
@@ -7683,6 +7698,7 @@ components:
         value: {$ref: '#/components/schemas/DecimalText', description: Without fee}
         fee: {$ref: '#/components/schemas/AnalysisDecimal', description: Negative for trades that were allocated away}
         asset: {type: string, description: Asset of value and fee}
+        baseFee: {$ref: '#/components/schemas/DecimalText', description: 'Fee in the base asset, only if a buy has paid in the received asset'}
         liquidity: {type: string, enum: [maker, taker, auction, allocation, allocated-away], description: A maker order was in the book before}
         sellShort: {type: boolean, description: Only for a short sale}
         orderId: {type: string, description: Missing for an allocation}

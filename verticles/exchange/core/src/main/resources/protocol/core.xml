@@ -57,6 +57,10 @@
             <validValue name="IMPORT_DUE" description="The sessions of version 2 have to be imported first">7</validValue>
             <validValue name="IMPORTED" description="The session needs no import">8</validValue>
         </enum>
+        <enum name="FeeAsset" encodingType="uint8" description="The asset in which the orders of an instrument pay their fees">
+            <validValue name="QUOTE">0</validValue>
+            <validValue name="RECEIVED" description="A buy pays in the base asset, and a sell in the quote asset">1</validValue>
+        </enum>
         <enum name="MatchingPolicy" encodingType="uint8">
             <validValue name="PRICE_TIME">0</validValue>
             <validValue name="PRO_RATA">1</validValue>
@@ -140,7 +144,7 @@
             <validValue name="INSTRUMENT_EXISTS" bourse:field="symbol" description="The instrument number or symbol is already used, maybe by a delisted instrument">23</validValue>
             <validValue name="INSTRUMENT_ID_OUT_OF_RANGE" description="Instrument numbers are 1 to 65,535">24</validValue>
             <validValue name="INVALID_INSTRUMENT" description="Base and quote asset must differ, and the units of a lot and of a tick must be 1 or more">25</validValue>
-            <validValue name="INVALID_FEE" description="A fee is at most 10,000 basis points, only a maker has a rebate, of at most 100, and a minimum is 0 to 2^62">26</validValue>
+            <validValue name="INVALID_FEE" description="A fee is at most 10,000 basis points, only a maker has a rebate, of at most 100, and a minimum is 0 to 2^62. Fees in the received asset allow no rebate, and need a lot of several base units">26</validValue>
             <validValue name="INVALID_LIMIT" description="A limit is below -1, or a capacity is out of range">27</validValue>
             <validValue name="INVALID_BAND" description="A band or collar must be 0 to 10,000 basis points, and a reference price 1 to 2^62 ticks">28</validValue>
             <validValue name="INVALID_PHASE" bourse:field="phase" description="The instrument is already in this phase">29</validValue>
@@ -496,6 +500,8 @@
         <field name="takerFeeBps" id="4" type="OptionalInt" description="Taker fee in basis points, 0 to 10,000. No value keeps it"/>
         <field name="makerExtraPpm" id="20" type="int32" sinceVersion="3" description="Millionths of the value that are added to makerFeeBps, for a fraction or a rebate"/>
         <field name="takerExtraPpm" id="21" type="int32" sinceVersion="3" description="Millionths of the value that are added to takerFeeBps"/>
+        <field name="setsFeeAsset" id="22" type="Flag" sinceVersion="3" description="NO keeps the asset of the fees"/>
+        <field name="feeAsset" id="23" type="FeeAsset" sinceVersion="3" description="Asset of the fees. It must be 0 without setsFeeAsset"/>
     </sbe:message>
     <sbe:message name="SetMatchingPolicy" id="28" bourse:parameters="instrumentId policy" description="Sets the matching policy of an instrument for all further trades. A new instrument has PRICE_TIME">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -735,6 +741,7 @@
         <field name="revision" id="18" type="int32" description="Number of corrections that the trade has had so far"/>
         <field name="reason" id="19" type="Reason" description="Reason that the operator gives"/>
         <field name="buyLiquidity" id="20" type="Liquidity" description="Liquidity in the buyer's Executed"/>
+        <field name="buyBaseFee" id="21" type="int64" description="Fee in base units in the buyer's Executed"/>
     </sbe:message>
     <sbe:message name="ScheduleAction" id="229" sinceVersion="3" description="Schedules a split, a cash dividend or a change of symbol, or lets it take effect now">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -1097,6 +1104,8 @@
         <field name="takerExtraPpm" id="21" type="int32" sinceVersion="3" description="Millionths of the value that are added to takerFeeBps"/>
         <field name="oldMakerExtraPpm" id="22" type="int32" sinceVersion="3" description="Value before the command"/>
         <field name="oldTakerExtraPpm" id="23" type="int32" sinceVersion="3" description="Value before the command"/>
+        <field name="feeAsset" id="24" type="FeeAsset" sinceVersion="3" description="Asset of the fees"/>
+        <field name="oldFeeAsset" id="25" type="FeeAsset" sinceVersion="3" description="Value before the command"/>
     </sbe:message>
     <sbe:message name="MatchingPolicySet" id="129" bourse:topics="Rule" description="The matching policy of an instrument was set">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
@@ -1172,6 +1181,7 @@
         <field name="held" id="14" type="int64" description="Held amount of the order after the match"/>
         <field name="side" id="15" type="Side" description="Side of the order"/>
         <field name="liquidity" id="16" type="Liquidity" description="Maker, taker or auction"/>
+        <field name="baseFee" id="17" type="int64" sinceVersion="3" description="Fee in base units of a buy that pays in the received asset. It goes to account 0, and the buyer gets that much less. The field fee is 0 then"/>
     </sbe:message>
     <sbe:message name="TradeAmended" id="242" sinceVersion="3" bourse:topics="Trade" description="One side of a trade that was cancelled or corrected. The changes of the balances came before. The buyer's output is first, and the seller's follows at once. The order does not change">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
@@ -1202,6 +1212,8 @@
         <field name="side" id="26" type="Side" description="Side of the order"/>
         <field name="liquidity" id="27" type="Liquidity" description="As in Executed"/>
         <field name="sameDay" id="28" type="Flag" description="Whether the trade belongs to the current trading day"/>
+        <field name="oldBaseFee" id="29" type="int64" description="Fee in base units before this change"/>
+        <field name="baseFee" id="30" type="int64" description="Fee in base units from now on"/>
     </sbe:message>
     <sbe:message name="OrderCancelled" id="115" bourse:topics="Book Order" description="The open quantity of an order was cancelled and its held amount released">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>
@@ -1408,6 +1420,7 @@
         <field name="fee" id="9" type="int64" description="Fee of the trades in quote units"/>
         <field name="held" id="10" type="int64" description="Amount to hold, in quote units for a buy and in base units for a sell"/>
         <field name="margin" id="49" type="int64" sinceVersion="3" description="Buying power that the order of an account with a loan would use, in units of its currency"/>
+        <field name="baseFee" id="50" type="int64" sinceVersion="3" description="Fee of the trades in base units, as in Executed"/>
     </sbe:message>
     <sbe:message name="CancelTimerSet" id="128" bourse:topics="Request" description="A cancel timer was started, restarted or removed">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

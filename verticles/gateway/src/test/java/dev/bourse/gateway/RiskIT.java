@@ -196,9 +196,9 @@ class RiskIT {
     void newFeesApplyToTheNextOrder() {
         JsonObject changed = set(MARKET + "/fees", "{\"takerFeeBps\":100}");
         assertThat(changed.getJsonObject("before"))
-                .isEqualTo(new JsonObject("{\"makerFeeBps\":10,\"takerFeeBps\":20}"));
+                .isEqualTo(new JsonObject("{\"makerFeeBps\":10,\"takerFeeBps\":20,\"feeAsset\":\"quote\"}"));
         assertThat(changed.getJsonObject("after"))
-                .isEqualTo(new JsonObject("{\"makerFeeBps\":10,\"takerFeeBps\":100}"));
+                .isEqualTo(new JsonObject("{\"makerFeeBps\":10,\"takerFeeBps\":100,\"feeAsset\":\"quote\"}"));
         expect(201, place(bob, order("sell", "10.00", "1")));
         expect(201, place(ann, order("buy", "10.00", "1")));
         assertThat(gateway.call("GET", "/v1/execution", ann, null)
@@ -339,7 +339,7 @@ class RiskIT {
         assertThat(set(MARKET + "/fees", "{\"takerFeeBps\":\"7.25\"}")
                         .getJsonObject("after")
                         .encode())
-                .isEqualTo("{\"makerFeeBps\":10,\"takerFeeBps\":7.25}");
+                .isEqualTo("{\"makerFeeBps\":10,\"takerFeeBps\":7.25,\"feeAsset\":\"quote\"}");
         JsonObject changed = set(
                 path, "{\"makerFeeBps\":\"-2.5\",\"takerFeeBps\":1.5,\"minimumFee\":\"1\",\"minimumAsset\":\"USD\"}");
         assertThat(gateway.call("GET", path, ann, null).json().getJsonObject("feeSchedule"))

@@ -7,11 +7,14 @@ import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.TickDivisor;
 import dev.bourse.exchange.protocol.AllocationState;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.Kyc;
+import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.state.CorporateAction;
+import dev.bourse.exchange.state.ExchangeTrade;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -54,6 +57,40 @@ final class ExampleMarket {
         market.inHalfCents(2, Side.SELL, 19_998);
         market.inHalfCents(2, Side.SELL, 19_999);
         market.inHalfCents(1, Side.BUY, 19_999);
+        return market;
+    }
+
+    /**
+     * Account 1 buys 2 ETH for 2,000.00 each, and pays 10 basis points in ETH. The trade is corrected to 1 ETH, of which
+     * the account sells half for 1,100.00.
+     */
+    static ExampleMarket withReceivedFees() {
+        ExampleMarket market = new ExampleMarket();
+        CommandWriter writer = market.writer;
+        market.apply(writer.addAsset(0, USD, 2, "USD"));
+        market.apply(writer.addAsset(0, ACME, 8, "ETH"));
+        market.apply(writer.lengthOf(writer.instrument(0, STOCK, ACME, USD, "ETH").lotBaseUnits(1_000_000)));
+        market.apply(writer.setFeesInPpm(0, STOCK, 0, 1_000, FeeAsset.RECEIVED));
+        market.apply(writer.changePhase(0, STOCK, Phase.CONTINUOUS));
+        for (int account = 1; account <= 2; account++) {
+            market.apply(writer.openAccount(0, account));
+            market.apply(writer.changeKyc(0, account, Kyc.VERIFIED));
+            market.apply(writer.deposit(0, account, USD, 10_000_000, "cash"));
+        }
+        market.apply(writer.deposit(0, 2, ACME, 200_000_000, "coins"));
+        market.order(2, Side.SELL, 200, 2_000);
+        long time = market.now;
+        market.order(1, Side.BUY, 200, 2_000);
+        ExchangeTrade trade = new ExchangeTrade(
+                1,
+                time,
+                STOCK,
+                new ExchangeTrade.Party(
+                        1, 1, 1, Liquidity.TAKER, new ExchangeTrade.Terms(2_000, 200, 400_000, 0, 200_000)),
+                new ExchangeTrade.Party(2, 2, 2, Liquidity.MAKER, new ExchangeTrade.Terms(2_000, 200, 400_000, 0)));
+        market.apply(writer.amendTrade(0, trade, 0, 2_000, 100, "why"));
+        market.order(2, Side.BUY, 50, 2_200);
+        market.order(1, Side.SELL, 50, 2_200);
         return market;
     }
 

@@ -122,8 +122,8 @@ final class LossLists implements Closeable {
         write(change, "cancel", id, deal, "");
     }
 
-    /** Value and fee are in smallest units of the quote asset. */
-    void execution(Change change, long id, PricedQuantity deal, long value, long fee) {
+    /** Value and fee are in smallest units of the quote asset, and the base fee in those of the base asset. */
+    void execution(Change change, long id, PricedQuantity deal, long value, long fee, long baseFee) {
         Instrument instrument = instrument(deal.instrument());
         BigDecimal quantity = instrument.lot().multiply(BigDecimal.valueOf(deal.lots()));
         Asset quote = asset(instrument.quote());
@@ -132,7 +132,13 @@ final class LossLists implements Closeable {
         sums.balances.merge(instrument.base(), deal.buy() ? quantity : quantity.negate(), BigDecimal::add);
         add(change.account(), instrument.quote(), (deal.buy() ? -value : value) - fee);
         add(Accounts.EXCHANGE, instrument.quote(), fee);
-        write(change, "execution", id, deal, "value=" + text(quote.amount(value)) + " fee=" + text(quote.amount(fee)));
+        String details = "value=" + text(quote.amount(value)) + " fee=" + text(quote.amount(fee));
+        if (baseFee != 0) {
+            add(change.account(), instrument.base(), -baseFee);
+            add(Accounts.EXCHANGE, instrument.base(), baseFee);
+            details += " baseFee=" + text(asset(instrument.base()).amount(baseFee));
+        }
+        write(change, "execution", id, deal, details);
     }
 
     /** @param units negative for a withdrawal. The balance changes with the state {@code paid} */

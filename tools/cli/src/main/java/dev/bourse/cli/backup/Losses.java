@@ -17,6 +17,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -108,7 +109,8 @@ final class Losses {
                         row.getLong(5), row.getLong(6)
                     }));
             addDivisors(reports, lists);
-            read(reports, changesAfter(common), row -> add(row, lists));
+            Map<Long, Long> baseFees = baseFeesAfter(reports, common);
+            read(reports, changesAfter(common), row -> add(row, baseFees, lists));
             out.println("LOST: " + (lists.count() - before) + " orders, cancels, executions and transfers that only the"
                     + " reports have, up to sequence " + position.output() + ".");
         }
@@ -125,6 +127,19 @@ final class Losses {
                         reports,
                         "SELECT instrument, output, divisor FROM reporting.finer_ticks",
                         row -> lists.divisor(row.getInt(1), row.getLong(2), row.getInt(3))));
+    }
+
+    /** By output. The reports of release 0.2.0 have no such table. */
+    private static Map<Long, Long> baseFeesAfter(DatabaseOptions reports, long output) throws SQLException {
+        Map<Long, Long> fees = new HashMap<>();
+        read(
+                reports,
+                "SELECT WHERE to_regclass('reporting.base_fees') IS NOT NULL",
+                exists -> read(
+                        reports,
+                        "SELECT output, amount FROM reporting.base_fees WHERE output > " + output,
+                        row -> fees.put(row.getLong(1), row.getLong(2))));
+        return fees;
     }
 
     private static String changesAfter(long output) {
@@ -146,7 +161,7 @@ final class Losses {
             """.formatted(output);
     }
 
-    private static void add(ResultSet row, LossLists lists) throws SQLException {
+    private static void add(ResultSet row, Map<Long, Long> baseFees, LossLists lists) throws SQLException {
         Change change = new Change(row.getLong(1), row.getLong(2), row.getInt(3));
         long id = row.getLong(5);
         PricedQuantity deal =
@@ -154,7 +169,9 @@ final class Losses {
         switch (row.getString(4)) {
             case "order" -> lists.order(change, id, deal);
             case "cancel" -> lists.cancel(change, id, deal);
-            case "execution" -> lists.execution(change, id, deal, row.getLong(10), row.getLong(11));
+            case "execution" ->
+                lists.execution(
+                        change, id, deal, row.getLong(10), row.getLong(11), baseFees.getOrDefault(row.getLong(1), 0L));
             default -> lists.transfer(change, id, row.getInt(6), row.getLong(8), row.getString(12), row.getString(13));
         }
     }

@@ -149,14 +149,14 @@ final class LostOutputs implements ListingListener, BalanceListener, OutputConsu
     public void onExecuted(ExecutedDecoder event) {
         PricedQuantity deal = new PricedQuantity(
                 event.instrumentId(), event.side() == Side.BUY, event.quantity(), event.price(), sequence);
-        lists.execution(change(event.accountId()), event.matchId(), deal, event.value(), event.fee());
+        lists.execution(change(event.accountId()), event.matchId(), deal, event.value(), event.fee(), event.baseFee());
     }
 
     @Override
     public void onAllocated(AllocatedDecoder event) {
         PricedQuantity deal =
                 new PricedQuantity(event.instrumentId(), event.side() == Side.BUY, event.quantity(), 0, sequence);
-        lists.execution(change(event.accountId()), event.allocationId(), deal, event.value(), event.fee());
+        lists.execution(change(event.accountId()), event.allocationId(), deal, event.value(), event.fee(), 0);
     }
 
     @Override

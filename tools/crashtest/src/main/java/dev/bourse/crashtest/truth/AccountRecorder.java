@@ -64,6 +64,9 @@ public final class AccountRecorder {
         void add(AccountEvent.Executed fill) {
             int sign = fill.order().side() == Side.BUY ? 1 : -1;
             position = position.add(instrument.lot().times(sign * fill.quantity()));
+            if (fill.baseFee() != 0) {
+                position = position.subtract(instrument.base().step().times(fill.baseFee()));
+            }
             paid = paid.add(instrument.quote().step().times(sign * fill.value() + fill.fee()));
         }
 

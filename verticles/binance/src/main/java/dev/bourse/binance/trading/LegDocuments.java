@@ -4,8 +4,10 @@ import static dev.bourse.binance.protocol.BinanceNumbers.decimal;
 import static dev.bourse.binance.protocol.BinanceNumbers.millis;
 
 import dev.bourse.binance.protocol.BinanceNumbers;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.gateway.model.AccountEvent;
+import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import io.vertx.core.json.JsonObject;
@@ -150,8 +152,8 @@ final class LegDocuments {
         return executionReport(leg, fill, "TRADE")
                 .put("l", decimal(instrument.lot(), fill.quantity()))
                 .put("L", decimal(fill.tick(), fill.price()))
-                .put("n", decimal(instrument.quote(), fill.fee()))
-                .put("N", instrument.quote().symbol())
+                .put("n", commission(fill))
+                .put("N", commissionAsset(fill).symbol())
                 .put("t", fill.match())
                 .put("m", fill.liquidity() == Liquidity.MAKER)
                 .put("M", true)
@@ -227,8 +229,19 @@ final class LegDocuments {
         ListedInstrument instrument = fill.order().instrument();
         return json.put("price", decimal(fill.tick(), fill.price()))
                 .put("qty", decimal(instrument.lot(), fill.quantity()))
-                .put("commission", decimal(instrument.quote(), fill.fee()))
-                .put("commissionAsset", instrument.quote().symbol());
+                .put("commission", commission(fill))
+                .put("commissionAsset", commissionAsset(fill).symbol());
+    }
+
+    private static String commission(AccountEvent.Executed fill) {
+        return decimal(commissionAsset(fill), fill.baseFee() == 0 ? fill.fee() : fill.baseFee());
+    }
+
+    /** A fee of 0 is also named in the asset of the instrument's rule. */
+    private static Asset commissionAsset(AccountEvent.Executed fill) {
+        ListedInstrument instrument = fill.order().instrument();
+        boolean byRule = fill.order().placed().isBuy() && instrument.feeAsset() == FeeAsset.RECEIVED;
+        return fill.baseFee() != 0 || (byRule && fill.fee() == 0) ? instrument.base() : instrument.quote();
     }
 
     /** The executed value, or -1 if it is unknown, as at Binance. */

@@ -22,6 +22,7 @@ import quickfix.field.AvgPx;
 import quickfix.field.BusinessRejectReason;
 import quickfix.field.ClOrdID;
 import quickfix.field.ClOrdLinkID;
+import quickfix.field.CommCurrency;
 import quickfix.field.CommType;
 import quickfix.field.Commission;
 import quickfix.field.CumQty;
@@ -125,9 +126,8 @@ public final class OrderReports {
         FixBody report = state(order, ExecType.TRADE)
                 .put(LastQty.FIELD, instrument.lot().text(event.quantity()))
                 .put(LastPx.FIELD, price(instrument, order, event.price()))
-                .put(client.isFix50() ? TrdMatchID.FIELD : SecondaryExecID.FIELD, event.matchId())
-                .put(Commission.FIELD, instrument.quote().text(event.fee()))
-                .put(CommType.FIELD, CommType.ABSOLUTE);
+                .put(client.isFix50() ? TrdMatchID.FIELD : SecondaryExecID.FIELD, event.matchId());
+        withFee(report, instrument, event.fee(), event.baseFee());
         return switch (event.liquidity()) {
             case MAKER -> report.put(LastLiquidityInd.FIELD, LastLiquidityInd.ADDED_LIQUIDITY);
             case TAKER -> report.put(LastLiquidityInd.FIELD, LastLiquidityInd.REMOVED_LIQUIDITY);
@@ -145,14 +145,22 @@ public final class OrderReports {
         SessionOrder order =
                 known == null ? stored(event.orderId()).orElseGet(() -> SessionOrder.of(event, divisor)) : known;
         boolean cancels = event.quantity() == 0;
-        return state(order, cancels ? ExecType.TRADE_CANCEL : ExecType.TRADE_CORRECT)
+        FixBody report = state(order, cancels ? ExecType.TRADE_CANCEL : ExecType.TRADE_CORRECT)
                 .put(ExecRefID.FIELD, event.previousId())
                 .put(LastQty.FIELD, instrument.lot().text(cancels ? event.oldQuantity() : event.quantity()))
                 .put(LastPx.FIELD, instrument.tick(divisor).text(cancels ? event.oldPrice() : event.price()))
                 .put(client.isFix50() ? TrdMatchID.FIELD : SecondaryExecID.FIELD, event.matchId())
-                .put(Commission.FIELD, instrument.quote().text(cancels ? event.oldFee() : event.fee()))
-                .put(CommType.FIELD, CommType.ABSOLUTE)
                 .put(Text.FIELD, event.reason());
+        return cancels
+                ? withFee(report, instrument, event.oldFee(), event.oldBaseFee())
+                : withFee(report, instrument, event.fee(), event.baseFee());
+    }
+
+    /** An execution pays in one of the two assets. Only the base asset is named. */
+    private static FixBody withFee(FixBody report, ListedInstrument instrument, long fee, long baseFee) {
+        report.put(Commission.FIELD, baseFee == 0 ? instrument.quote().text(fee) : instrument.base().text(baseFee))
+                .put(CommType.FIELD, CommType.ABSOLUTE);
+        return baseFee == 0 ? report : report.put(CommCurrency.FIELD, instrument.base().symbol());
     }
 
     /** A report on a new order that the exchange has not accepted. */
@@ -170,7 +178,7 @@ public final class OrderReports {
     /** What the order of a dry run would do. */
     FixBody preview(PendingRequest request, OrderPreviewedDecoder event) {
         ListedInstrument instrument = instrument(request.order());
-        return request.report()
+        FixBody report = request.report()
                 .put(OrderID.FIELD, NONE)
                 .put(ClOrdID.FIELD, request.clientId())
                 .put(ExecType.FIELD, ExecType.CALCULATED)
@@ -182,9 +190,8 @@ public final class OrderReports {
                 .put(CumQty.FIELD, instrument.lot().text(event.filled()))
                 .put(AvgPx.FIELD, event.filled() == 0 ? "0" : instrument.averagePrice(event.filled(), event.value()))
                 .put(LastQty.FIELD, 0)
-                .put(GrossTradeAmt.FIELD, instrument.quote().text(event.value()))
-                .put(Commission.FIELD, instrument.quote().text(event.fee()))
-                .put(CommType.FIELD, CommType.ABSOLUTE);
+                .put(GrossTradeAmt.FIELD, instrument.quote().text(event.value()));
+        return withFee(report, instrument, event.fee(), event.baseFee());
     }
 
     /** A report on a request that did not go to the exchange. It repeats the fields of the request. */

@@ -90,7 +90,8 @@ final class BinaryWriter {
                 .filled(count(instrument.lot(), reply, "filledQuantity"))
                 .remaining(count(instrument.lot(), reply, "remainingQuantity"))
                 .value(count(instrument.quote().step(), reply, "value"))
-                .fee(count(instrument.quote().step(), reply, "fee"));
+                .fee(count(instrument.quote().step(), reply, "fee"))
+                .baseFee(reply.containsKey("baseFee") ? count(instrument.base().step(), reply, "baseFee") : 0);
     }
 
     /** Adds the ticks and lots of an instrument. */
@@ -227,6 +228,7 @@ final class BinaryWriter {
                 .remaining(event.remaining())
                 .value(event.value())
                 .fee(event.fee())
+                .baseFee(event.baseFee())
                 .liquidity(Liquidity.valueOf(event.liquidity().name()));
     }
 
@@ -240,10 +242,12 @@ final class BinaryWriter {
                 .quantity(amendment.terms().quantity())
                 .value(amendment.terms().value())
                 .fee(amendment.terms().fee())
+                .baseFee(amendment.terms().baseFee())
                 .oldPrice(event.before().price())
                 .oldQuantity(event.before().quantity())
                 .oldValue(event.before().value())
                 .oldFee(event.before().fee())
+                .oldBaseFee(event.before().baseFee())
                 .revision(amendment.revision())
                 .reason(amendment.reason());
     }

@@ -74,7 +74,7 @@ public final class Documents {
                 .base(instrument.base().symbol())
                 .quote(instrument.quote().symbol())
                 .lotSize(instrument.lot().toString())
-                .with(RuleDocuments.fees(instrument.fees()))
+                .with(RuleDocuments.fees(instrument))
                 .matchingPolicy(instrument.matchingPolicy())
                 .margin(MarginDocuments.instrument(instrument, model.loans()))
                 .phase(instrument.phase())

@@ -58,6 +58,7 @@ public final class OrderDocuments {
         if (order.isTradingKnown()) {
             json.value(instrument.quote().text(order.value()))
                     .fee(instrument.quote().text(order.fee()))
+                    .baseFee(baseFee(instrument, order.baseFee()))
                     .averagePrice(averagePrice(instrument, order.filled(), order.value()));
         }
         return json.cancelReason(wireName(order.cancelReason()));
@@ -143,6 +144,7 @@ public final class OrderDocuments {
         }
         return json.value(instrument.quote().text(result.value()))
                 .fee(instrument.quote().text(result.fee()))
+                .baseFee(baseFee(instrument, result.baseFee()))
                 .averagePrice(averagePrice(instrument, result.filled(), result.value()))
                 .total(instrument.quote().text(result.value() + (buy ? result.fee() : -result.fee())))
                 .held((buy ? instrument.quote() : instrument.base()).text(result.held()));
@@ -161,6 +163,7 @@ public final class OrderDocuments {
                 .sequence(sequence)
                 .value(instrument.quote().text(outcome.value()))
                 .fee(instrument.quote().text(outcome.fee()))
+                .baseFee(baseFee(instrument, outcome.baseFee()))
                 .averagePrice(averagePrice(instrument, outcome.filled(), outcome.value()))
                 .clientOrderId(unlessEmpty(outcome.clientOrderId()))
                 .cancelReason(wireName(outcome.cancelReason()));
@@ -194,6 +197,7 @@ public final class OrderDocuments {
         if (order.isTradingKnown()) {
             json.value(instrument.quote().text(order.value()))
                     .fee(instrument.quote().text(order.fee()))
+                    .baseFee(baseFee(instrument, order.baseFee()))
                     .averagePrice(averagePrice(instrument, order.filled(), order.value()));
         }
         return json.cancelReason(wireName(order.cancelReason()));
@@ -307,12 +311,14 @@ public final class OrderDocuments {
                 .remainingQuantity(instrument.lot().text(executed.remaining()))
                 .value(instrument.quote().text(executed.value()))
                 .fee(instrument.quote().text(executed.fee()))
+                .baseFee(baseFee(instrument, executed.baseFee()))
                 .liquidity(executed.liquidity());
         amended.find(executed.match(), order.side() == Side.BUY).ifPresent(amendment -> {
-            ExchangeTrade.Terms matched =
-                    new ExchangeTrade.Terms(executed.price(), executed.quantity(), executed.value(), executed.fee());
+            ExchangeTrade.Terms matched = new ExchangeTrade.Terms(
+                    executed.price(), executed.quantity(), executed.value(), executed.fee(), executed.baseFee());
             ExchangeTrade.Terms now = TradeDocuments.amended(matched, amendment);
             json.with(TradeDocuments.terms(now, instrument, executed.tick()))
+                    .baseFee(baseFee(instrument, now.baseFee()))
                     .amendment(TradeDocuments.amendment(matched, amendment, instrument, executed.tick()));
         });
         return json;
@@ -330,7 +336,13 @@ public final class OrderDocuments {
                 .remainingQuantity(instrument.lot().text(executed.remaining()))
                 .value(instrument.quote().text(executed.value()))
                 .fee(instrument.quote().text(executed.fee()))
+                .baseFee(baseFee(instrument, executed.baseFee()))
                 .liquidity(executed.liquidity());
+    }
+
+    /** Only a buy that has paid in the received asset has this field. */
+    static @Nullable String baseFee(ListedInstrument instrument, long units) {
+        return units == 0 ? null : instrument.base().text(units);
     }
 
     /** Only members of firms see orders of several accounts side by side. */

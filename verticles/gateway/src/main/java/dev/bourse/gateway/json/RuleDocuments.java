@@ -67,7 +67,7 @@ public final class RuleDocuments {
                 .bounds(bounds(instrument, instrument.bounds()))
                 .durations(durations(instrument.durations()))
                 .margin(MarginDocuments.terms(instrument.marginTerms(), instrument))
-                .fees(fees(instrument.fees()));
+                .fees(fees(instrument));
         return instrument.hasDecimalPrices()
                 ? json.priceBand(band(instrument, rules.bandBps(), rules.collarBps(), rules.referencePrice()))
                         .ticks(ticks(instrument.tickSizes()))
@@ -166,8 +166,8 @@ public final class RuleDocuments {
         FeesSetDecoder set = answer.lastOf(FeesSetDecoder::new);
         return new Api.FeesChanged()
                 .symbol(instrument.symbol())
-                .before(fees(FeeSchedule.before(set)))
-                .after(fees(FeeSchedule.after(set)));
+                .before(fees(FeeSchedule.before(set)).feeAsset(set.oldFeeAsset()))
+                .after(fees(FeeSchedule.after(set)).feeAsset(set.feeAsset()));
     }
 
     /** The fee schedule of an account or a firm, as the exchange has set it. */
@@ -188,7 +188,10 @@ public final class RuleDocuments {
     }
 
     private static Api.FeeSchedule feeSchedule(FeeSchedule fees, String source, ReadModel model) {
-        Api.FeeSchedule json = new Api.FeeSchedule().with(fees(fees)).source(source);
+        Api.FeeSchedule json = new Api.FeeSchedule()
+                .makerFeeBps(bps(fees.makerPpm()))
+                .takerFeeBps(bps(fees.takerPpm()))
+                .source(source);
         model.asset(fees.minimumAssetId()).ifPresent(asset -> {
             json.minimumAsset(asset.symbol());
             if (fees.minimum() != 0) {
@@ -361,7 +364,11 @@ public final class RuleDocuments {
                 .maxDayVolume(limit(dayVolume, instrument.lot()::text));
     }
 
-    static Api.FeesSet fees(FeeSchedule fees) {
+    static Api.FeesSet fees(ListedInstrument instrument) {
+        return fees(instrument.fees()).feeAsset(instrument.feeAsset());
+    }
+
+    private static Api.FeesSet fees(FeeSchedule fees) {
         return new Api.FeesSet().makerFeeBps(bps(fees.makerPpm())).takerFeeBps(bps(fees.takerPpm()));
     }
 

@@ -37,6 +37,7 @@ public final class TradeDocuments {
                 .liquidity(party.liquidity())
                 .with(terms(party.terms(), instrument, tick));
         last.ifPresent(amendment -> json.with(terms(amended(party.terms(), amendment), instrument, tick))
+                .baseFee(OrderDocuments.baseFee(instrument, amendment.terms().baseFee()))
                 .amendment(amendment(party.terms(), amendment, instrument, tick)));
         return json;
     }
@@ -60,7 +61,8 @@ public final class TradeDocuments {
                 .price(tick.text(terms.price()))
                 .quantity(instrument.lot().text(terms.quantity()))
                 .value(instrument.quote().text(terms.value()))
-                .fee(instrument.quote().text(terms.fee()));
+                .fee(instrument.quote().text(terms.fee()))
+                .baseFee(OrderDocuments.baseFee(instrument, terms.baseFee()));
     }
 
     static String status(TradeAmendment amendment) {

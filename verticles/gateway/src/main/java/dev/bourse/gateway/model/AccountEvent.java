@@ -45,6 +45,7 @@ public sealed interface AccountEvent extends Sequenced {
      * @param match id of the match, the same for both sides
      * @param value in quote units, without fee
      * @param fee in quote units
+     * @param baseFee the fee in base units of a buy that pays in the received asset
      * @param remaining open quantity after the execution
      */
     record Executed(
@@ -57,6 +58,7 @@ public sealed interface AccountEvent extends Sequenced {
             long quantity,
             long value,
             long fee,
+            @Since(3) long baseFee,
             long remaining,
             Liquidity liquidity)
             implements AccountEvent {
@@ -72,6 +74,7 @@ public sealed interface AccountEvent extends Sequenced {
                     terms.quantity(),
                     terms.value(),
                     terms.fee(),
+                    terms.baseFee(),
                     remaining,
                     liquidity);
         }

@@ -8,6 +8,7 @@ import dev.bourse.exchange.margin.PricedInstrument;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.TickDivisor;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.risk.AuctionDurations;
@@ -43,6 +44,7 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
     private final MarketBook book = new MarketBook();
     private final TradedVolume volume = new TradedVolume();
     FeeSchedule fees = FeeSchedule.FREE;
+    FeeAsset feeAsset = FeeAsset.QUOTE;
     AuctionDurations durations = AuctionDurations.DEFAULT;
 
     @Nullable
@@ -155,6 +157,11 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
     /** The fees of accounts without a schedule. */
     public FeeSchedule fees() {
         return fees;
+    }
+
+    /** The asset in which new orders pay their fees. */
+    public FeeAsset feeAsset() {
+        return feeAsset;
     }
 
     /** The state of the index, if the circuit breaker has halted the instrument. */
@@ -349,7 +356,7 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
     }
 
     /** Converts lots to smallest units of the base asset. */
-    long baseUnits(long lots) {
+    public long baseUnits(long lots) {
         return lots * lotBaseUnits;
     }
 
@@ -381,6 +388,7 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
     void transfer(Snapshot snapshot) {
         fees = fees.transfer(snapshot);
         if (snapshot.since(3)) {
+            feeAsset = snapshot.value("fee asset", feeAsset);
             durations = snapshot.value("durations", durations);
             marginTerms = snapshot.value("margin terms", marginTerms);
             marketPrice = snapshot.number("market price", marketPrice);

@@ -176,6 +176,7 @@ final class ModelSeed implements ExchangeStateVisitor {
                 state.lotBaseUnits(),
                 state.tickQuoteUnits());
         added.fees = state.fees();
+        added.feeAsset = state.feeAsset();
         added.matchingPolicy = state.matchingPolicy();
         added.setTicks(state.ticks(), state.grid());
         added.phase = state.phase();

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Order {
     /** How many numbers {@link #transferProgress} has. */
-    static final int PROGRESS_NUMBERS = 14;
+    static final int PROGRESS_NUMBERS = 15;
 
     private static final Status[] STATES = Status.values();
 
@@ -50,6 +50,7 @@ public final class Order {
     long held;
     long value;
     long fee;
+    long baseFee;
     /** Whether the order was executed before its known history starts. */
     boolean tradedBefore;
 
@@ -251,6 +252,11 @@ public final class Order {
         return fee;
     }
 
+    /** The fee in base units of a buy that pays in the received asset. Complete only if {@link #isTradingKnown}. */
+    public long baseFee() {
+        return baseFee;
+    }
+
     /** Returns false if only the quantity of earlier executions is known. */
     public boolean isTradingKnown() {
         return !tradedBefore;
@@ -287,6 +293,7 @@ public final class Order {
         held = snapshot.number("held", held);
         value = snapshot.number("value", value);
         fee = snapshot.number("fee", fee);
+        baseFee = snapshot.since(3) ? snapshot.number("base fee", baseFee) : 0;
         tradedBefore = snapshot.flag("traded before", tradedBefore);
         updatedMicros = snapshot.number("updated micros", updatedMicros);
         triggered = snapshot.flag("triggered", triggered);

@@ -9,7 +9,7 @@ import dev.bourse.exchange.protocol.Liquidity;
  * {@link Kind}, or the event itself if it is a rare one.
  */
 final class OrderEventRows extends EventRows<AccountEvent> {
-    private static final int EXECUTION_NUMBERS = 7;
+    private static final int EXECUTION_NUMBERS = 8;
 
     private final OrderRows orders;
 
@@ -45,7 +45,7 @@ final class OrderEventRows extends EventRows<AccountEvent> {
             }
             case AccountEvent.Executed fill -> {
                 rows.set(row, DETAILS, fill.id(), fill.match(), fill.price(), fill.quantity());
-                rows.set(row, DETAILS + 4, fill.value(), fill.fee(), fill.remaining());
+                rows.set(row, DETAILS + 4, fill.value(), fill.fee(), fill.baseFee(), fill.remaining());
                 yield fill.liquidity();
             }
             case AccountEvent.Cancelled cancel -> {
@@ -88,6 +88,7 @@ final class OrderEventRows extends EventRows<AccountEvent> {
                     detail(row, 4),
                     detail(row, 5),
                     detail(row, 6),
+                    detail(row, 7),
                     liquidity);
         }
         if (kind instanceof CancelReason reason) {

@@ -172,6 +172,7 @@ final class OutputApplier
         order.filled += event.quantity();
         order.value += event.value();
         order.fee += event.fee();
+        order.baseFee += event.baseFee();
         order.updatedMicros = event.timestamp();
         settle(order, event);
         position(order).open(order.isBuy(), -event.quantity());
@@ -188,7 +189,7 @@ final class OutputApplier
                         order.isBuy(),
                         event.matchId(),
                         event.timestamp(),
-                        new Fill(event.quantity(), event.value(), event.fee()));
+                        new Fill(event.quantity(), event.value(), event.fee(), event.baseFee()));
         if (ends) {
             order.status = Status.FILLED;
             model.history.end(order);
@@ -203,6 +204,7 @@ final class OutputApplier
                 event.quantity(),
                 event.value(),
                 event.fee(),
+                event.baseFee(),
                 event.remaining(),
                 event.liquidity()));
     }
@@ -225,7 +227,8 @@ final class OutputApplier
                 model.history.orderRows.find(event.orderId()).orElseGet(() -> forgottenOrder(event)),
                 amendment,
                 event.tradeTime(),
-                new ExchangeTrade.Terms(event.oldPrice(), event.oldQuantity(), event.oldValue(), event.oldFee())));
+                new ExchangeTrade.Terms(
+                        event.oldPrice(), event.oldQuantity(), event.oldValue(), event.oldFee(), event.oldBaseFee())));
     }
 
     /** A placeholder for an order that has been evicted from the history with all its events. */
@@ -340,7 +343,7 @@ final class OutputApplier
                 instrument.baseUnits(buy ? event.quantity() : -event.quantity());
         account.balanceOf(instrument.quote()).available += (buy ? -event.value() : event.value()) - event.fee();
         account.positionOf(instrument)
-                .trade(buy, 0, event.timestamp(), new Fill(event.quantity(), event.value(), event.fee()));
+                .trade(buy, 0, event.timestamp(), new Fill(event.quantity(), event.value(), event.fee(), 0));
     }
 
     @Override
@@ -576,6 +579,7 @@ final class OutputApplier
     @Override
     public void onFeesSet(FeesSetDecoder event) {
         instrument(event.instrumentId()).fees = FeeSchedule.after(event);
+        instrument(event.instrumentId()).feeAsset = event.feeAsset();
     }
 
     @Override
@@ -673,8 +677,8 @@ final class OutputApplier
                         event.matchId(),
                         event.tradeTime(),
                         event.executionId() > model.dayEnd,
-                        new Fill(event.oldQuantity(), event.oldValue(), event.oldFee()),
-                        new Fill(event.quantity(), event.value(), event.fee()));
+                        new Fill(event.oldQuantity(), event.oldValue(), event.oldFee(), event.oldBaseFee()),
+                        new Fill(event.quantity(), event.value(), event.fee(), event.baseFee()));
     }
 
     private Position.Origin paid(Account account, Asset asset, TransferChangedDecoder event) {
@@ -705,13 +709,16 @@ final class OutputApplier
             quote.held -= cost;
             order.held -= cost;
             hold(order, event.held());
-            base.available += baseUnits;
+            base.available += baseUnits - event.baseFee();
         } else {
             base.held -= baseUnits;
             order.held -= baseUnits;
             quote.available += event.value() - event.fee();
         }
         model.accountOf(0).balanceOf(order.instrument.quote()).available += event.fee();
+        if (event.baseFee() != 0) {
+            model.accountOf(0).balanceOf(order.instrument.base()).available += event.baseFee();
+        }
         if (account.block) {
             model.firms.unallocated.add(
                     BlockTrades.key(order.account, order.instrument.id(), order.isBuy()),

@@ -171,7 +171,7 @@ public final class Position {
         long more = buy ? after.lots - before.lots : before.lots - after.lots;
         BigInteger flow = today
                 ? BigInteger.valueOf(after.money(buy)).subtract(BigInteger.valueOf(before.money(buy)))
-                : worth(instrument.baseUnits(-more), instrument.prices.previousClose);
+                : worth(instrument.baseUnits(-more) + after.baseFee - before.baseFee, instrument.prices.previousClose);
         FifoLots.Terms old = terms(buy, before);
         FifoLots.Terms terms = terms(buy, after);
         change(flow, () -> taxLots.amend(source, buy, match, time, old, terms));
@@ -273,15 +273,15 @@ public final class Position {
         });
     }
 
-    /** The terms of a trade: its lots, its value without the fee, and the fee. */
-    record Fill(long lots, long value, long fee) {
+    /** The terms of a trade: its lots, its value without the fee, and the fee in quote and in base units. */
+    record Fill(long lots, long value, long fee, long baseFee) {
         long money(boolean buy) {
             return (buy ? -value : value) - fee;
         }
     }
 
     private FifoLots.Terms terms(boolean buy, Fill fill) {
-        return FifoLots.Terms.of(buy, instrument.baseUnits(fill.lots), fill.value, fill.fee);
+        return FifoLots.Terms.of(buy, instrument.baseUnits(fill.lots) - fill.baseFee, fill.value, fill.fee);
     }
 
     private void count(boolean buy, Fill fill, int sign) {

@@ -34,6 +34,7 @@ public final class CommandOutcome {
     private long filled;
     private long value;
     private long fee;
+    private long baseFee;
     private @Nullable RejectReason rejection;
     private long allowed;
     private int rejectedAccount;
@@ -115,6 +116,11 @@ public final class CommandOutcome {
         return fee;
     }
 
+    /** The fee for the command's executions, in base units. */
+    public long baseFee() {
+        return baseFee;
+    }
+
     /** The number of the instrument. */
     public int instrumentId() {
         return instrumentId;
@@ -158,6 +164,7 @@ public final class CommandOutcome {
                     filled += executed.quantity();
                     value += executed.value();
                     fee += executed.fee();
+                    baseFee += executed.baseFee();
                 }
             }
             case OrderCancelledDecoder.TEMPLATE_ID ->

@@ -10,6 +10,7 @@ import dev.bourse.exchange.protocol.CancelAllOfAccountEncoder;
 import dev.bourse.exchange.protocol.CancelAllOfInstrumentEncoder;
 import dev.bourse.exchange.protocol.CancelOrderEncoder;
 import dev.bourse.exchange.protocol.DayOverride;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
@@ -290,9 +291,15 @@ public final class Commands {
         return copy(writer.setBounds(++correlationId, instrument, bounds));
     }
 
-    /** Sets the fees of an instrument in millionths, with values of {@link PartialUpdate}. */
-    public byte[] setFees(int instrument, int makerPpm, int takerPpm) {
-        return copy(writer.setFeesInPpm(++correlationId, instrument, makerPpm, takerPpm));
+    /** Sets the fees of an instrument in millionths, with values of {@link PartialUpdate}. NULL_VAL keeps the asset. */
+    public byte[] setFees(int instrument, int makerPpm, int takerPpm, FeeAsset asset) {
+        return copy(writer.setFeesInPpm(++correlationId, instrument, makerPpm, takerPpm, asset));
+    }
+
+    /** Gives an instrument that was just added the fees that {@link #addInstrument} cannot express. */
+    public byte[] setFees(int instrument, NewInstrument terms) {
+        FeeAsset asset = terms.feeAsset() == FeeAsset.QUOTE ? FeeAsset.NULL_VAL : terms.feeAsset();
+        return setFees(instrument, terms.fees().makerPpm(), terms.fees().takerPpm(), asset);
     }
 
     /** Sets the fee schedule of an account or a firm. */

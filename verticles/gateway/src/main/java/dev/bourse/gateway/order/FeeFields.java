@@ -1,8 +1,10 @@
 package dev.bourse.gateway.order;
 
 import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.gateway.model.ReadModel;
 import java.math.BigDecimal;
+import java.util.List;
 import java.util.OptionalInt;
 import java.util.regex.Pattern;
 
@@ -20,6 +22,29 @@ public final class FeeFields {
     /** The field {@code takerFeeBps}, or {@code absent}. */
     public static int taker(Fields fields, ReadModel model, int absent) {
         return read(fields, "takerFeeBps", 0, model).orElse(absent);
+    }
+
+    /**
+     * The field {@code feeAsset}, or {@code present} without it. The result must suit the maker fee and the lot that
+     * the instrument will have.
+     */
+    public static FeeAsset asset(Fields fields, ReadModel model, FeeAsset present, int makerPpm, long lotBaseUnits) {
+        FeeAsset asset = fields.choice("feeAsset", List.of(FeeAsset.QUOTE, FeeAsset.RECEIVED), present);
+        if (asset == FeeAsset.QUOTE) {
+            return asset;
+        }
+        if (model.version() < 3) {
+            throw fields.invalid("feeAsset", "quote, until the upgrade of the exchange is complete");
+        }
+        if (lotBaseUnits == 1) {
+            throw fields.invalid("feeAsset", "quote, unless the base asset has more decimals than lotSize");
+        }
+        if (makerPpm < 0) {
+            throw fields.all().containsKey("makerFeeBps")
+                    ? fields.invalid("makerFeeBps", "0 or more if feeAsset is received")
+                    : fields.invalid("feeAsset", "quote while the maker gets a rebate");
+        }
+        return asset;
     }
 
     private static OptionalInt read(Fields fields, String name, int lowestPpm, ReadModel model) {

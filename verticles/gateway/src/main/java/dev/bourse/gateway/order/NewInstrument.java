@@ -1,6 +1,7 @@
 package dev.bourse.gateway.order;
 
 import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.gateway.model.Asset;
@@ -26,6 +27,7 @@ public record NewInstrument(
         Asset base,
         Asset quote,
         FeeSchedule fees,
+        FeeAsset feeAsset,
         long lotBaseUnits,
         long tickQuoteUnits,
         int tickDivisor,
@@ -66,11 +68,13 @@ public record NewInstrument(
                                     .divide(BigDecimal.valueOf(maxDivisor))
                                     .toPlainString() + ", up to 2^40 of them");
         }
+        FeeSchedule fees = FeeSchedule.of(FeeFields.maker(fields, model, 0), FeeFields.taker(fields, model, 0));
         return new NewInstrument(
                 symbol,
                 base,
                 quote,
-                FeeSchedule.of(FeeFields.maker(fields, model, 0), FeeFields.taker(fields, model, 0)),
+                fees,
+                FeeFields.asset(fields, model, FeeAsset.QUOTE, fees.makerPpm(), lot),
                 lot,
                 units.longValueExact(),
                 divisor.intValueExact(),

@@ -46,6 +46,7 @@ final class ModelText {
         model.instruments()
                 .forEach(each -> lines.add(each.id() + " " + each.symbol() + " " + each.base() + "/" + each.quote()
                         + " " + each.lot() + " " + each.tick() + " " + each.phase() + " " + each.fees() + " "
+                        + each.feeAsset() + " "
                         + each.durations() + " " + each.matchingPolicy()));
         for (ListedInstrument each : model.instruments()) {
             for (boolean side : List.of(true, false)) {

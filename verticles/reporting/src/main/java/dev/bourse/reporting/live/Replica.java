@@ -284,6 +284,9 @@ public final class Replica implements ExchangeModel, ListingListener, OrderListe
         ReplicaInstrument instrument = instrument(event.instrumentId());
         settle(TradeSide.of(event));
         account(Accounts.EXCHANGE).add(instrument.quote.id(), event.fee());
+        if (event.baseFee() != 0) {
+            account(Accounts.EXCHANGE).add(instrument.base.id(), event.baseFee());
+        }
         if (ExchangeTrade.isCountedBy(event)) {
             instrument.trade(time, event.price(), event.quantity(), event.value());
         }

@@ -290,6 +290,13 @@ public final class ReportingModel
                 .put(event.fee())
                 .put(event.price())
                 .put(event.reason());
+        addBaseFee(event.baseFee(), event.oldBaseFee());
+    }
+
+    private void addBaseFee(long units, long oldUnits) {
+        if (units != 0 || oldUnits != 0) {
+            batch.baseFees().put(number).put(batch.time()).put(units).put(oldUnits);
+        }
     }
 
     @Override
@@ -433,6 +440,7 @@ public final class ReportingModel
                 .put(event.quantity())
                 .put(event.value())
                 .put(event.fee());
+        addBaseFee(event.baseFee(), 0);
         openMatch = second ? 0 : event.matchId();
         openMatchAccount = event.accountId();
         settle(TradeSide.of(event));
@@ -464,6 +472,9 @@ public final class ReportingModel
         batch.own(side.account(), instrument.quote(), side.quoteChange());
         if (side.fee() != 0) {
             batch.own(Accounts.EXCHANGE, instrument.quote(), side.fee());
+        }
+        if (side.baseFee() != 0) {
+            batch.own(Accounts.EXCHANGE, instrument.base(), side.baseFee());
         }
     }
 

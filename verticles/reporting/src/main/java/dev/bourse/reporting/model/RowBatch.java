@@ -55,6 +55,7 @@ public final class RowBatch {
             String.class,
             Long.class);
     private final Rows markedOrders = new Rows(Long.class, Long.class, Long.class, Boolean.class);
+    private final Rows baseFees = new Rows(Long.class, Long.class, Long.class, Long.class);
     private final Rows depositCosts = new Rows(Long.class, Long.class, Long.class);
     private final Rows adjustedInstruments =
             new Rows(Long.class, Long.class, Long.class, Integer.class, Long.class, Long.class);
@@ -183,6 +184,11 @@ public final class RowBatch {
     /** The costs of new deposits of shares. */
     public Rows depositCosts() {
         return depositCosts;
+    }
+
+    /** The fees in the base asset of executions and of their amendments. */
+    public Rows baseFees() {
+        return baseFees;
     }
 
     /** New splits and dividends, each with the instrument that it names. */

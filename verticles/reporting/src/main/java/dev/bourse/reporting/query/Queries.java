@@ -13,7 +13,9 @@ final class Queries {
           (SELECT true FROM reporting.short_sales WHERE order_id = e.order_id) AS "sellShort",
           CASE WHEN e.order_id <> 0 THEN e.output + %s END::text AS "executionId",
           CASE WHEN a.quantity = 0 THEN 'cancelled' WHEN a.quantity > 0 THEN 'corrected' END AS amendment, a.reason,
-          (SELECT true FROM reporting.liquidations WHERE order_id = e.order_id) AS liquidation
+          (SELECT true FROM reporting.liquidations WHERE order_id = e.order_id) AS liquidation,
+          (SELECT (nullif(f.amount, 0) * b.unit)::text FROM reporting.base_fees f, reporting.assets b
+            WHERE f.output = coalesce(a.output, e.output) AND b.id = i.base) AS "baseFee"
         FROM (SELECT * FROM reporting.executions%s ORDER BY time DESC, output DESC LIMIT %d) e
         JOIN reporting.instruments i ON i.id = e.instrument
         JOIN reporting.assets q ON q.id = i.quote
@@ -71,9 +73,10 @@ final class Queries {
      */
     static final String CUSTOMERS = """
         SELECT f.firm, f.account, f.name, q.symbol AS asset,
-          (coalesce(sum(e.value * r.sign) FILTER (WHERE e.buy = (r.sign > 0)), 0) * q.unit)::text AS bought,
+          (coalesce(sum(e.value * r.sign - e.base_fee_value) FILTER (WHERE e.buy = (r.sign > 0)), 0) * q.unit)::text
+            AS bought,
           (coalesce(sum(e.value * r.sign) FILTER (WHERE e.buy <> (r.sign > 0)), 0) * q.unit)::text AS sold,
-          (sum(e.fee) * q.unit)::text AS fees
+          (sum(e.fee + e.base_fee_value) * q.unit)::text AS fees
         FROM (SELECT * FROM reporting.standing_executions%s) e
         JOIN reporting.firm_accounts f ON f.account = e.account
         JOIN reporting.instruments i ON i.id = e.instrument
@@ -180,17 +183,20 @@ final class Queries {
           FROM deleted d JOIN firsts f USING (asset), trader
           UNION ALL
           SELECT e.time, e.output, e.instrument, CASE WHEN e.buy THEN 'buy' ELSE 'sell' END,
-            CASE WHEN e.order_id = 0 THEN 0 ELSE e.match END, e.quantity * i.lot_base_units,
+            CASE WHEN e.order_id = 0 THEN 0 ELSE e.match END, e.quantity * i.lot_base_units - coalesce(f.amount, 0),
             CASE WHEN e.buy THEN e.value + e.fee ELSE e.value - e.fee END, 0, 0, 0, coalesce(a.until, 0)
           FROM reporting.executions e JOIN reporting.instruments i ON i.id = e.instrument
+          LEFT JOIN reporting.base_fees f ON f.output = e.output
           LEFT JOIN amendments a ON a.match = e.match AND e.order_id <> 0
           WHERE e.account = $1 AND EXISTS (SELECT FROM trader)
           UNION ALL
           SELECT a.time, a.output, a.instrument, CASE WHEN a.buy THEN 'amended-buy' ELSE 'amended-sell' END, a.match,
-            a.quantity * i.lot_base_units, CASE WHEN a.buy THEN a.value + a.fee ELSE a.value - a.fee END,
-            a.old_quantity * i.lot_base_units,
+            a.quantity * i.lot_base_units - coalesce(f.amount, 0),
+            CASE WHEN a.buy THEN a.value + a.fee ELSE a.value - a.fee END,
+            a.old_quantity * i.lot_base_units - coalesce(f.old_amount, 0),
             CASE WHEN a.buy THEN a.old_value + a.old_fee ELSE a.old_value - a.old_fee END, 0, 0
           FROM reporting.amended_trades a JOIN reporting.instruments i ON i.id = a.instrument
+          LEFT JOIN reporting.base_fees f ON f.output = a.output
           WHERE a.account = $1 AND EXISTS (SELECT FROM trader)
           UNION ALL
           SELECT t.time, t.output, f.instrument, 'transfer', t.id, t.amount, coalesce(d.cost, 0), 0, 0, t.corrects,
@@ -218,8 +224,9 @@ final class Queries {
      */
     static final String JOURNAL = """
         WITH RECURSIVE units AS (
-          SELECT i.id, i.base, i.quote, i.lot_size, q.unit AS money
+          SELECT i.id, i.base, i.quote, i.lot_size, i.lot_base_units, b.unit AS share, q.unit AS money
           FROM reporting.instruments i JOIN reporting.assets q ON q.id = i.quote
+          JOIN reporting.assets b ON b.id = i.base
         ), paid AS (
           SELECT * FROM reporting.transfers WHERE account = $1 AND state = 'paid'
         ), deleted AS (
@@ -259,9 +266,10 @@ final class Queries {
         )
         SELECT time, kind, instrument, asset, quantity::text, amount::text, other::text FROM (
           SELECT e.time, e.output, 'trade' AS kind, e.instrument, '' AS asset,
-            CASE WHEN e.buy THEN 1 ELSE -1 END * e.quantity * u.lot_size AS quantity, e.value * u.money AS amount,
-            e.fee * u.money AS other
-          FROM reporting.standing_executions e JOIN units u ON u.id = e.instrument WHERE e.account = $1
+            CASE WHEN e.buy THEN 1 ELSE -1 END * e.quantity * u.lot_size - e.base_fee * u.share AS quantity,
+            (e.value - e.base_fee_value) * u.money AS amount, (e.fee + e.base_fee_value) * u.money AS other
+          FROM reporting.standing_executions e JOIN units u ON u.id = e.instrument
+          WHERE e.account = $1 AND e.base_fee < e.quantity * u.lot_base_units
           UNION ALL
           SELECT time, output, 'money', 0, symbol, 0, amount, 0 FROM moved WHERE instrument IS NULL
           UNION ALL

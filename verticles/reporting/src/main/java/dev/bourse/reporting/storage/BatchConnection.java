@@ -48,6 +48,7 @@ final class BatchConnection {
         rename(batch.symbols());
         add(Statements.ADD_FIRM_ACCOUNTS, batch.firmAccounts());
         add(Statements.ADD_MARKED_ORDERS, batch.markedOrders());
+        add(Statements.ADD_BASE_FEES, batch.baseFees());
         add(Statements.ADD_DEPOSIT_COSTS, batch.depositCosts());
         add(Statements.ADD_ADJUSTED_INSTRUMENTS, batch.adjustedInstruments());
         add(Statements.ADD_AMENDED_TRADES, batch.amendedTrades());
@@ -85,6 +86,7 @@ final class BatchConnection {
         update(Statements.REWIND_AMENDMENTS, List.of(state.number(), state.time()));
         update(Statements.KEEP_INSTRUMENTS, kept.instruments().arrays());
         update(Statements.REWIND_TAX_LOTS, List.of(state.number(), state.number()));
+        update(Statements.REWIND_BASE_FEES, List.of(state.number()));
         update(Statements.REWIND_MARKED_ORDERS, List.of(state.number()));
         update(Statements.KEEP_ASSETS, kept.assets().arrays());
         rename(kept.symbols());

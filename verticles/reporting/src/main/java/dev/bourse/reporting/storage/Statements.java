@@ -78,6 +78,13 @@ final class Statements {
           AND NOT EXISTS (SELECT FROM reporting.executions e WHERE e.order_id = s.order_id)\
         """;
 
+    static final String ADD_BASE_FEES = """
+        INSERT INTO reporting.base_fees
+        SELECT unnest(?::bigint[]), unnest(?::bigint[]), unnest(?::bigint[]), unnest(?::bigint[])\
+        """;
+
+    static final String REWIND_BASE_FEES = "DELETE FROM reporting.base_fees WHERE output > ?";
+
     static final String ADD_DEPOSIT_COSTS =
             "INSERT INTO reporting.deposit_costs SELECT unnest(?::bigint[]), unnest(?::bigint[]), unnest(?::bigint[])";
 
@@ -205,6 +212,7 @@ final class Statements {
     /** A split is deleted with the trades before it, because the balance that they leave is already in new shares. */
     static final String DROP_TAX_LOTS = """
         WITH costs AS (DELETE FROM reporting.deposit_costs WHERE time < $1::bigint * 86400000000),
+          fees AS (DELETE FROM reporting.base_fees WHERE time < $1::bigint * 86400000000),
           trades AS (DELETE FROM reporting.amended_trades WHERE time < $1::bigint * 86400000000)
         DELETE FROM reporting.adjusted_instruments WHERE time < $1::bigint * 86400000000\
         """;

@@ -24,6 +24,7 @@ import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -114,8 +115,10 @@ public final class MarketBlueprint {
 
     private JsonObject terms(FlowInstrument instrument) {
         SandboxScenario.Terms terms = scenario.termsOf(instrument);
-        return JsonObject.of(
-                "base", terms.base(), "makerFeeBps", terms.makerFeeBps(), "takerFeeBps", terms.takerFeeBps());
+        return JsonObject.of("base", terms.base())
+                .put("makerFeeBps", terms.makerFeeBps())
+                .put("takerFeeBps", terms.takerFeeBps())
+                .put("feeAsset", terms.feeAsset().name().toLowerCase(Locale.ROOT));
     }
 
     /**

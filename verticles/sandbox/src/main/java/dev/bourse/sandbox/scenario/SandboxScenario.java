@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.scenario;
 
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.simulator.FlowInstrument;
@@ -37,11 +38,13 @@ public record SandboxScenario(
         boolean hasCrowd) {
 
     /** The terms of an instrument that the exchange needs but the crowd does not: its asset, fees and filters. */
-    public record Terms(String base, BigDecimal makerFeeBps, BigDecimal takerFeeBps, PairFilters filters) {
+    public record Terms(
+            String base, BigDecimal makerFeeBps, BigDecimal takerFeeBps, FeeAsset feeAsset, PairFilters filters) {
 
         /** The default terms of an instrument that the scenario does not configure. */
         public static Terms usual(FlowInstrument instrument) {
-            return new Terms(FlowListing.base(instrument), BigDecimal.TEN, BigDecimal.TEN, PairFilters.NONE);
+            return new Terms(
+                    FlowListing.base(instrument), BigDecimal.TEN, BigDecimal.TEN, FeeAsset.QUOTE, PairFilters.NONE);
         }
     }
 

@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.scenario;
 
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.MarketFile;
@@ -20,6 +21,7 @@ import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -83,6 +85,9 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                         fields.text("base", ASSET, AN_ASSET).orElse(usual.base()),
                         fields.decimal("makerFeeBps", "-100", "10000").orElse(usual.makerFeeBps()),
                         fields.decimal("takerFeeBps", "0", "10000").orElse(usual.takerFeeBps()),
+                        fields.text("feeAsset", "quote|received", "quote or received")
+                                .map(name -> FeeAsset.valueOf(name.toUpperCase(Locale.ROOT)))
+                                .orElse(usual.feeAsset()),
                         fields.mapping("filters")
                                 .map(filters -> PairFilters.read(filters, instrument))
                                 .orElse(usual.filters())));

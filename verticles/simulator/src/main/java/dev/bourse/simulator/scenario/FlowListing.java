@@ -19,6 +19,8 @@ public final class FlowListing {
     private static final String APPROVED = "10000";
 
     private static final int COIN_DECIMALS = 8;
+    /** Enough for a fee of whole basis points. */
+    private static final int FEE_DECIMALS = 4;
     /** The exchange divides the smallest unit of a currency into at most this many decimal places. */
     private static final int DIVISOR_DECIMALS = 9;
 
@@ -35,7 +37,7 @@ public final class FlowListing {
         JsonArray instruments = new JsonArray();
         for (FlowInstrument each : flow) {
             JsonObject listing = instrument(each).mergeIn(further.apply(each));
-            decimals.merge(listing.getString("base"), places(each.lot()), Math::max);
+            decimals.merge(listing.getString("base"), baseDecimals(each, listing), Math::max);
             instruments.add(listing);
         }
         JsonArray assets = new JsonArray();
@@ -68,6 +70,18 @@ public final class FlowListing {
         return symbol.endsWith(instrument.currency()) && length >= 3
                 ? symbol.substring(0, length).replaceFirst("[-/_]$", "")
                 : symbol;
+    }
+
+    /**
+     * A fee in the base asset is a fraction of a lot. Coins that trade in whole lots can be so cheap that their amounts
+     * would overflow with the usual decimals.
+     */
+    private static int baseDecimals(FlowInstrument instrument, JsonObject listing) {
+        int ofLot = places(instrument.lot());
+        if (!"received".equals(listing.getString("feeAsset"))) {
+            return ofLot;
+        }
+        return ofLot == 0 ? FEE_DECIMALS : Math.max(COIN_DECIMALS, ofLot + 1);
     }
 
     private static int usualDecimals(String currency) {

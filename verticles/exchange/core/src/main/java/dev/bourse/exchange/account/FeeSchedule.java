@@ -103,6 +103,11 @@ public record FeeSchedule(int makerPpm, int takerPpm, long minimum, long perShar
         return Math.max(makerPpm, takerPpm);
     }
 
+    /** Returns whether there is no rebate, minimum or fee per share in an instrument with this quote asset. */
+    public boolean hasOnlyRatesIn(int quoteAssetId) {
+        return makerPpm >= 0 && quoteAssetId != minimumAssetId;
+    }
+
     /** Returns the smallest fee of an order in an instrument with this quote asset. */
     public long minimumIn(int quoteAssetId) {
         return quoteAssetId == minimumAssetId ? minimum : 0;

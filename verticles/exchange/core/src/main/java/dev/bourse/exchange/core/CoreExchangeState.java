@@ -147,6 +147,7 @@ final class CoreExchangeState implements ExchangeState {
         instrument.ticks = of.tickHistory;
         instrument.grid = of.book.grid();
         instrument.fees = of.fees;
+        instrument.feeAsset = of.feeAsset;
         instrument.matchingPolicy = of.matchingPolicy();
         instrument.phase = phase(of.book.phase());
         instrument.marketPrice = market == OrderBook.NO_PRICE ? 0 : market;

@@ -56,7 +56,7 @@ import dev.bourse.market.snapshot.Snapshot;
  */
 final class CoreState extends CoreTables {
     // Money
-    final Fees fees = new Fees(version, numbering, assets, accounts, orders);
+    final Fees fees = new Fees(version, numbering, assets, accounts, marginAccounts, orders);
     final OrderMoney money = new OrderMoney(balances, exposures, store, orders, contingent, fees);
     final KeyRisk keyRisk = new KeyRisk(numbering, accounts, capacities, orders);
     final MarginOutputs marginOutputs = new MarginOutputs(numbering, marginAccounts);

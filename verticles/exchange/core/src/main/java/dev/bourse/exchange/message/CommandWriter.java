@@ -9,6 +9,7 @@ import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.CancelAllOfAccountEncoder;
 import dev.bourse.exchange.protocol.CancelOrderEncoder;
 import dev.bourse.exchange.protocol.CommandEncoders;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.Phase;
@@ -223,7 +224,15 @@ public final class CommandWriter extends CommandEncoders {
 
     /** Sets the fees of an instrument in millionths of the value. {@link #KEEP_INT} keeps a fee. */
     public int setFeesInPpm(long correlationId, int instrumentId, int makerPpm, int takerPpm) {
+        return setFeesInPpm(correlationId, instrumentId, makerPpm, takerPpm, FeeAsset.NULL_VAL);
+    }
+
+    /** Also sets the asset of the fees, unless it is NULL_VAL. */
+    public int setFeesInPpm(long correlationId, int instrumentId, int makerPpm, int takerPpm, FeeAsset asset) {
         SetFeesEncoder fees = setFees(correlationId).instrumentId(instrumentId);
+        if (asset != FeeAsset.NULL_VAL) {
+            fees.setsFeeAsset(Flag.YES).feeAsset(asset);
+        }
         if (makerPpm != KEEP_INT) {
             fees.makerFeeBps(FeeSchedule.wholeBps(makerPpm)).makerExtraPpm(FeeSchedule.extraPpm(makerPpm));
         }
@@ -325,6 +334,7 @@ public final class CommandWriter extends CommandEncoders {
                 .buyExecutionId(buyer.execution())
                 .buyOrderId(buyer.order())
                 .buyFee(buyer.terms().fee())
+                .buyBaseFee(buyer.terms().baseFee())
                 .sellExecutionId(seller.execution())
                 .sellOrderId(seller.order())
                 .sellFee(seller.terms().fee())

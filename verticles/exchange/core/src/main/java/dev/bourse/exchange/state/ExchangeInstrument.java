@@ -2,6 +2,7 @@ package dev.bourse.exchange.state;
 
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.matching.TickTable;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 
@@ -17,6 +18,7 @@ import dev.bourse.exchange.protocol.Phase;
  * @param ticks the tick divisor, now and earlier
  * @param grid the allowed prices
  * @param fees fees for new orders of accounts without a schedule
+ * @param feeAsset asset in which new orders pay them
  * @param matchingPolicy decides which of the orders at one price trade
  * @param phase trading phase
  * @param marketPrice price of the last trade, or the reference price if that was set later, in ticks, 0 for none
@@ -32,6 +34,7 @@ public record ExchangeInstrument(
         TickHistory ticks,
         TickTable grid,
         FeeSchedule fees,
+        FeeAsset feeAsset,
         MatchingPolicy matchingPolicy,
         Phase phase,
         long marketPrice,
@@ -48,6 +51,7 @@ public record ExchangeInstrument(
         public TickHistory ticks = TickHistory.of(1);
         public TickTable grid = TickTable.EVERY_TICK;
         public FeeSchedule fees = FeeSchedule.FREE;
+        public FeeAsset feeAsset = FeeAsset.QUOTE;
         public MatchingPolicy matchingPolicy = MatchingPolicy.PRICE_TIME;
         public Phase phase = Phase.CLOSED;
         public long marketPrice;
@@ -65,6 +69,7 @@ public record ExchangeInstrument(
                     ticks,
                     grid,
                     fees,
+                    feeAsset,
                     matchingPolicy,
                     phase,
                     marketPrice,

@@ -42,14 +42,23 @@ public record ExchangeTrade(long match, long time, int instrument, Party buyer, 
                     event.accountId(),
                     event.orderId(),
                     event.liquidity(),
-                    new Terms(event.price(), event.quantity(), event.value(), event.fee()));
+                    new Terms(event.price(), event.quantity(), event.value(), event.fee(), event.baseFee()));
         }
     }
 
-    /** A price in ticks, a quantity in lots, and the value and the fee of one side in quote units. */
-    public record Terms(long price, long quantity, long value, long fee) {
+    /**
+     * A price in ticks, a quantity in lots, and the value and the fee of one side in quote units.
+     *
+     * @param baseFee the fee in base units of a buy that pays in the received asset
+     */
+    public record Terms(long price, long quantity, long value, long fee, long baseFee) {
         /** The terms of a cancelled trade. */
         public static final Terms NONE = new Terms(0, 0, 0, 0);
+
+        /** Creates terms without a fee in the base asset. */
+        public Terms(long price, long quantity, long value, long fee) {
+            this(price, quantity, value, fee, 0);
+        }
     }
 
     /** Copies the trade that a command names. Its liquidity must be valid. */
@@ -68,7 +77,12 @@ public record ExchangeTrade(long match, long time, int instrument, Party buyer, 
                         command.buyerId(),
                         command.buyOrderId(),
                         command.buyLiquidity(),
-                        new Terms(command.price(), command.quantity(), command.value(), command.buyFee())),
+                        new Terms(
+                                command.price(),
+                                command.quantity(),
+                                command.value(),
+                                command.buyFee(),
+                                command.buyBaseFee())),
                 new Party(
                         command.sellExecutionId(),
                         command.sellerId(),

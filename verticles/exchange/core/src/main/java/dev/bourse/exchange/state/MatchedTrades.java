@@ -3,6 +3,8 @@ package dev.bourse.exchange.state;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.schema.CoreSchema;
+import dev.bourse.exchange.schema.Widening;
 import java.util.Optional;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
@@ -11,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 public final class MatchedTrades {
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExecutedDecoder executed = new ExecutedDecoder();
+    private final Widening widening = new Widening(CoreSchema.CORE, false);
     private final Timeline timeline;
     private ExchangeTrade.@Nullable Party first;
     private long match;
@@ -24,6 +27,9 @@ public final class MatchedTrades {
     public Optional<ExchangeTrade> add(DirectBuffer buffer, int offset) {
         if (header.wrap(buffer, offset).templateId() != ExecutedDecoder.TEMPLATE_ID) {
             return Optional.empty();
+        }
+        if (widening.widen(buffer, offset)) {
+            return add(widening.message(), 0);
         }
         ExchangeTrade.Party party =
                 ExchangeTrade.Party.of(executed.wrapAndApplyHeader(buffer, offset, header), timeline);

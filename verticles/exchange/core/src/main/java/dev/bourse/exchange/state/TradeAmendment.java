@@ -44,7 +44,7 @@ public record TradeAmendment(
                 event.accountId(),
                 event.side() == Side.BUY,
                 event.revision(),
-                new Terms(event.price(), event.quantity(), event.value(), event.fee()),
+                new Terms(event.price(), event.quantity(), event.value(), event.fee(), event.baseFee()),
                 event.reason());
     }
 

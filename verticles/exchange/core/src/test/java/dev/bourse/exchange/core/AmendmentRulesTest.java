@@ -481,7 +481,7 @@ class AmendmentRulesTest {
 
     @Test
     void randomAmendmentsKeepTheInvariantsAndSurviveSnapshots() {
-        RandomCommands commands = new RandomCommands(33);
+        RandomCommands commands = new RandomCommands(33).withReceivedFees();
         SplittableRandom random = new SplittableRandom(33);
         exchange = new TestExchange();
         TestExchange restarted = new TestExchange();

@@ -25,7 +25,7 @@ class CorePropertiesTest {
     @Property(tries = 60)
     @Label("after every command, the balances equal those of an independent ledger and are not negative")
     void balancesEqualAnIndependentLedger(@ForAll long seed) {
-        RandomCommands commands = commands(seed);
+        RandomCommands commands = commands(seed).withReceivedFees();
         ExchangeCore core = new ExchangeCore(16);
         LedgerModel ledger = new LedgerModel();
         for (int i = 1; i <= RandomCommands.INSTRUMENTS; i++) {
@@ -63,7 +63,7 @@ class CorePropertiesTest {
     @Property(tries = 40)
     @Label("a restored core continues with the same outputs, the same state and the same next snapshot")
     void aRestoredCoreContinuesIdentically(@ForAll long seed, @ForAll @IntRange(min = 0, max = COMMANDS) int at) {
-        RandomCommands commands = commands(seed);
+        RandomCommands commands = commands(seed).withReceivedFees();
         ExchangeCore original = new ExchangeCore(16);
         OutputLog originalOutputs = new OutputLog();
         for (int i = 0; i < at; i++) {

@@ -3,6 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.protocol.BalanceAdjustedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.FeesSetDecoder;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
@@ -16,7 +17,9 @@ import dev.bourse.exchange.protocol.TransferChangedDecoder;
 import dev.bourse.exchange.protocol.TransferType;
 import java.math.BigInteger;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import org.agrona.DirectBuffer;
 
 /**
@@ -38,6 +41,7 @@ final class LedgerModel implements OutputConsumer {
 
         long ocoLimit;
         boolean exit;
+        boolean paysInBase;
         BigInteger held = BigInteger.ZERO;
         /** The fee of everything the order traded, in ten thousandths of a unit. */
         BigInteger feeParts = BigInteger.ZERO;
@@ -54,6 +58,7 @@ final class LedgerModel implements OutputConsumer {
     final Map<Integer, BigInteger> deposited = new HashMap<>();
     final Map<Long, Order> orders = new HashMap<>();
 
+    private final Set<Integer> withReceivedFees = new HashSet<>();
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final OrderAcceptedDecoder accepted = new OrderAcceptedDecoder();
     private final ExecutedDecoder executed = new ExecutedDecoder();
@@ -132,6 +137,11 @@ final class LedgerModel implements OutputConsumer {
 
     /** Sets the fees of new orders. Each order keeps the fees with which it was accepted. */
     private void change(FeesSetDecoder event) {
+        if (event.feeAsset() == FeeAsset.RECEIVED) {
+            withReceivedFees.add(event.instrumentId());
+        } else {
+            withReceivedFees.remove(event.instrumentId());
+        }
         Units old = units(event.instrumentId());
         instruments.put(
                 event.instrumentId(),
@@ -150,6 +160,7 @@ final class LedgerModel implements OutputConsumer {
         order.buy = event.side() == Side.BUY;
         order.price = BigInteger.valueOf(event.price());
         order.units = units(event.instrumentId());
+        order.paysInBase = order.buy && withReceivedFees.contains(event.instrumentId());
         orders.put(event.orderId(), order);
         acceptedQuantity = event.quantity();
         acceptedHeld = event.held();
@@ -176,11 +187,15 @@ final class LedgerModel implements OutputConsumer {
             case TAKER -> units.taker;
             case NULL_VAL -> throw new AssertionError("no liquidity in " + event);
         };
-        order.feeParts = order.feeParts.add(value.multiply(bps));
-        BigInteger fee = roundUp(order.feeParts).subtract(order.paid);
-        order.paid = order.paid.add(fee);
-        if (value.longValueExact() != event.value() || fee.longValueExact() != event.fee()) {
-            throw new AssertionError("value " + value + " and fee " + fee + " expected in " + event);
+        order.feeParts = order.feeParts.add(bps.multiply(order.paysInBase ? lots.multiply(units.lot) : value));
+        BigInteger due = roundUp(order.feeParts).subtract(order.paid);
+        order.paid = order.paid.add(due);
+        BigInteger baseFee = order.paysInBase ? due : BigInteger.ZERO;
+        BigInteger fee = due.subtract(baseFee);
+        if (value.longValueExact() != event.value()
+                || fee.longValueExact() != event.fee()
+                || baseFee.longValueExact() != event.baseFee()) {
+            throw new AssertionError("value " + value + " and fee " + due + " expected in " + event);
         }
         if (order.buy) {
             BigInteger cost = value.add(fee);
@@ -188,13 +203,14 @@ final class LedgerModel implements OutputConsumer {
                     order.price.signum() == 0 ? order.held.subtract(cost) : required(order, event.remaining());
             add(available, order.account, units.quote, cost.negate());
             hold(order, left);
-            add(available, order.account, units.base, lots.multiply(units.lot));
+            add(available, order.account, units.base, lots.multiply(units.lot).subtract(baseFee));
         } else {
             add(available, order.account, units.base, lots.multiply(units.lot).negate());
             hold(order, required(order, event.remaining()));
             add(available, order.account, units.quote, value.subtract(fee));
         }
         add(available, 0, units.quote, fee);
+        add(available, 0, units.base, baseFee);
         if (event.remaining() != 0 && order.held.longValueExact() != event.held()) {
             throw new AssertionError("held " + event.held() + ", must be " + order.held);
         }
@@ -247,7 +263,7 @@ final class LedgerModel implements OutputConsumer {
                 .multiply(order.units.tick);
         BigInteger bps = order.units.maker.max(order.units.taker);
         BigInteger rest = order.feeParts.subtract(order.paid.multiply(FULL));
-        return value.add(roundUp(value.multiply(bps).add(rest)));
+        return order.paysInBase ? value : value.add(roundUp(value.multiply(bps).add(rest)));
     }
 
     private static BigInteger roundUp(BigInteger parts) {

@@ -259,9 +259,9 @@ class MarginRulesTest {
         assertThat(sam().buyingPower()).isEqualTo(40_000);
 
         Consumer<PlaceOrderWithOptionsEncoder> dry = order -> order.dryRun(Flag.YES);
-        assertThat(sellShort(40, 2000, dry).getLast()).endsWith("margin=40000");
-        assertThat(sellShort(1, 1500, dry).getLast()).endsWith("margin=1500");
-        assertThat(sellShort(1, 0, dry.andThen(stopAt(1500))).getLast()).endsWith("margin=1000");
+        assertThat(sellShort(40, 2000, dry).getLast()).contains("margin=40000 ");
+        assertThat(sellShort(1, 1500, dry).getLast()).contains("margin=1500 ");
+        assertThat(sellShort(1, 0, dry.andThen(stopAt(1500))).getLast()).contains("margin=1000 ");
         assertThat(reason(sellShort(41, 2000))).isEqualTo("INSUFFICIENT_MARGIN");
         assertThat(reason(exchange.replace(SAM, first, order -> order.quantity(101))))
                 .isEqualTo("INSUFFICIENT_MARGIN");

@@ -3,6 +3,7 @@ package dev.bourse.exchange.core;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.DayOverride;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MatchingPolicy;
@@ -41,6 +42,7 @@ final class RandomCommands {
     private int day;
     private int setUp;
     private int unbounded;
+    private boolean changesFeeAsset;
 
     RandomCommands(long seed) {
         random = new SplittableRandom(seed);
@@ -52,6 +54,12 @@ final class RandomCommands {
         return this;
     }
 
+    /** Lets the second instrument change between fees in the quote asset and in the received one. */
+    RandomCommands withReceivedFees() {
+        changesFeeAsset = true;
+        return this;
+    }
+
     /** Writes the next command and returns its length. The first commands set up the exchange. */
     int next() {
         correlationId++;
@@ -59,6 +67,10 @@ final class RandomCommands {
         int length = setUp();
         if (length == 0 && unbounded > 0) {
             return writer.setBounds(correlationId, unbounded--, new Bounds(200, 20, 2, 10, 3));
+        }
+        if (length == 0 && changesFeeAsset && random.nextInt(50) == 0) {
+            FeeAsset asset = random.nextInt(4) == 0 ? FeeAsset.QUOTE : FeeAsset.RECEIVED;
+            return writer.setFeesInPpm(correlationId, 2, 100 * random.nextInt(40), 100 * random.nextInt(600), asset);
         }
         return length > 0 ? length : any();
     }

@@ -168,7 +168,8 @@ class RiskTest {
         assertThat(exchange.send(w -> w.setFees(0, ACME_USD, KEEP_INT, 0)))
                 .containsExactly(
                         "FeesSet instrumentId=7 makerFeeBps=10 takerFeeBps=0 oldMakerFeeBps=10 oldTakerFeeBps=20"
-                                + " makerExtraPpm=0 takerExtraPpm=0 oldMakerExtraPpm=0 oldTakerExtraPpm=0");
+                                + " makerExtraPpm=0 takerExtraPpm=0 oldMakerExtraPpm=0 oldTakerExtraPpm=0"
+                        + " feeAsset=QUOTE oldFeeAsset=QUOTE");
     }
 
     @Test

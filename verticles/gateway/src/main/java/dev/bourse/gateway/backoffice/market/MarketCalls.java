@@ -3,6 +3,7 @@ package dev.bourse.gateway.backoffice.market;
 import static dev.bourse.exchange.message.CommandWriter.KEEP_INT;
 
 import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.gateway.access.Call;
@@ -77,9 +78,11 @@ final class MarketCalls {
         Future<Reply> added = send.apply(exchange.commands().addInstrument(terms));
         // The instrument is still closed, so no order trades before the fees, the policy and the price are set.
         FeeSchedule fees = terms.fees();
-        if (FeeSchedule.extraPpm(fees.makerPpm()) != 0 || FeeSchedule.extraPpm(fees.takerPpm()) != 0) {
-            added = added.compose(reply ->
-                    send.apply(exchange.commands().setFees(listed.get().id(), fees.makerPpm(), fees.takerPpm())));
+        if (FeeSchedule.extraPpm(fees.makerPpm()) != 0
+                || FeeSchedule.extraPpm(fees.takerPpm()) != 0
+                || terms.feeAsset() != FeeAsset.QUOTE) {
+            added = added.compose(
+                    reply -> send.apply(exchange.commands().setFees(listed.get().id(), terms)));
         }
         if (policy != MatchingPolicy.PRICE_TIME) {
             added = added.compose(reply -> send.apply(

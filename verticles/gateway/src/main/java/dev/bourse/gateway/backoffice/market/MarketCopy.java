@@ -2,6 +2,7 @@ package dev.bourse.gateway.backoffice.market;
 
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.margin.MarginTerms;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.risk.AuctionDurations;
 import dev.bourse.gateway.call.ExchangeService;
@@ -43,6 +44,7 @@ public final class MarketCopy {
             boolean delisted,
             Rules rules,
             FeeSchedule fees,
+            FeeAsset feeAsset,
             AuctionDurations durations,
             MarginTerms marginTerms,
             MatchingPolicy matchingPolicy) {
@@ -52,6 +54,7 @@ public final class MarketCopy {
                     instrument.isDelisted(),
                     instrument.rules(),
                     instrument.fees(),
+                    instrument.feeAsset(),
                     instrument.durations(),
                     instrument.marginTerms(),
                     instrument.matchingPolicy());

@@ -171,8 +171,7 @@ final class MarketTrial {
             apply(commands.addInstrument(terms));
         }
         ListedInstrument instrument = model.listed(terms.symbol());
-        apply(commands.setFees(
-                instrument.id(), terms.fees().makerPpm(), terms.fees().takerPpm()));
+        apply(commands.setFees(instrument.id(), terms));
         apply(commands.setMatchingPolicy(instrument.id(), NewInstrument.matchingPolicy(fields)));
         apply(RuleCalls.priceBand(commands, instrument, fields));
     }

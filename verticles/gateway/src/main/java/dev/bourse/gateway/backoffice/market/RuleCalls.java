@@ -2,6 +2,7 @@ package dev.bourse.gateway.backoffice.market;
 
 import dev.bourse.exchange.margin.MarginTerms;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.access.Call;
@@ -135,11 +136,19 @@ final class RuleCalls {
     private Future<Reply> setFees(Request request) {
         ListedInstrument instrument = instrument(request);
         Fields body = request.body().notEmpty();
+        FeeAsset asset = FeeFields.asset(
+                body,
+                exchange.model(),
+                instrument.feeAsset(),
+                FeeFields.maker(body, exchange.model(), instrument.fees().makerPpm()),
+                instrument.baseUnits(1));
+        boolean setsAsset = body.all().containsKey("feeAsset") && exchange.model().version() >= 3;
         byte[] command = exchange.commands()
                 .setFees(
                         instrument.id(),
                         FeeFields.maker(body, exchange.model(), CommandWriter.KEEP_INT),
-                        FeeFields.taker(body, exchange.model(), CommandWriter.KEEP_INT));
+                        FeeFields.taker(body, exchange.model(), CommandWriter.KEEP_INT),
+                        setsAsset ? asset : FeeAsset.NULL_VAL);
         return exchange.change(command, answer -> RuleDocuments.fees(answer, instrument));
     }
 

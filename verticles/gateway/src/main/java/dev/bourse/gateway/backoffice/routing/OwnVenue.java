@@ -1,6 +1,7 @@
 package dev.bourse.gateway.backoffice.routing;
 
 import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.book.MarketBook;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderField;
@@ -206,9 +207,13 @@ final class OwnVenue implements VenueConnector {
         BigDecimal value = order.isTradingKnown()
                 ? money.times(order.value())
                 : instrument.lot().times(order.filled()).multiply(order.tick().times(order.price()));
+        // Venues are compared in money, so a fee in the base asset counts at the price of the order's trades.
+        long fee = order.baseFee() == 0
+                ? order.fee()
+                : Money.share(order.value(), order.baseFee(), instrument.baseUnits(order.filled()));
         return new ChildResult(
                 order.status() == Order.Status.NEW ? ChildResult.Status.WORKING : ChildResult.Status.DONE,
-                new FillTotals(quantity, value, money.times(order.fee())),
+                new FillTotals(quantity, value, money.times(fee)),
                 String.valueOf(order.id()),
                 "");
     }

@@ -77,6 +77,20 @@ class MarketDefinitionTest {
     }
 
     @Test
+    void feesInTheReceivedAssetNeedDivisibleLotsAndAllowNoRebate() {
+        assertThat(faults("""
+            assets: [{symbol: EUR, decimals: 2}, {symbol: A, decimals: 2}]
+            instruments:
+              - &coin {symbol: A, base: A, quote: EUR, tickSize: 1, lotSize: 1, feeAsset: received}
+              - {<<: *coin, symbol: B, lotSize: 0.01}
+              - {<<: *coin, symbol: C, makerFeeBps: -1}
+            """))
+                .satisfiesExactly(
+                        fault -> assertThat(fault).contains("B: feeAsset must be quote, unless the base asset has"),
+                        fault -> assertThat(fault).contains("C: makerFeeBps must be 0 or more if feeAsset is"));
+    }
+
+    @Test
     void valuesAreReadAsTheyAreWrittenAndCanBeShared() {
         MarketDefinition market = MarketDefinition.parse("m.yaml", """
             assets: [{symbol: NO, decimals: 2}, {symbol: 0700, decimals: 0}, {symbol: ON, decimals: 0}]

@@ -58,6 +58,7 @@ public final class DryRun {
                 .remaining(staysOpen ? request.quantity - estimate.quantity : 0)
                 .value(value)
                 .fee(fees.preview(account, instrument, request.side == Side.BUY, value, estimate.quantity))
+                .baseFee(request.side == Side.BUY ? fees.previewInBase(account, instrument, estimate.quantity) : 0)
                 .held(held)
                 .margin(margin));
         return RejectReason.NULL_VAL;

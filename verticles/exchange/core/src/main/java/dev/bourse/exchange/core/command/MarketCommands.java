@@ -31,6 +31,7 @@ import dev.bourse.exchange.protocol.AddAssetDecoder;
 import dev.bourse.exchange.protocol.AddInstrumentDecoder;
 import dev.bourse.exchange.protocol.ChangePhaseDecoder;
 import dev.bourse.exchange.protocol.DelistInstrumentDecoder;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.HashBookDecoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetEncoder;
@@ -240,15 +241,22 @@ public final class MarketCommands {
         if (instrument == null) {
             return notFoundReason(subject);
         }
+        if (command.setsFeeAssetRaw() > Flag.YES.value()
+                || command.feeAssetRaw() > (command.setsFeeAsset() == Flag.YES ? FeeAsset.RECEIVED.value() : 0)) {
+            return RejectReason.MALFORMED;
+        }
+        FeeAsset asset = command.setsFeeAsset() == Flag.YES ? command.feeAsset() : instrument.feeAsset;
         FeeSchedule before = instrument.fees;
         FeeSchedule after = FeeSchedule.of(
                 ppm(command.makerFeeBps(), command.makerExtraPpm(), before.makerPpm()),
                 ppm(command.takerFeeBps(), command.takerExtraPpm(), before.takerPpm()));
-        if (!after.isValid()) {
+        if (!after.isValid()
+                || (asset == FeeAsset.RECEIVED && (after.makerPpm() < 0 || instrument.lotBaseUnits == 1))) {
             return RejectReason.INVALID_FEE;
         }
+        outputs.feesSet(instrument, after, asset);
         instrument.fees = after;
-        outputs.feesSet(instrument.id, after, before);
+        instrument.feeAsset = asset;
         return RejectReason.NULL_VAL;
     }
 

@@ -35,6 +35,7 @@ import dev.bourse.exchange.state.ExchangeTrade.Terms;
 import dev.bourse.exchange.state.TradeAmendment;
 import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigInteger;
+import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -79,6 +80,10 @@ public final class TradeAmendments {
 
         long fee() {
             return after.fee() - before.fee();
+        }
+
+        long baseFee() {
+            return after.baseFee() - before.baseFee();
         }
     }
 
@@ -221,7 +226,9 @@ public final class TradeAmendments {
                 && terms.quantity() > 0
                 && isAmount(instrument.baseUnits(terms.quantity()))
                 && isAmount(terms.value())
-                && isAmount(Math.abs(terms.fee()));
+                && isAmount(Math.abs(terms.fee()))
+                && terms.baseFee() >= 0
+                && terms.baseFee() <= instrument.baseUnits(terms.quantity());
     }
 
     /** An amendment is kept for as long as its trade can be amended, so that no trade is reversed twice. */
@@ -257,13 +264,14 @@ public final class TradeAmendments {
     private Change change(ExchangeTrade trade, boolean buy, CoreInstrument instrument, AmendTradeDecoder command) {
         Party party = buy ? trade.buyer() : trade.seller();
         long value = instrument.value(command.newPrice(), command.newQuantity());
+        long baseFee = Money.share(party.terms().baseFee(), command.newQuantity(), party.terms().quantity());
         return new Change(
                 party,
                 buy,
                 accounts.find(party.account()),
                 amended.find(trade.match(), buy).map(TradeAmendment::id).orElse(party.execution()),
                 amended.terms(trade, buy),
-                new Terms(command.newPrice(), command.newQuantity(), value, fee(party.terms(), value)));
+                new Terms(command.newPrice(), command.newQuantity(), value, fee(party.terms(), value), baseFee));
     }
 
     /** The fee keeps the share of the value that it had at the match. Rounds towards 0, and saturates. */
@@ -301,17 +309,26 @@ public final class TradeAmendments {
     private List<Move> moves(Change buyer, Change seller, CoreInstrument instrument) {
         int quote = instrument.quoteAssetId;
         long fees = buyer.fee() + seller.fee();
-        Move ofExchange = new Move(accounts.find(Accounts.EXCHANGE), quote, fees);
-        if (buyer.account == seller.account) {
-            return List.of(new Move(buyer.account, quote, -fees), ofExchange);
+        int exchange = accounts.find(Accounts.EXCHANGE);
+        int base = instrument.baseAssetId;
+        List<Move> moves = new ArrayList<>();
+        if (buyer.account != seller.account) {
+            long shares = buyer.lots() * instrument.lotBaseUnits;
+            moves.add(new Move(buyer.account, base, shares - buyer.baseFee()));
+            moves.add(new Move(buyer.account, quote, -buyer.value() - buyer.fee()));
+            moves.add(new Move(seller.account, base, -shares));
+            moves.add(new Move(seller.account, quote, seller.value() - seller.fee()));
+        } else {
+            moves.add(new Move(buyer.account, quote, -fees));
+            if (buyer.baseFee() != 0) {
+                moves.add(new Move(buyer.account, base, -buyer.baseFee()));
+            }
         }
-        long shares = buyer.lots() * instrument.lotBaseUnits;
-        return List.of(
-                new Move(buyer.account, instrument.baseAssetId, shares),
-                new Move(buyer.account, quote, -buyer.value() - buyer.fee()),
-                new Move(seller.account, instrument.baseAssetId, -shares),
-                new Move(seller.account, quote, seller.value() - seller.fee()),
-                ofExchange);
+        moves.add(new Move(exchange, quote, fees));
+        if (buyer.baseFee() != 0) {
+            moves.add(new Move(exchange, base, buyer.baseFee()));
+        }
+        return moves;
     }
 
     /** What an account no longer has, even after its orders and withdrawals have given way, the exchange must lend. */
@@ -452,10 +469,12 @@ public final class TradeAmendments {
                 .oldQuantity(side.before.quantity())
                 .oldValue(side.before.value())
                 .oldFee(side.before.fee())
+                .oldBaseFee(side.before.baseFee())
                 .price(side.after.price())
                 .quantity(side.after.quantity())
                 .value(side.after.value())
                 .fee(side.after.fee())
+                .baseFee(side.after.baseFee())
                 .accountId(amendment.account())
                 .instrumentId(amendment.instrument())
                 .revision(amendment.revision())

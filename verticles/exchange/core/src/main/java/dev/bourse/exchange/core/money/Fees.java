@@ -8,7 +8,9 @@ import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.MarginAccounts;
 import dev.bourse.exchange.core.table.OrderRecords;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.RejectReason;
@@ -29,6 +31,8 @@ import org.agrona.collections.Int2ObjectHashMap;
  * execution pays this total minus the fees paid before. Only the remainder of the rounding, the <em>rest</em>, must be
  * stored between executions. An order that begins with a rest just below one unit rounds up, and one of version 2,
  * which began with 0, rounds down.
+ *
+ * <p>A buy that {@link #paysInBase pays in the base asset} owes nothing but its value in the quote asset.
  */
 public final class Fees {
     private static final int FULL = FeeSchedule.FULL_PPM;
@@ -37,6 +41,7 @@ public final class Fees {
     private final OutputNumbering numbering;
     private final Assets assets;
     private final Accounts accounts;
+    private final MarginAccounts marginAccounts;
     private final OrderRecords orders;
 
     /** By the number of the account or firm. */
@@ -45,11 +50,17 @@ public final class Fees {
     private record Saved(int accountId, FeeSchedule schedule) {}
 
     public Fees(
-            VersionInForce version, OutputNumbering numbering, Assets assets, Accounts accounts, OrderRecords orders) {
+            VersionInForce version,
+            OutputNumbering numbering,
+            Assets assets,
+            Accounts accounts,
+            MarginAccounts marginAccounts,
+            OrderRecords orders) {
         this.version = version;
         this.numbering = numbering;
         this.assets = assets;
         this.accounts = accounts;
+        this.marginAccounts = marginAccounts;
         this.orders = orders;
     }
 
@@ -91,6 +102,17 @@ public final class Fees {
         return RejectReason.NULL_VAL;
     }
 
+    /**
+     * Returns whether a new buy pays its fee from what it receives. Allocations, loans, rebates, minimums and fees per
+     * share are all reckoned in money, so an account with one of them always pays in the quote asset.
+     */
+    public boolean paysInBase(int account, CoreInstrument instrument) {
+        return instrument.feeAsset == FeeAsset.RECEIVED
+                && !accounts.isBlock(account)
+                && marginAccounts.find(account) == null
+                && of(account, instrument).hasOnlyRatesIn(instrument.quoteAssetId);
+    }
+
     /** Gives a new order the fees of its account. */
     public void accepted(int order, int account, CoreInstrument instrument) {
         FeeSchedule fees = of(account, instrument);
@@ -113,7 +135,7 @@ public final class Fees {
      * a buy with a limit can become a maker.
      */
     public long cost(int account, CoreInstrument instrument, long value, long lots, boolean hasLimit) {
-        FeeSchedule fees = of(account, instrument);
+        FeeSchedule fees = ofBuyInQuote(account, instrument);
         long ofShares = ofShares(fees.perShareIn(instrument.quoteAssetId), instrument, lots);
         long fee = fee(value, hasLimit ? fees.highestPpm() : fees.takerPpm(), firstRest() + ofShares);
         return ofShares == Money.MAX
@@ -123,6 +145,9 @@ public final class Fees {
 
     /** Returns the most that further lots of a value can cost an open buy, or {@link Money#OVERFLOW}. */
     long cost(CoreInstrument instrument, int order, long value, long lots) {
+        if (orders.hasFlag(order, OrderRecords.BASE_FEE)) {
+            return value;
+        }
         long ofShares = ofShares(orders.perShare(order), instrument, lots);
         int ppm = Math.max(orders.makerPpm(order), orders.takerPpm(order));
         long fee = fee(value, ppm, orders.feeRest(order) + ofShares);
@@ -133,7 +158,7 @@ public final class Fees {
 
     /** Returns the highest value of a new buy of up to so many lots that costs at most an amount of 0 or more. */
     public long affordable(int account, CoreInstrument instrument, long amount, long lots, boolean hasLimit) {
-        FeeSchedule fees = of(account, instrument);
+        FeeSchedule fees = ofBuyInQuote(account, instrument);
         long ofShares = ofShares(fees.perShareIn(instrument.quoteAssetId), instrument, lots);
         long left = Math.max(0, amount - Math.ceilDiv(ofShares, FULL));
         int withFee = FULL + (hasLimit ? fees.highestPpm() : fees.takerPpm());
@@ -141,23 +166,45 @@ public final class Fees {
         return Math.max(0, Math.min(value, amount - fees.minimumIn(instrument.quoteAssetId)));
     }
 
-    /** Returns the fee of a new order that trades lots of a value at once. */
+    /** Returns the fee in quote units of a new order that trades lots of a value at once. */
     public long preview(int account, CoreInstrument instrument, boolean buy, long value, long lots) {
         if (value == 0) {
             return 0;
         }
-        FeeSchedule fees = of(account, instrument);
+        FeeSchedule fees = buy ? ofBuyInQuote(account, instrument) : of(account, instrument);
         long rest = firstRest() + ofShares(fees.perShareIn(instrument.quoteAssetId), instrument, lots);
         long fee = Math.max(fee(value, fees.takerPpm(), rest), fees.minimumIn(instrument.quoteAssetId));
         return buy ? fee : Math.min(fee, value);
     }
 
+    /** Returns the fee in base units of a new buy that trades lots at once. */
+    public long previewInBase(int account, CoreInstrument instrument, long lots) {
+        return paysInBase(account, instrument)
+                ? fee(instrument.baseUnits(lots), of(account, instrument).takerPpm(), firstRest())
+                : 0;
+    }
+
     /**
-     * Returns the fee of an execution, and notes it as paid.
+     * Returns the fee of an execution in quote units, and notes it as paid.
      *
      * @param maxRebate what the other side has just paid, so that the exchange never pays more than it gets
      */
     public long charge(
+            CoreInstrument instrument, int order, long value, long lots, Liquidity liquidity, long maxRebate) {
+        return orders.hasFlag(order, OrderRecords.BASE_FEE)
+                ? 0
+                : chargeOn(instrument, order, value, lots, liquidity, maxRebate);
+    }
+
+    /** Returns the fee of an execution in base units, and notes it as paid. */
+    public long chargeInBase(CoreInstrument instrument, int order, long lots, Liquidity liquidity) {
+        return orders.hasFlag(order, OrderRecords.BASE_FEE)
+                ? chargeOn(instrument, order, instrument.baseUnits(lots), lots, liquidity, 0)
+                : 0;
+    }
+
+    /** The value is in units of the asset in which the order pays, and so is the result. */
+    private long chargeOn(
             CoreInstrument instrument, int order, long value, long lots, Liquidity liquidity, long maxRebate) {
         int ppm = liquidity == Liquidity.TAKER ? orders.takerPpm(order) : orders.makerPpm(order);
         ppm = liquidity == Liquidity.AUCTION ? Math.max(0, ppm) : ppm;
@@ -201,6 +248,10 @@ public final class Fees {
         return accountId == Accounts.EXCHANGE
                 ? RejectReason.UNKNOWN_ACCOUNT
                 : accounts.checkOpen(accounts.find(accountId));
+    }
+
+    private FeeSchedule ofBuyInQuote(int account, CoreInstrument instrument) {
+        return paysInBase(account, instrument) ? FeeSchedule.FREE : of(account, instrument);
     }
 
     private FeeSchedule of(int account, CoreInstrument instrument) {

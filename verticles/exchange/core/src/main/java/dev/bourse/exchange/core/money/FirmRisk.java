@@ -81,11 +81,11 @@ public final class FirmRisk {
     }
 
     /** Adds an execution to the sums of the order's firm. */
-    public void traded(CoreInstrument instrument, int order, long lots, long value, long fee) {
+    public void traded(CoreInstrument instrument, int order, long lots, long value, long fee, long baseFee) {
         boolean buy = orders.isBuy(order);
         int sum = exposures.ofFirm(orders.exposure(order));
         exposures.trade(sum, buy, lots);
-        balances.receive(exposures.baseBalance(sum), (buy ? lots : -lots) * instrument.lotBaseUnits);
+        balances.receive(exposures.baseBalance(sum), (buy ? lots : -lots) * instrument.lotBaseUnits - baseFee);
         balances.receive(exposures.quoteBalance(sum), (buy ? -value : value) - fee);
         if (accounts.isBlock(orders.account(order))) {
             blockTrades.add(BlockTrades.key(orders.accountId(order), instrument.id, buy), lots, value, fee);

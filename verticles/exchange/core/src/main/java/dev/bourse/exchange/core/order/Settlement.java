@@ -451,6 +451,9 @@ public final class Settlement implements MatchListener {
         if (order.funds != 0 && order.isMarketInAuction()) {
             flags |= OrderRecords.FUNDS;
         }
+        if (order.buy && fees.paysInBase(account, instrument)) {
+            flags |= OrderRecords.BASE_FEE;
+        }
         if (order.timeInForce == TimeInForce.GTD) {
             expiries.add(order.expireTime, orders.nextOrderId());
         }
@@ -476,30 +479,41 @@ public final class Settlement implements MatchListener {
                 : "no order trades beyond its limit";
         assert orders.instrumentId(order) == instrument.id : "a book is changed through its settlement";
         long baseUnits = lots * instrument.lotBaseUnits;
+        long baseFee = fees.chargeInBase(instrument, order, lots, liquidity);
         if (buy) {
-            money.buy(instrument, order, lots, baseUnits, value + fee, remaining);
+            money.buy(instrument, order, lots, baseUnits - baseFee, value + fee, remaining);
         } else {
             money.sell(order, lots, baseUnits, value - fee);
         }
         balances.receive(instrument.feeBalance, fee);
+        if (baseFee != 0) {
+            balances.receive(balances.balance(accounts.find(Accounts.EXCHANGE), instrument.baseAssetId), baseFee);
+        }
         keyRisk.traded(order, lots, value);
         if (instrument.indexMember != null) {
             index.traded(instrument.indexMember, price);
         }
         if (exposures.ofFirm(orders.exposure(order)) != Exposures.NONE) {
-            firmRisk.traded(instrument, order, lots, value, fee);
+            firmRisk.traded(instrument, order, lots, value, fee, baseFee);
         }
-        outputs.executed(matches, order, price, lots, remaining, value, fee, buy, liquidity);
+        outputs.executed(matches, order, price, lots, remaining, value, fee, baseFee, buy, liquidity);
         changedPosition(order);
         if (instrument.hasTriggers()) {
             instrument.triggers().executed(price);
             if (orders.hasOptions(order)) {
-                contingent.executed(order, lots);
+                contingent.executed(order, lots, baseFee == 0 ? lots : lotsGained(order, baseUnits - baseFee));
             }
         }
         if (remaining == 0) {
             end(order);
         }
+    }
+
+    /** Returns by how many whole lots the units that a buy has just received have raised the available balance. */
+    private long lotsGained(int buy, long units) {
+        long available = balances.available(exposures.baseBalance(orders.exposure(buy)));
+        long lot = instrument().lotBaseUnits;
+        return Math.floorDiv(available, lot) - Math.floorDiv(available - units, lot);
     }
 
     private void changedPosition(int order) {

@@ -9,6 +9,7 @@ import dev.bourse.exchange.matching.LevelHash;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.protocol.AssetAddedEncoder;
 import dev.bourse.exchange.protocol.DayOverride;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.InstrumentAddedEncoder;
 import dev.bourse.exchange.protocol.InstrumentLimitsSetEncoder;
@@ -100,11 +101,15 @@ public final class MarketOutputs {
                 .oldPolicy(oldPolicy));
     }
 
-    public void feesSet(int instrumentId, FeeSchedule after, FeeSchedule before) {
+    /** Call it while the instrument still has its old fees. */
+    public void feesSet(CoreInstrument instrument, FeeSchedule after, FeeAsset asset) {
+        FeeSchedule before = instrument.fees;
         numbering.send(numbering
                 .begin()
                 .feesSet()
-                .instrumentId(instrumentId)
+                .instrumentId(instrument.id)
+                .feeAsset(asset)
+                .oldFeeAsset(instrument.feeAsset)
                 .makerFeeBps(FeeSchedule.wholeBps(after.makerPpm()))
                 .makerExtraPpm(FeeSchedule.extraPpm(after.makerPpm()))
                 .takerFeeBps(FeeSchedule.wholeBps(after.takerPpm()))

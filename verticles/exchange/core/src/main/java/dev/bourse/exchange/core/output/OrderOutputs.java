@@ -84,6 +84,7 @@ public final class OrderOutputs {
             long remaining,
             long value,
             long fee,
+            long baseFee,
             boolean buy,
             Liquidity liquidity) {
         byte[] to = begin(EXECUTED);
@@ -94,6 +95,7 @@ public final class OrderOutputs {
         putLong(to, ExecutedEncoder.remainingEncodingOffset(), remaining);
         putLong(to, ExecutedEncoder.valueEncodingOffset(), value);
         putLong(to, ExecutedEncoder.feeEncodingOffset(), fee);
+        putLong(to, ExecutedEncoder.baseFeeEncodingOffset(), baseFee);
         putLong(to, ExecutedEncoder.heldEncodingOffset(), orders.held(order));
         putByte(to, ExecutedEncoder.sideEncodingOffset(), buy ? 0 : 1);
         putByte(to, ExecutedEncoder.liquidityEncodingOffset(), liquidity.value());

@@ -82,15 +82,19 @@ public final class ContingentOrders {
         }
     }
 
-    /** Updates an order after an execution. For a bracket order, the traded lots become unprotected. */
-    public void executed(int number, long lots) {
+    /**
+     * Updates an order after an execution.
+     *
+     * @param opened the lots that are left after a fee in the base asset. Those of a bracket order become unprotected
+     */
+    public void executed(int number, long lots, long opened) {
         ContingentOrder order = get(number);
         setLots(order, order.lots - lots);
-        if (order.options.isBracket()) {
+        if (order.options.isBracket() && opened > 0) {
             if (order.unprotected == 0) {
                 unprotected.add(order);
             }
-            order.unprotected += lots;
+            order.unprotected += opened;
         }
     }
 

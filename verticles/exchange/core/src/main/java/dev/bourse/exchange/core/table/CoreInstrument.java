@@ -11,6 +11,7 @@ import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.matching.OrderVisitor;
 import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.Side;
+import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.risk.AuctionDurations;
 import dev.bourse.exchange.risk.Bounds;
@@ -62,6 +63,8 @@ public final class CoreInstrument implements PricedInstrument {
 
     /** The fees of accounts without a schedule. */
     public FeeSchedule fees = FeeSchedule.FREE;
+
+    public FeeAsset feeAsset = FeeAsset.QUOTE;
 
     public AuctionDurations durations = AuctionDurations.DEFAULT;
 
@@ -310,6 +313,7 @@ public final class CoreInstrument implements PricedInstrument {
             awaitsRandomEnd = snapshot.flag("awaits its random end", awaitsRandomEnd);
             extended = snapshot.flag("extended", extended);
             hasOverdueOrders = snapshot.flag("has overdue orders", hasOverdueOrders);
+            feeAsset = snapshot.value("fee asset", feeAsset);
             durations = snapshot.value("durations", durations);
             marginTerms = snapshot.value("margin terms", marginTerms);
             mark.transfer(snapshot);

@@ -56,6 +56,9 @@ public final class OrderRecords {
     /** The sender has named the most that the order may cost. */
     public static final int FUNDS = 1024;
 
+    /** A buy that pays its fee from what it receives. The rest of its fee counts in base units. */
+    public static final int BASE_FEE = 2048;
+
     private static final int FLAGS_SHIFT = 16;
     private static final int INSTRUMENT_MASK = 0xFFFF;
 
