@@ -17,3 +17,6 @@ runs:
         node-version: 20
         cache: npm
         cache-dependency-path: '**/package-lock.json'
+    - name: Allow the user namespaces of sealed networks
+      shell: bash
+      run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0

@@ -179,6 +179,7 @@ public final class Sandbox implements SandboxControl {
                 "BOURSE_FIX_PORT", Integer.toString(fixPort()),
                 "BOURSE_KEY", trader.key(),
                 "BOURSE_SECRET", trader.secret(),
+                "BOURSE_PRIVATE_KEY", trader.privateKey(),
                 "BOURSE_SEED", Long.toString(market().seed()));
     }
 

@@ -1,7 +1,6 @@
 package dev.bourse.cli.sandbox;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import dev.bourse.cli.Bourse;
 import dev.bourse.cli.ReadmeBot;
@@ -11,17 +10,9 @@ import dev.bourse.platform.process.Program;
 import io.vertx.core.json.JsonObject;
 import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.net.URI;
-import java.nio.channels.Channels;
-import java.nio.channels.Pipe;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -52,34 +43,13 @@ class SandboxCommandIT {
     }
 
     @Test
-    void theBotOfTheReadmeBuysWithThePrintedKey(@TempDir Path folder) throws IOException {
-        String[] arguments = {"sandbox", "--port=0", "--seed=1", "--until-eof"};
-        StringWriter printed = new StringWriter();
-        Pipe input = Pipe.open();
-        InputStream usual = System.in;
-        System.setIn(Channels.newInputStream(input.source()));
-        CompletableFuture<Integer> code = CompletableFuture.supplyAsync(
-                () -> Bourse.commandLine(arguments)
-                        .setOut(new PrintWriter(printed))
-                        .execute(arguments),
-                Thread.ofPlatform()::start);
-        try (Pipe.SinkChannel _ = input.sink()) {
-            await().until(() -> code.isDone() || printed.toString().matches("(?s).* is ready at .*\n"));
-            ProcessBuilder bot = new ProcessBuilder("node", ReadmeBot.writeTo(folder));
-            bot.environment().put("BOURSE_URL", wordAfter("is ready at", printed));
-            bot.environment().put("BOURSE_KEY", wordAfter("  key", printed));
-            bot.environment().put("BOURSE_SECRET", wordAfter("  secret", printed));
+    void theBotOfTheReadmeBuys(@TempDir Path folder) throws IOException {
+        List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick());
+        command.addAll(List.of("sandbox", "--", "node", ReadmeBot.writeTo(folder)));
 
-            assertThat(Program.run(bot).text()).contains("bought 0.01 at ");
-        } finally {
-            System.setIn(usual);
-        }
-        assertThat(code.join()).isZero();
-    }
+        Program.Result result = Program.run(new ProcessBuilder(command));
 
-    private static String wordAfter(String label, StringWriter printed) {
-        Matcher found = Pattern.compile(label + " +(\\S+)").matcher(printed.toString());
-        assertThat(found.find()).as("%s in %s", label, printed).isTrue();
-        return found.group(1);
+        assertThat(result.text()).contains("bought 0.01 at ").doesNotContain("Not supported", "out of its reach");
+        assertThat(result.code()).isZero();
     }
 }

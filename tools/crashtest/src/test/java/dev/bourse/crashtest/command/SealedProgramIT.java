@@ -154,6 +154,31 @@ class SealedProgramIT {
 
     @Test
     @Tag("long")
+    void pythonTrustsTheSandboxWhereverCertifiIs() throws IOException {
+        Path certifi = Files.createDirectories(folder.resolve("packages/certifi"));
+        Files.writeString(certifi.resolve("__init__.py"), "from .core import where\n");
+        Files.writeString(certifi.resolve("core.py"), "def where(): return __file__[:-7] + 'cacert.pem'\n");
+        Files.writeString(certifi.resolve("cacert.pem"), "the public authorities");
+        Files.writeString(folder.resolve("bot.py"), """
+                import ssl, sys, urllib.request
+                sys.path.insert(0, sys.argv[1])
+                import certifi
+                context = ssl.create_default_context(cafile=certifi.where())
+                context.verify_flags |= ssl.VERIFY_X509_STRICT
+                print(urllib.request.urlopen("https://api.binance.com/api/v3/ping", context=context).status)
+                """);
+        Files.writeString(folder.resolve("start.sh"), "PYTHONPATH=./packages exec python3 -S bot.py none\n");
+
+        // No word of the first command is the folder, and the script of the second one removes the hook.
+        assertThat(run(bourse("sandbox", "--empty", "--", "sh", "-c", "python3 bot.py packages")).text())
+                .endsWith("200");
+        assertThat(run(bourse("sandbox", "--empty", "--", "sh", "start.sh")).text())
+                .endsWith("200");
+        assertThat(certifi.resolve("cacert.pem")).hasContent("the public authorities");
+    }
+
+    @Test
+    @Tag("long")
     void aProgramEndsWhenTheSandboxIsKilled() throws Exception {
         Process bourse = ChildProcess.withoutLog(
                 new ProcessBuilder(bourse("sandbox", "--empty", "--", "sh", "-c", "echo $$; exec sleep 3600")));

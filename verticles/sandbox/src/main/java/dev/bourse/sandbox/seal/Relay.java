@@ -19,7 +19,6 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
@@ -36,6 +35,7 @@ final class Relay {
     private final Consumer<String> out;
     private final Semaphore room = new Semaphore(MAX_CONNECTIONS);
     private final Set<String> told = new HashSet<>();
+    private volatile boolean trusted;
 
     /** Work that ends with a socket. */
     private interface Transfer {
@@ -89,11 +89,13 @@ final class Relay {
         SSLSocket socket = (SSLSocket) tls.createSocket(client, null, /* autoClose= */ true);
         try {
             socket.startHandshake();
+            trusted = true;
             return socket;
-        } catch (SSLException failure) {
-            if (String.valueOf(failure.getMessage()).matches("(?s).*(certificate|unknown_ca).*")) {
-                tell("The program does not trust the sandbox's certificate. Let it read the authorities from the"
-                        + " file that SSL_CERT_FILE names.");
+        } catch (IOException failure) {
+            // Clients that reject a certificate do not say so in one way. Later, it is a program that was killed.
+            if (!trusted) {
+                tell("The program has broken off a TLS handshake. If it does not trust the sandbox's certificate, let"
+                        + " it read the authorities from the file that SSL_CERT_FILE names.");
             }
             throw failure;
         }

@@ -7,6 +7,10 @@ from importlib.machinery import PathFinder
 HERE = os.path.dirname(os.path.abspath(__file__))
 
 
+def where():
+    return os.path.join(os.path.dirname(HERE), "authorities.pem")
+
+
 class CertifiFinder:
     """Changes certifi when the program imports it, since the program may first add the folder that has it."""
 
@@ -18,8 +22,7 @@ class CertifiFinder:
 
             def execute_and_change(module):
                 execute(module)
-                bundle = os.path.join(os.path.dirname(HERE), "authorities.pem")
-                module.where = lambda: bundle
+                module.where = where
 
             spec.loader.exec_module = execute_and_change
         return spec
@@ -36,4 +39,7 @@ def run_hidden_sitecustomize():
 
 
 sys.meta_path.insert(0, CertifiFinder)
+# A .pth file of the installation runs earlier, and may have imported it.
+for imported in {"certifi", "certifi.core"} & sys.modules.keys():
+    sys.modules[imported].where = where
 run_hidden_sitecustomize()
