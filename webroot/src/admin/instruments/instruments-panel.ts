@@ -44,13 +44,17 @@ const RULES = {
   },
   bounds: {
     title: 'Bounds',
-    text: 'The bounds limit the work that one command can cause. Only the smallest value may be empty.',
+    text: 'The bounds limit the work that one command can cause. The smallest value and the numbers of open orders may be empty.',
     labels: {
       minOrderValue: 'Smallest value of an order',
       maxIcebergParts: 'Parts of an iceberg',
       maxTrailingStops: 'Trailing stops of an account',
       maxTrades: 'Trades of a command',
       maxRoundOrders: 'Orders of a round',
+      maxOpenOrders: 'Open orders of an account',
+      maxStopOrders: 'Open stops of an account',
+      maxOcoOrders: 'Open OCO orders of an account',
+      maxIcebergOrders: 'Open icebergs of an account',
     },
   },
   priceBand: {
@@ -159,6 +163,8 @@ async function details(selected: Listing): Promise<unknown> {
   const path = `/v1/instruments/${encodeURIComponent(symbol)}` as const;
   const [rules, { members }] = await Promise.all([get(`${path}/rules`), get('/v1/market/circuitBreaker')]);
   const weight = members.find((member) => member.symbol === symbol)?.weight ?? 0;
+  // The forms edit numbers, and leave the one flag as it is.
+  const numbers = { ...rules, bounds: { ...rules.bounds, exemptMarketOrders: null } };
   const saves: Record<keyof typeof RULES, (edited: Limits) => Promise<unknown>> = {
     limits: (edited) => change('PUT', `${path}/limits`, edited),
     bounds: (edited) => change('PUT', `${path}/bounds`, edited),
@@ -181,7 +187,7 @@ async function details(selected: Listing): Promise<unknown> {
       ...tradingForms(listing, path).map((form) => formButton(form)),
     ),
     (Object.keys(RULES) as (keyof typeof RULES)[]).map((name) =>
-      ruleSection(symbol, rules[name] ?? {}, { ...RULES[name], save: saves[name] }),
+      ruleSection(symbol, numbers[name] ?? {}, { ...RULES[name], save: saves[name] }),
     ),
     ruleSection(symbol, { weight }, { ...INDEX, save: (edited) => change('PUT', `${path}/indexWeight`, edited) }),
   ];

@@ -6503,16 +6503,27 @@ components:
         maxTrailingStops: {$ref: '#/components/schemas/Whole', description: 'a whole number from 0 to 1000: trailing stops of an account'}
         maxTrades: {$ref: '#/components/schemas/Whole', description: 'a whole number from 10 to 100000: trades of a command'}
         maxRoundOrders: {$ref: '#/components/schemas/Whole', description: 'a whole number from 1 to 10000: orders that share an incoming order'}
+        maxOpenOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 1000000 or null: open orders of an account, of which a one-cancels-other order counts as two'}
+        maxStopOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 1000000 or null: open stop and one-cancels-other orders of an account'}
+        maxOcoOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 1000000 or null: open one-cancels-other orders of an account'}
+        maxIcebergOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 1000000 or null: open iceberg orders of an account'}
+        exemptMarketOrders: {type: boolean, description: 'true or false: whether market orders may be worth less than minOrderValue'}
       examples: [{minOrderValue: '5', maxIcebergParts: 20}]
     BoundsSet:
       type: object
-      required: [minOrderValue, maxIcebergParts, maxTrailingStops, maxTrades, maxRoundOrders]
+      required: [minOrderValue, maxIcebergParts, maxTrailingStops, maxTrades, maxRoundOrders,
+        maxOpenOrders, maxStopOrders, maxOcoOrders, maxIcebergOrders, exemptMarketOrders]
       properties:
         minOrderValue: {$ref: '#/components/schemas/LimitText', description: 'Smallest value of an order and of the peak of an iceberg order, in the quote asset'}
         maxIcebergParts: {type: integer, format: int64, description: An iceberg order displays at least its quantity divided by this number}
         maxTrailingStops: {type: integer, format: int64, description: Maximum number of trailing stops of an account}
         maxTrades: {type: integer, format: int64, description: 'Budget of trades, triggered stops and moved stops of a command. The rest goes on in slices'}
         maxRoundOrders: {type: integer, format: int64, description: Number of the oldest orders at a price that share an incoming order with pro rata and price-size-time}
+        maxOpenOrders: {$ref: '#/components/schemas/LimitText', description: 'Maximum number of open orders of an account, of which a one-cancels-other order counts as two'}
+        maxStopOrders: {$ref: '#/components/schemas/LimitText', description: 'Maximum number of open stop and one-cancels-other orders of an account'}
+        maxOcoOrders: {$ref: '#/components/schemas/LimitText', description: 'Maximum number of open one-cancels-other orders of an account'}
+        maxIcebergOrders: {$ref: '#/components/schemas/LimitText', description: 'Maximum number of open iceberg orders of an account'}
+        exemptMarketOrders: {type: boolean, description: Whether market orders may be worth less than minOrderValue}
     BoundsChanged:
       type: object
       required: [symbol, before, after, sequence]
@@ -6521,8 +6532,10 @@ components:
         before: {$ref: '#/components/schemas/BoundsSet'}
         after: {$ref: '#/components/schemas/BoundsSet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
-      examples: [{symbol: ACME, before: {minOrderValue: null, maxIcebergParts: 100, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100},
-          after: {minOrderValue: '5.000', maxIcebergParts: 20, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100}, sequence: 16}]
+      examples: [{symbol: ACME, before: {minOrderValue: null, maxIcebergParts: 100, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100,
+            maxOpenOrders: null, maxStopOrders: null, maxOcoOrders: null, maxIcebergOrders: null, exemptMarketOrders: false},
+          after: {minOrderValue: '5.000', maxIcebergParts: 20, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100,
+            maxOpenOrders: null, maxStopOrders: null, maxOcoOrders: null, maxIcebergOrders: null, exemptMarketOrders: false}, sequence: 16}]
     Fees:
       type: object
       additionalProperties: false
@@ -6750,7 +6763,8 @@ components:
         sequence: {type: integer, format: int64, description: Sequence of the last change that the response includes}
       examples: [{symbol: ACME, limits: {maxOrderQuantity: null, maxOrderValue: '500.000', maxPosition: '0.0', maxDayVolume: null}, fees: {makerFeeBps: 10,
             takerFeeBps: 20}, priceBand: {bandBps: 2000, collarBps: 1000, referencePrice: null},
-          bounds: {minOrderValue: null, maxIcebergParts: 100, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100}, sequence: 25}]
+          bounds: {minOrderValue: null, maxIcebergParts: 100, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100,
+            maxOpenOrders: null, maxStopOrders: null, maxOcoOrders: null, maxIcebergOrders: null, exemptMarketOrders: false}, sequence: 25}]
     InstrumentCancelled:
       type: object
       required: [symbol, cancelledOrders, sequence]

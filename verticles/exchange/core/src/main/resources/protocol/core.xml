@@ -205,6 +205,10 @@
             <validValue name="MAX_TRAILING_STOPS" description="The account has reached its maximum number of trailing stops in the instrument">122</validValue>
             <validValue name="MAX_TRADES" bourse:field="quantity" description="The quantity that must trade at once may need more trades than the budget of a command">123</validValue>
             <validValue name="INVALID_BOUND" description="A bound is outside its range">124</validValue>
+            <validValue name="MAX_INSTRUMENT_ORDERS" sinceVersion="3" description="The account has reached the instrument's maxOpenOrders">126</validValue>
+            <validValue name="MAX_STOP_ORDERS" sinceVersion="3" description="The account has reached the instrument's maxStopOrders">127</validValue>
+            <validValue name="MAX_OCO_ORDERS" sinceVersion="3" description="The account has reached the instrument's maxOcoOrders">128</validValue>
+            <validValue name="MAX_ICEBERG_ORDERS" sinceVersion="3" description="The account has reached the instrument's maxIcebergOrders">129</validValue>
             <validValue name="OFF_TICK" description="A price is not a multiple of the step that the tick table has for it. The step is in allowed">184</validValue>
             <validValue name="INVALID_TICKS" description="The ranges of a tick table ascend from 0, and each begins at a multiple of its step and of the step before. The tick divisor is a multiple of the present one, and at most 1,000,000,000">185</validValue>
             <validValue name="TICKS_CHANGED" description="The ticks of the instrument have become finer, and the command does not name the present tick divisor">186</validValue>
@@ -452,6 +456,11 @@
         <field name="maxRoundOrders" id="6" type="OptionalInt" description="Number of the oldest orders at a price that share an incoming order with pro rata and price-size-time, 1 to 10,000"/>
         <field name="instrumentId" id="7" type="int32" description="The instrument"/>
         <field name="padding" id="8" type="Padding4" description="Zero"/>
+        <field name="maxOpenOrders" id="9" type="int32" sinceVersion="3" description="Maximum number of open orders of an account, of which a one-cancels-other order counts as two. 0 keeps it, and -1 removes it"/>
+        <field name="maxStopOrders" id="10" type="int32" sinceVersion="3" description="Maximum number of open stop and one-cancels-other orders of an account. 0 keeps it, and -1 removes it"/>
+        <field name="maxOcoOrders" id="11" type="int32" sinceVersion="3" description="Maximum number of open one-cancels-other orders of an account. 0 keeps it, and -1 removes it"/>
+        <field name="maxIcebergOrders" id="12" type="int32" sinceVersion="3" description="Maximum number of open iceberg orders of an account. 0 keeps it, and -1 removes it"/>
+        <field name="exemptMarketOrders" id="13" type="int32" sinceVersion="3" description="1: minOrderValue does not apply to market orders. -1: it does. 0 keeps the rule"/>
     </sbe:message>
     <sbe:message name="SetTicks" id="221" sinceVersion="3" description="Sets the tick table of an instrument, and can make its ticks finer. Open orders with a price that the table does not allow are cancelled">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -470,6 +479,7 @@
         <field name="maxOrderValue" id="7" type="OptionalLong" description="Maximum value of an order in quote units, without fee"/>
         <field name="maxPosition" id="8" type="OptionalLong" description="Maximum of owned lots plus open buy orders"/>
         <field name="maxDayVolume" id="9" type="OptionalLong" description="Maximum of traded and open lots of an instrument in a day"/>
+        <field name="exempt" id="10" type="Flag" sinceVersion="3" description="YES: from now on, the limits and bounds of instruments refuse no order of the account. A sandbox exempts the accounts that make its market"/>
     </sbe:message>
     <sbe:message name="SetCreditLimit" id="249" sinceVersion="3" bourse:parameters="accountId assetId creditLimit" description="Lets an account borrow money and shares. The newest orders that borrow beyond the limit to open a position are cancelled">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -1006,6 +1016,16 @@
         <field name="oldMaxRoundOrders" id="14" type="int32" description="Value before the command"/>
         <field name="instrumentId" id="15" type="int32" description="The instrument"/>
         <field name="padding" id="16" type="Padding4" description="Zero"/>
+        <field name="maxOpenOrders" id="17" type="int32" sinceVersion="3" description="Maximum number of open orders of an account, of which a one-cancels-other order counts as two, 0 for none"/>
+        <field name="maxStopOrders" id="18" type="int32" sinceVersion="3" description="Maximum number of open stop and one-cancels-other orders of an account, 0 for none"/>
+        <field name="maxOcoOrders" id="19" type="int32" sinceVersion="3" description="Maximum number of open one-cancels-other orders of an account, 0 for none"/>
+        <field name="maxIcebergOrders" id="20" type="int32" sinceVersion="3" description="Maximum number of open iceberg orders of an account, 0 for none"/>
+        <field name="exemptMarketOrders" id="21" type="int32" sinceVersion="3" description="1 if minOrderValue does not apply to market orders, otherwise 0"/>
+        <field name="oldMaxOpenOrders" id="22" type="int32" sinceVersion="3" description="Value before the command"/>
+        <field name="oldMaxStopOrders" id="23" type="int32" sinceVersion="3" description="Value before the command"/>
+        <field name="oldMaxOcoOrders" id="24" type="int32" sinceVersion="3" description="Value before the command"/>
+        <field name="oldMaxIcebergOrders" id="25" type="int32" sinceVersion="3" description="Value before the command"/>
+        <field name="oldExemptMarketOrders" id="26" type="int32" sinceVersion="3" description="Value before the command"/>
     </sbe:message>
     <sbe:message name="TicksSet" id="222" sinceVersion="3" bourse:topics="Listing Book Order Trade" description="The tick table of an instrument was set. The cancellations of its orders came before">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

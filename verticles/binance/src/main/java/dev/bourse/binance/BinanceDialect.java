@@ -7,6 +7,7 @@ import dev.bourse.binance.server.OperationReaders;
 import dev.bourse.binance.server.RequestAdmission;
 import dev.bourse.binance.trading.AccountOperations;
 import dev.bourse.binance.trading.BinanceIds;
+import dev.bourse.binance.trading.FilterChecks;
 import dev.bourse.binance.trading.OrderDirectory;
 import dev.bourse.binance.trading.OrderOperations;
 import dev.bourse.binance.trading.WalletOperations;
@@ -75,9 +76,10 @@ public final class BinanceDialect implements Dialect {
 
     private static Router router(TradingVenue venue, BinanceOptions options, int limitFactor) {
         OrderDirectory directory = new OrderDirectory();
+        MarketOperations market = new MarketOperations(venue, options.depth());
         OperationReaders readers = new OperationReaders(
-                new MarketOperations(venue, options.depth()),
-                new OrderOperations(venue, directory),
+                market,
+                new OrderOperations(venue, directory, new FilterChecks(market::averagePrices)),
                 new AccountOperations(venue, directory),
                 new WalletOperations(venue),
                 new RequestAdmission(venue, options.weightLimit(), options.orderLimit(), limitFactor),

@@ -8,6 +8,7 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
@@ -83,8 +84,8 @@ public final class DialectGroup implements Group {
     }
 
     private Future<Integer> open(Node node, String name, Dialect.Api api) {
-        DialectServer server =
-                DialectServer.start(name, api, gateway.services(), node.clock(), CandleBackfill.NONE, node.telemetry());
+        DialectServer server = DialectServer.start(
+                name, api, gateway.services(), node.clock(), CandleBackfill.NONE, Map.of(), node.telemetry());
         servers.add(server);
         return server.port()
                 .onSuccess(port -> LOG.info(

@@ -7,6 +7,8 @@ import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.json.JsonObject;
+import java.util.Map;
 
 /** Serves one dialect on a running gateway, with the gateway's users, rights and limits. Thread-safe. */
 public final class DialectServer {
@@ -23,6 +25,7 @@ public final class DialectServer {
      *
      * @param clock the wall clock, for signatures and rate limits
      * @param past what a simulated market has invented for the time before its first trade
+     * @param filters those of {@link TradingVenue#filters}, by symbol
      */
     public static DialectServer start(
             String name,
@@ -30,9 +33,10 @@ public final class DialectServer {
             GatewayServices gateway,
             Clock clock,
             CandleBackfill past,
+            Map<String, Map<String, JsonObject>> filters,
             Telemetry telemetry) {
         TradingVenue venue = new TradingVenue(
-                gateway, new PublicMarketHost(name, gateway, past, clock), clock, telemetry, api.sandbox());
+                gateway, new PublicMarketHost(name, gateway, past, clock), filters, clock, telemetry, api.sandbox());
         return new DialectServer(venue, gateway.call(() -> venue.listen(name, api)));
     }
 

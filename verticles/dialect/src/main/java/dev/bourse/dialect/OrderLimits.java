@@ -39,8 +39,30 @@ public record OrderLimits(ListedInstrument instrument) {
         return instrument.bounds().maxIcebergParts();
     }
 
+    /** Whether {@link #minValue} leaves market orders alone. */
+    public boolean exemptsMarketOrders() {
+        return instrument.bounds().exemptMarketOrders() != 0;
+    }
+
+    /** How many orders an account may have open. For this and the next three, 0 is no limit. */
+    public int maxOpenOrders() {
+        return instrument.bounds().maxOpenOrders();
+    }
+
+    public int maxStopOrders() {
+        return instrument.bounds().maxStopOrders();
+    }
+
+    public int maxOcoOrders() {
+        return instrument.bounds().maxOcoOrders();
+    }
+
+    public int maxIcebergOrders() {
+        return instrument.bounds().maxIcebergOrders();
+    }
+
     /** A rule of 0 means no limit, and -1 allows nothing. */
     private static long limit(long rule, long highest) {
-        return rule == 0 ? highest : Math.max(0, rule);
+        return rule == 0 ? highest : Math.clamp(rule, 0, highest);
     }
 }

@@ -17,10 +17,12 @@ import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
@@ -40,12 +42,20 @@ public final class TradingVenue {
     private final Clock clock;
     private final Telemetry telemetry;
     private final boolean sandbox;
+    private final Map<String, Map<String, JsonObject>> filters;
     private final List<Long> timers = new ArrayList<>();
     private Future<Void> synchronising = Future.succeededFuture();
     private boolean synchronisingWaits;
 
-    TradingVenue(GatewayServices gateway, PublicMarketHost market, Clock clock, Telemetry telemetry, boolean sandbox) {
+    TradingVenue(
+            GatewayServices gateway,
+            PublicMarketHost market,
+            Map<String, Map<String, JsonObject>> filters,
+            Clock clock,
+            Telemetry telemetry,
+            boolean sandbox) {
         this.sandbox = sandbox;
+        this.filters = filters;
         this.gateway = gateway;
         this.market = market;
         this.clock = clock;
@@ -110,6 +120,11 @@ public final class TradingVenue {
     /** The instrument with a current or former symbol. Fails if there is none, or if its prices are not decimals. */
     public ListedInstrument instrument(String symbol) {
         return model().tradable(symbol);
+    }
+
+    /** The filters that a sandbox's scenario gives to an instrument, by type. A real market has none. */
+    public Map<String, JsonObject> filters(ListedInstrument instrument) {
+        return filters.getOrDefault(instrument.symbol(), Map.of());
     }
 
     /** The fees that an account pays in an instrument. */

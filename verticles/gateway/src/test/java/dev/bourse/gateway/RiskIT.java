@@ -66,6 +66,12 @@ class RiskIT {
         assertThat(iceberg.code()).isEqualTo("min-display-quantity");
         assertThat(iceberg.json().getString("detail")).endsWith("expected at least 10.0");
 
+        set(path, "{\"maxOpenOrders\":1}");
+        assertThat(place(ann, order("buy", "1.00", "5")).status()).isEqualTo(201);
+        assertThat(place(ann, order("buy", "1.00", "5")).code()).isEqualTo("max-instrument-orders");
+        set(path, "{\"maxOpenOrders\":null}");
+        assertThat(place(ann, order("buy", "1.00", "5")).status()).isEqualTo(201);
+
         assertThat(gateway.call("PUT", path, operator, new JsonObject("{\"maxTrades\":null}"))
                         .status())
                 .isEqualTo(400);

@@ -138,6 +138,7 @@ final class Generation implements Backends {
                 gateway().services(),
                 Clock.SYSTEM,
                 market.limits().past(),
+                shared.blueprint().filters(),
                 telemetry);
         stops.push(server::stop);
         return server.port().andThen((port, failure) -> {

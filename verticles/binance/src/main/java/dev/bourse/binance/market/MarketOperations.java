@@ -11,10 +11,14 @@ import dev.bourse.binance.trading.PreventionMode;
 import dev.bourse.dialect.TradingVenue;
 import dev.bourse.dialect.market.SymbolData;
 import dev.bourse.gateway.model.ListedInstrument;
+import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 
 /**
@@ -84,6 +88,14 @@ public final class MarketOperations {
 
     public Action averagePrice(BinanceParameters parameters) {
         return ofOne(parameters, SymbolMarket::averagePrice);
+    }
+
+    /** The average prices of an instrument, by their lengths in minutes. They are 0 before the first trade. */
+    public Future<Map<Integer, BigDecimal>> averagePrices(ListedInstrument instrument, Set<Integer> minutes) {
+        int id = instrument.id();
+        return venue.readMarket((market, now) -> minutes.stream()
+                .collect(Collectors.toMap(
+                        each -> each, each -> SymbolMarket.of(market, id).averageOver(each, now))));
     }
 
     /** The statistics of the last 24 hours. */
@@ -196,7 +208,7 @@ public final class MarketOperations {
         };
     }
 
-    private static JsonObject describe(ListedInstrument instrument, boolean showsPermissions) {
+    private JsonObject describe(ListedInstrument instrument, boolean showsPermissions) {
         int base = Math.max(BinanceNumbers.PLACES, instrument.base().decimals());
         int quote = Math.max(BinanceNumbers.PLACES, instrument.quote().decimals());
         return JsonObject.of("symbol", instrument.symbol(), "status", status(instrument))
@@ -219,7 +231,7 @@ public final class MarketOperations {
                 .put("pegInstructionsAllowed", false)
                 .put("isSpotTradingAllowed", true)
                 .put("isMarginTradingAllowed", false)
-                .put("filters", new SymbolFilters(instrument).documents())
+                .put("filters", new SymbolFilters(venue, instrument).documents())
                 .put("permissions", List.of())
                 .put("permissionSets", showsPermissions ? List.of(List.of("SPOT")) : List.of())
                 .put("defaultSelfTradePreventionMode", PreventionMode.EXPIRE_MAKER.name())

@@ -146,6 +146,10 @@ final class SymbolMarket {
                 .put("closeTime", millis(data.lastTrade().map(Trade::time).orElse(now)));
     }
 
+    BigDecimal averageOver(int minutes, long now) {
+        return new BigDecimal(average(window(minutes + "m", now)));
+    }
+
     JsonObject ticker(Sum sum, TickerForm form) {
         Prices prices = sum.prices();
         JsonObject json = JsonObject.of("symbol", name());

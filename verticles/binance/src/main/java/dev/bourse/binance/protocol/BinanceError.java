@@ -178,7 +178,10 @@ public final class BinanceError extends RuntimeException {
             case MIN_DISPLAY_QUANTITY -> filter("ICEBERG_PARTS");
             case MAX_POSITION, FIRM_MAX_POSITION -> filter("MAX_POSITION");
             case MAX_OPEN_ORDERS, FIRM_MAX_OPEN_ORDERS, SHARE_USED -> filter("EXCHANGE_MAX_NUM_ORDERS");
-            case MAX_TRAILING_STOPS -> filter("MAX_NUM_ALGO_ORDERS");
+            case MAX_INSTRUMENT_ORDERS -> filter("MAX_NUM_ORDERS");
+            case MAX_STOP_ORDERS, MAX_TRAILING_STOPS -> filter("MAX_NUM_ALGO_ORDERS");
+            case MAX_OCO_ORDERS -> filter("MAX_NUM_ORDER_LISTS");
+            case MAX_ICEBERG_ORDERS -> filter("MAX_NUM_ICEBERG_ORDERS");
             case INSUFFICIENT_FUNDS, INSUFFICIENT_SHARES, INSUFFICIENT_MARGIN ->
                 rejected("Account has insufficient balance for requested action.");
             case DUPLICATE_CLIENT_ORDER_ID -> rejected("Duplicate order sent.");

@@ -18,6 +18,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -30,8 +31,10 @@ import org.jspecify.annotations.Nullable;
 public final class OrderOperations {
     private final TradingVenue venue;
     private final OrderDirectory directory;
+    private final FilterChecks checks;
 
-    public OrderOperations(TradingVenue venue, OrderDirectory directory) {
+    public OrderOperations(TradingVenue venue, OrderDirectory directory, FilterChecks checks) {
+        this.checks = checks;
         this.venue = venue;
         this.directory = directory;
     }
@@ -39,50 +42,50 @@ public final class OrderOperations {
     /** Places an order. */
     public Action place(BinanceRequest request) {
         OrderTranslation.Translated order = translation(request).order();
-        boolean plain = Set.of("LIMIT", "MARKET").contains(request.parameters().text("type"));
-        return submit(request, order, plain ? "FULL" : "ACK");
+        return checks.againstMarket(request.instrument(venue), order, submitSingle(request, order));
     }
 
     public Action placeOco(BinanceRequest request) {
-        return submit(request, translation(request).oco(), "RESULT");
+        return placeList(request, translation(request).oco());
     }
 
     public Action placeOldOco(BinanceRequest request) {
-        return submit(request, translation(request).oldOco(), "RESULT");
+        return placeList(request, translation(request).oldOco());
     }
 
     /** Checks an order without asking the core. Like Binance, it does not look at the balance. */
     public Action test(BinanceRequest request) {
-        place(request);
+        OrderTranslation.Translated order = translation(request).order();
+        submitSingle(request, order);
         ListedInstrument instrument = request.instrument(venue);
         FeeSchedule fees = venue.fees(request.trader().accountFor(Operation.PLACE), instrument);
-        return Action.answering(
-                request.parameters().flag("computeCommissionRates", false)
-                        ? CommissionDocuments.ofOrder(instrument, fees)
-                        : new JsonObject());
+        JsonObject answer = request.parameters().flag("computeCommissionRates", false)
+                ? CommissionDocuments.ofOrder(instrument, fees)
+                : new JsonObject();
+        return afterAllFilters(request, order, Action.answering(answer));
     }
 
     public Action cancel(BinanceRequest request) {
-        return cancelNamed(
+        return checks.inTurn(cancelNamed(
                 request,
                 OrderLookup.ofOrder(request.parameters(), "orderId", "origClientOrderId"),
                 "newClientOrderId",
-                OrderLeg::isOpen);
+                OrderLeg::isOpen));
     }
 
     public Action cancelList(BinanceRequest request) {
-        return cancelNamed(
+        return checks.inTurn(cancelNamed(
                 request,
                 OrderLookup.ofList(request.parameters(), "listClientOrderId"),
                 "newClientOrderId",
-                leg -> true);
+                leg -> true));
     }
 
     /** Cancels the open orders of a symbol. At Binance it is an error if there are none. */
     public Action cancelAll(BinanceRequest request) {
         Account account = request.trader().accountFor(Operation.CANCEL_ALL);
         ListedInstrument instrument = request.instrument(venue);
-        return () -> request.trader().cancelAll(account, instrument).map(ended -> {
+        return checks.inTurn(() -> request.trader().cancelAll(account, instrument).map(ended -> {
             if (ended.count() == 0) {
                 throw Problem.of(ErrorCode.UNKNOWN_ORDER, "The account has no open order in " + instrument.symbol());
             }
@@ -90,10 +93,10 @@ public final class OrderOperations {
             return ended.orders().stream()
                     .map(order -> cancelled(legs.of(order), Optional.empty()))
                     .toList();
-        });
+        }));
     }
 
-    /** Cancels an order, and then places another one. Either half can fail alone. */
+    /** Cancels an order, and then places another one. Either half can fail alone, but a filter stops both. */
     public Action cancelReplace(BinanceRequest request) {
         BinanceParameters parameters = request.parameters();
         boolean stops = parameters
@@ -107,12 +110,14 @@ public final class OrderOperations {
                 OrderLookup.ofOrder(parameters, "cancelOrderId", "cancelOrigClientOrderId"),
                 "cancelNewClientOrderId",
                 OrderLeg::isOpen);
-        Action place = place(request);
-        return () -> StepResult.of(cancel)
+        OrderTranslation.Translated order = translation(request).order();
+        Action place = submitSingle(request, order);
+        Action both = () -> StepResult.of(cancel)
                 .compose(cancelled -> (stops && !cancelled.succeeded()
                                 ? Future.succeededFuture(StepResult.NOT_ATTEMPTED)
                                 : StepResult.of(place))
                         .map(placed -> replaced(cancelled, placed)));
+        return afterAllFilters(request, order, both);
     }
 
     /** Lowers the quantity of an order, which keeps its place in the queue. */
@@ -122,9 +127,11 @@ public final class OrderOperations {
         ListedInstrument instrument = request.instrument(venue);
         OrderLookup lookup =
                 OrderLookup.ofOrder(parameters, "orderId", "origClientOrderId").in(instrument);
-        long lots = instrument.lot().count("newQty", new SymbolFilters(instrument).quantity(parameters, "newQty"));
+        SymbolFilters filters = new SymbolFilters(venue, instrument);
+        BigDecimal quantity = filters.quantity(parameters, "newQty");
+        long lots = instrument.lot().count("newQty", quantity);
         Optional<String> newId = BinanceIds.read(parameters, "newClientOrderId");
-        return () -> directory.find(request.trader(), account, lookup).compose(found -> {
+        Action amend = () -> directory.find(request.trader(), account, lookup).compose(found -> {
             OrderLeg leg =
                     found.filter(OrderLeg::isOpen).orElseThrow(() -> BinanceError.of(-2038, "Unknown order sent."));
             if (lots >= leg.quantity()) {
@@ -137,15 +144,36 @@ public final class OrderOperations {
             if (!newId.orElse(leg.clientId()).equals(leg.clientId())) {
                 throw BinanceError.invalid("newClientOrderId").because("The order keeps its id " + leg.clientId());
             }
+            FilterChecks.checkAmend(filters, account, directory.legs(account).of(leg.order()), quantity);
             String total = instrument.lot().text(leg.order().quantity() - leg.quantity() + lots);
             return request.trader()
                     .replace(leg.order(), Map.of("quantity", total))
                     .map(replaced -> amended(account, leg.id(), replaced));
         });
+        return checks.inTurn(amend);
     }
 
     private OrderTranslation translation(BinanceRequest request) {
-        return new OrderTranslation(request.parameters(), request.instrument(venue));
+        ListedInstrument instrument = request.instrument(venue);
+        return new OrderTranslation(request.parameters(), instrument, new SymbolFilters(venue, instrument));
+    }
+
+    /** Also checks the filters that a new order would otherwise meet in the core. */
+    private Action afterAllFilters(BinanceRequest request, OrderTranslation.Translated order, Action action) {
+        ListedInstrument instrument = request.instrument(venue);
+        return checks.againstMarket(instrument, order, () -> {
+            FilterChecks.checkRoom(request.trader().accountFor(Operation.PLACE), instrument, order);
+            return action.run();
+        });
+    }
+
+    private Action placeList(BinanceRequest request, OrderTranslation.Translated list) {
+        return checks.againstMarket(request.instrument(venue), list, submit(request, list, "RESULT"));
+    }
+
+    private Action submitSingle(BinanceRequest request, OrderTranslation.Translated order) {
+        boolean plain = Set.of("LIMIT", "MARKET").contains(request.parameters().text("type"));
+        return submit(request, order, plain ? "FULL" : "ACK");
     }
 
     private Action submit(BinanceRequest request, OrderTranslation.Translated order, String usualForm) {

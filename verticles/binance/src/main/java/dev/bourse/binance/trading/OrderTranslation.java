@@ -24,13 +24,16 @@ final class OrderTranslation {
     private final boolean buy;
     private final Map<String, Object> body = new LinkedHashMap<>();
 
-    /** @param legIds the client's ids of the limit leg and the stop leg of a list */
-    record Translated(Map<String, Object> body, List<Optional<String>> legIds) {}
+    /**
+     * @param legIds the client's ids of the limit leg and the stop leg of a list
+     * @param filters have noted what is still to be checked against the market
+     */
+    record Translated(Map<String, Object> body, List<Optional<String>> legIds, SymbolFilters filters) {}
 
-    OrderTranslation(BinanceParameters parameters, ListedInstrument instrument) {
+    OrderTranslation(BinanceParameters parameters, ListedInstrument instrument, SymbolFilters filters) {
         this.parameters = parameters;
         this.instrument = instrument;
-        filters = new SymbolFilters(instrument);
+        this.filters = filters;
         buy = parameters
                 .choice("side", BinanceError.of(-1117, "Invalid side."), "BUY", "SELL")
                 .equals("BUY");
@@ -136,8 +139,10 @@ final class OrderTranslation {
     private Translated list(String priceName, String stopName, String... legs) {
         body.put("orderType", "oco");
         body.put("postOnly", true);
-        quantityAt(put("price", filters.price(parameters, priceName)));
-        BigDecimal stop = put("stopPrice", filters.price(parameters, stopName));
+        BigDecimal quantity = quantityAt(put("price", filters.price(parameters, priceName)));
+        BigDecimal stop = put("stopPrice", filters.stopPrice(parameters, stopName));
+        filters.addValue(quantity.multiply(
+                body.get("stopLimitPrice") instanceof String stopLimit ? new BigDecimal(stopLimit) : stop));
         if (buy && !body.containsKey("stopLimitPrice")) {
             put("stopLimitPrice", highestPrice(stop));
         }
@@ -151,25 +156,28 @@ final class OrderTranslation {
     }
 
     private void limit() {
-        BigDecimal quantity = quantityAt(put("price", filters.price(parameters, "price")));
+        BigDecimal price = put("price", filters.price(parameters, "price"));
+        BigDecimal quantity = quantityAt(price);
         // Binance's answers have 0 for an order that is no iceberg, and programs send that back.
         if (parameters.has("icebergQty") && parameters.decimal("icebergQty").signum() > 0) {
             BigDecimal peak = put("displayQuantity", filters.quantity(parameters, "icebergQty"));
             if (peak.compareTo(quantity) > 0) {
                 throw BinanceError.rejected("IcebergQty exceeds QTY.");
             }
+            filters.checkParts(quantity, peak);
+            filters.addValue(peak.multiply(price));
         }
     }
 
     private BigDecimal quantityAt(BigDecimal price) {
         BigDecimal quantity = put("quantity", filters.quantity(parameters, "quantity"));
-        filters.checkValue(quantity.multiply(price));
+        filters.addValue(quantity.multiply(price));
         return quantity;
     }
 
     private void quantityOrAmount() {
         if (parameters.has("quantity")) {
-            put("quantity", filters.quantity(parameters, "quantity"));
+            put("quantity", filters.marketQuantity(parameters, "quantity"));
         } else if (parameters.has("quoteOrderQty")) {
             put("amount", filters.amount(parameters, "quoteOrderQty"));
         } else {
@@ -185,9 +193,9 @@ final class OrderTranslation {
                     : BinanceError.missingBoth("stopPrice", "trailingDelta");
         }
         if (parameters.has("stopPrice")) {
-            return put("stopPrice", filters.price(parameters, "stopPrice"));
+            return put("stopPrice", filters.stopPrice(parameters, "stopPrice"));
         }
-        long bps = filters.trailingDelta(parameters);
+        long bps = filters.trailingDelta(parameters, /* above= */ buy);
         if (instrument.lastPrice() == 0) {
             throw unsupportedTrail("A trailing stop needs a last price, and the symbol has not traded yet");
         }
@@ -216,7 +224,7 @@ final class OrderTranslation {
         BinanceIds.readNew(parameters, idName)
                 .or(() -> legIds.stream().flatMap(Optional::stream).findFirst())
                 .ifPresent(id -> body.put("clientOrderId", id));
-        return new Translated(body, legIds);
+        return new Translated(body, legIds, filters);
     }
 
     private static BigDecimal raised(BigDecimal price, long bps) {

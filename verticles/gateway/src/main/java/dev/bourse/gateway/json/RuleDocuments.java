@@ -138,7 +138,12 @@ public final class RuleDocuments {
                 .maxIcebergParts(bounds.maxIcebergParts())
                 .maxTrailingStops(bounds.maxTrailingStops())
                 .maxTrades(bounds.maxTrades())
-                .maxRoundOrders(bounds.maxRoundOrders());
+                .maxRoundOrders(bounds.maxRoundOrders())
+                .maxOpenOrders(limit(bounds.maxOpenOrders(), Long::toString))
+                .maxStopOrders(limit(bounds.maxStopOrders(), Long::toString))
+                .maxOcoOrders(limit(bounds.maxOcoOrders(), Long::toString))
+                .maxIcebergOrders(limit(bounds.maxIcebergOrders(), Long::toString))
+                .exemptMarketOrders(bounds.exemptMarketOrders() != 0);
     }
 
     /** The tick sizes that the exchange has set. */

@@ -83,6 +83,8 @@ public final class Rejections {
                     case MIN_ORDER_VALUE -> "at least " + instrument.quote().text(allowed);
                     case MIN_DISPLAY_QUANTITY -> "at least " + instrument.lot().text(allowed);
                     case MAX_TRAILING_STOPS, MAX_TRADES -> "at most " + allowed;
+                    case MAX_INSTRUMENT_ORDERS, MAX_STOP_ORDERS, MAX_OCO_ORDERS, MAX_ICEBERG_ORDERS ->
+                        "at most " + allowed;
                     case MAX_OPEN_ORDERS, ORDER_RATE, FIRM_MAX_OPEN_ORDERS, FIRM_ORDER_RATE -> "at most " + allowed;
                     default -> "";
                 };

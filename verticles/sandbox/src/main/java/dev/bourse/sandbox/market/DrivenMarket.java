@@ -3,6 +3,7 @@ package dev.bourse.sandbox.market;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TickDecoder;
@@ -83,9 +84,14 @@ public final class DrivenMarket {
                         blueprint.listing(), blueprint.traders().size(), log::append));
         exchange.read(news);
         timers = new WallTimers(exchange, wall);
-        // Fees would drain the accounts that make the market.
+        // Fees would drain the accounts that make the market, and filters would stop them.
+        boolean filtered = !blueprint.filters().isEmpty();
         for (int account = house() - flow.accounts(); account <= house(); account++) {
             execute(writer.setFeeSchedule(0, account, FeeSchedule.FREE));
+            if (filtered) {
+                execute(writer.lengthOf(
+                        writer.setAccountLimits(0).accountId(account).exempt(Flag.YES)));
+            }
         }
         Interventions interventions = new Interventions(this);
         blueprint.traders().forEach(interventions::open);

@@ -118,7 +118,17 @@ public final class MarketBlueprint {
         return JsonObject.of("base", terms.base())
                 .put("makerFeeBps", terms.makerFeeBps())
                 .put("takerFeeBps", terms.takerFeeBps())
-                .put("feeAsset", terms.feeAsset().name().toLowerCase(Locale.ROOT));
+                .put("feeAsset", terms.feeAsset().name().toLowerCase(Locale.ROOT))
+                .mergeIn(terms.filters().rules(instrument));
+    }
+
+    /** The filters of the instruments that have any, by symbol and type. */
+    public Map<String, Map<String, JsonObject>> filters() {
+        Map<String, Map<String, JsonObject>> filters = new TreeMap<>();
+        instruments.forEach(each ->
+                filters.put(each.symbol(), scenario.termsOf(each).filters().byType()));
+        filters.values().removeIf(Map::isEmpty);
+        return filters;
     }
 
     /**

@@ -1,5 +1,7 @@
 package dev.bourse.sandbox.scenario;
 
+import dev.bourse.exchange.matching.OrderRequest;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.scenario.ScenarioFields;
 import io.vertx.core.json.JsonObject;
@@ -69,6 +71,47 @@ public record PairFilters(Map<String, JsonObject> byType) {
         }));
         filters.refuseOthers();
         return new PairFilters(byType);
+    }
+
+    /**
+     * The filters that are rules of the instrument, as the fields {@code bounds} and {@code limits} of a market file.
+     * Market orders are exempt from the core's smallest value, because Binance values them at the average price.
+     */
+    public JsonObject rules(FlowInstrument instrument) {
+        JsonObject bounds = new JsonObject();
+        value("NOTIONAL", "minNotional")
+                .or(() -> value("MIN_NOTIONAL", "minNotional"))
+                .ifPresent(min -> bounds.put("minOrderValue", plain(min)).put("exemptMarketOrders", true));
+        value("ICEBERG_PARTS", "limit").ifPresent(max -> bounds.put("maxIcebergParts", max));
+        value("MAX_NUM_ORDERS", "maxNumOrders").ifPresent(max -> bounds.put("maxOpenOrders", max));
+        value("MAX_NUM_ORDER_LISTS", "maxNumOrderLists").ifPresent(max -> bounds.put("maxOcoOrders", max));
+        value("MAX_NUM_ICEBERG_ORDERS", "maxNumIcebergOrders").ifPresent(max -> bounds.put("maxIcebergOrders", max));
+        value("MAX_NUM_ALGO_ORDERS", "maxNumAlgoOrders")
+                .ifPresent(max -> bounds.put("maxStopOrders", max)
+                        .put("maxTrailingStops", Math.min(max.intValue(), Bounds.HIGHEST.maxTrailingStops())));
+        JsonObject limits = new JsonObject();
+        value("LOT_SIZE", "maxQty")
+                .filter(max -> max.signum() != 0)
+                .ifPresent(max -> limits.put("maxOrderQuantity", wholeLots(max, instrument)));
+        value("MAX_POSITION", "maxPosition").ifPresent(max -> limits.put("maxPosition", wholeLots(max, instrument)));
+        JsonObject rules = JsonObject.of("bounds", bounds, "limits", limits);
+        rules.fieldNames().removeIf(name -> rules.getJsonObject(name).isEmpty());
+        return rules;
+    }
+
+    private Optional<BigDecimal> value(String type, String field) {
+        return Optional.ofNullable(byType.get(type))
+                .map(filter -> filter.getString(field))
+                .map(BigDecimal::new);
+    }
+
+    private static String wholeLots(BigDecimal quantity, FlowInstrument instrument) {
+        BigDecimal possible = quantity.min(instrument.lot().multiply(BigDecimal.valueOf(OrderRequest.MAX_QUANTITY)));
+        return plain(possible.subtract(possible.remainder(instrument.lot())));
+    }
+
+    private static String plain(BigDecimal number) {
+        return number.stripTrailingZeros().toPlainString();
     }
 
     private static Optional<?> field(ScenarioFields fields, String name) {

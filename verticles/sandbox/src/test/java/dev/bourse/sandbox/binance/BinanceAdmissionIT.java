@@ -242,7 +242,7 @@ class BinanceAdmissionIT {
 
     private String serve(Dialect.Api api) {
         servers.add(DialectServer.start(
-                "binance", api, sandbox.gateway(), clock, CandleBackfill.NONE, new PrometheusTelemetry()));
+                "binance", api, sandbox.gateway(), clock, CandleBackfill.NONE, Map.of(), new PrometheusTelemetry()));
         return "http://127.0.0.1:" + servers.getLast().port().await();
     }
 

@@ -480,7 +480,8 @@ type=market&quantity=1 | -1116
         Clock clock = () -> wallMillis.get() * 1_000_000;
         Dialect.Api api = new BinanceDialect().api(settings);
         servers.add(DialectServer.start(
-                "binance", api, sandbox.gateway(), clock, CandleBackfill.NONE, new PrometheusTelemetry()));
+                "binance", api, sandbox.gateway(), clock, CandleBackfill.NONE,
+                Map.of(), new PrometheusTelemetry()));
         return alice.at(servers.getLast().port().await(), clock);
     }
 

@@ -35,6 +35,8 @@ public final class Accounts {
 
     /** This flag is in the status word, above the bits of the account number. */
     private static final long BORROWER = 1L << 62;
+    /** This one too. */
+    private static final long EXEMPT = 1L << 61;
     // One word packs the counts of open deposits, open withdrawals and pending give-ups, and the freeze flag.
     private static final int WITHDRAWALS_SHIFT = 16;
     private static final long OPEN_TRANSFERS_MASK = 0xFFFF;
@@ -289,6 +291,16 @@ public final class Accounts {
     public void setBorrower(int account, boolean borrower) {
         int at = account + Ledger.STATUS;
         ledger.set(at, borrower ? ledger.get(at) | BORROWER : ledger.get(at) & ~BORROWER);
+    }
+
+    /** Returns whether the limits and bounds of instruments leave the account's orders alone. */
+    public boolean isExempt(int account) {
+        return (ledger.get(account + Ledger.STATUS) & EXEMPT) != 0;
+    }
+
+    /** Makes {@link #isExempt} true. */
+    public void exempt(int account) {
+        ledger.set(account + Ledger.STATUS, ledger.get(account + Ledger.STATUS) | EXEMPT);
     }
 
     /** Returns the number of open orders. */

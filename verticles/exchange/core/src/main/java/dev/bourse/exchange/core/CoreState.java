@@ -150,7 +150,7 @@ final class CoreState extends CoreTables {
 
     // Admission
     final MarginAdmission marginAdmission = new MarginAdmission(accounts, marginAccounts, credit, firmRisk, exits);
-    final BoundChecks bounds = new BoundChecks(balances, orders, termChanges, exits);
+    final BoundChecks bounds = new BoundChecks(accounts, exposures, balances, orders, termChanges, exits);
     final OptionAdmission options = new OptionAdmission(accounts, fees, cancelTimers, violation);
     final OrderAdmission admission = new OrderAdmission(
             version,

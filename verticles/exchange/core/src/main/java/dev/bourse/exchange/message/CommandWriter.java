@@ -211,7 +211,7 @@ public final class CommandWriter extends CommandEncoders {
         return lengthOf(ticks);
     }
 
-    /** Sets the bounds of an instrument. {@link #KEEP} and {@link #KEEP_INT} keep a bound. */
+    /** Sets the bounds of an instrument. {@link #KEEP} and {@link #KEEP_INT} keep one of the first five. */
     public int setBounds(long correlationId, int instrumentId, Bounds bounds) {
         return lengthOf(setBounds(correlationId)
                 .instrumentId(instrumentId)
@@ -219,7 +219,12 @@ public final class CommandWriter extends CommandEncoders {
                 .maxIcebergParts(bounds.maxIcebergParts())
                 .maxTrailingStops(bounds.maxTrailingStops())
                 .maxTrades(bounds.maxTrades())
-                .maxRoundOrders(bounds.maxRoundOrders()));
+                .maxRoundOrders(bounds.maxRoundOrders())
+                .maxOpenOrders(bounds.maxOpenOrders())
+                .maxStopOrders(bounds.maxStopOrders())
+                .maxOcoOrders(bounds.maxOcoOrders())
+                .maxIcebergOrders(bounds.maxIcebergOrders())
+                .exemptMarketOrders(bounds.exemptMarketOrders()));
     }
 
     /** Sets the fees of an instrument in millionths of the value. {@link #KEEP_INT} keeps a fee. */

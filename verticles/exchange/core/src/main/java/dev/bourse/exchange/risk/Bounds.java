@@ -2,10 +2,11 @@ package dev.bourse.exchange.risk;
 
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.protocol.BoundsSetDecoder;
+import dev.bourse.market.snapshot.Since;
 
 /**
- * The bounds of an instrument, which keep any account from making a command expensive. Unlike risk limits, they cannot
- * be removed.
+ * The bounds of an instrument, which keep any account from making a command expensive. Unlike risk limits, those with a
+ * default cannot be removed.
  *
  * @param minOrderValue smallest value of an order and of the peak of an iceberg order in quote units, 0 for none
  * @param maxIcebergParts an iceberg order displays at least its quantity divided by this number
@@ -13,8 +14,26 @@ import dev.bourse.exchange.protocol.BoundsSetDecoder;
  * @param maxTrades the {@link dev.bourse.exchange.matching.Budget} of a command
  * @param maxRoundOrders how many of the oldest orders at a price share an incoming order with pro rata and
  *     price-size-time
+ * @param maxOpenOrders maximum number of open orders of an account, 0 for none. Each leg of an order counts
+ * @param maxStopOrders the same for stop and one-cancels-other orders, also after they have triggered
+ * @param maxOcoOrders the same for one-cancels-other orders
+ * @param maxIcebergOrders the same for iceberg orders
+ * @param exemptMarketOrders 1 if market orders have no smallest value, otherwise 0
  */
-public record Bounds(long minOrderValue, int maxIcebergParts, int maxTrailingStops, int maxTrades, int maxRoundOrders) {
+public record Bounds(
+        long minOrderValue,
+        int maxIcebergParts,
+        int maxTrailingStops,
+        int maxTrades,
+        int maxRoundOrders,
+        @Since(3) int maxOpenOrders,
+        @Since(3) int maxStopOrders,
+        @Since(3) int maxOcoOrders,
+        @Since(3) int maxIcebergOrders,
+        @Since(3) int exemptMarketOrders) {
+    /** In a change, switches one of the last five bounds off. For them, 0 keeps the value. */
+    public static final int OFF = -1;
+
     /**
      * The bounds of a new instrument. The core does not know what its quote asset is worth, so orders have no minimum
      * value.
@@ -25,7 +44,13 @@ public record Bounds(long minOrderValue, int maxIcebergParts, int maxTrailingSto
     public static final Bounds LOWEST = new Bounds(0, 1, 0, 10, 1);
 
     /** The highest valid value of each bound. */
-    public static final Bounds HIGHEST = new Bounds(Money.MAX, 1_000, 1_000, 100_000, 10_000);
+    public static final Bounds HIGHEST =
+            new Bounds(Money.MAX, 1_000, 1_000, 100_000, 10_000, 1_000_000, 1_000_000, 1_000_000, 1_000_000, 1);
+
+    /** Creates bounds that do not count the orders of an account. */
+    public Bounds(long minOrderValue, int maxIcebergParts, int maxTrailingStops, int maxTrades, int maxRoundOrders) {
+        this(minOrderValue, maxIcebergParts, maxTrailingStops, maxTrades, maxRoundOrders, 0, 0, 0, 0, 0);
+    }
 
     /** Returns the bounds after a change. */
     public static Bounds after(BoundsSetDecoder set) {
@@ -34,7 +59,12 @@ public record Bounds(long minOrderValue, int maxIcebergParts, int maxTrailingSto
                 set.maxIcebergParts(),
                 set.maxTrailingStops(),
                 set.maxTrades(),
-                set.maxRoundOrders());
+                set.maxRoundOrders(),
+                set.maxOpenOrders(),
+                set.maxStopOrders(),
+                set.maxOcoOrders(),
+                set.maxIcebergOrders(),
+                set.exemptMarketOrders());
     }
 
     /** Returns the bounds before a change. */
@@ -44,12 +74,22 @@ public record Bounds(long minOrderValue, int maxIcebergParts, int maxTrailingSto
                 set.oldMaxIcebergParts(),
                 set.oldMaxTrailingStops(),
                 set.oldMaxTrades(),
-                set.oldMaxRoundOrders());
+                set.oldMaxRoundOrders(),
+                set.oldMaxOpenOrders(),
+                set.oldMaxStopOrders(),
+                set.oldMaxOcoOrders(),
+                set.oldMaxIcebergOrders(),
+                set.oldExemptMarketOrders());
     }
 
     /** Returns whether each bound is within its range. */
     public boolean isValid() {
         return LOWEST.isAtMost(this) && isAtMost(HIGHEST);
+    }
+
+    /** Returns whether any bound counts the open orders of an account. */
+    public boolean countsOrders() {
+        return (maxOpenOrders | maxStopOrders | maxOcoOrders | maxIcebergOrders) != 0;
     }
 
     /**
@@ -66,6 +106,11 @@ public record Bounds(long minOrderValue, int maxIcebergParts, int maxTrailingSto
                 && maxIcebergParts <= other.maxIcebergParts
                 && maxTrailingStops <= other.maxTrailingStops
                 && maxTrades <= other.maxTrades
-                && maxRoundOrders <= other.maxRoundOrders;
+                && maxRoundOrders <= other.maxRoundOrders
+                && maxOpenOrders <= other.maxOpenOrders
+                && maxStopOrders <= other.maxStopOrders
+                && maxOcoOrders <= other.maxOcoOrders
+                && maxIcebergOrders <= other.maxIcebergOrders
+                && exemptMarketOrders <= other.exemptMarketOrders;
     }
 }

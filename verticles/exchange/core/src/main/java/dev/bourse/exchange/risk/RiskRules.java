@@ -27,10 +27,11 @@ public final class RiskRules {
      */
     public RejectReason checkSize(int account, InstrumentLimits limits, long quantity, long value) {
         if (exceeds(quantity, accountLimits.maxOrderQuantity(account))
-                || exceeds(quantity, limits.maxOrderQuantity())) {
+                || exceedsInstrument(account, quantity, limits.maxOrderQuantity())) {
             return RejectReason.MAX_ORDER_QUANTITY;
         }
-        if (exceeds(value, accountLimits.maxOrderValue(account)) || exceeds(value, limits.maxOrderValue())) {
+        if (exceeds(value, accountLimits.maxOrderValue(account))
+                || exceedsInstrument(account, value, limits.maxOrderValue())) {
             return RejectReason.MAX_ORDER_VALUE;
         }
         return RejectReason.NULL_VAL;
@@ -72,7 +73,8 @@ public final class RiskRules {
             }
         }
         long volume = moreLots + openBuy + exposures.openSell(exposure) + exposures.traded(exposure);
-        if (exceeds(volume, accountLimits.maxDayVolume(account)) || exceeds(volume, limits.maxDayVolume())) {
+        if (exceeds(volume, accountLimits.maxDayVolume(account))
+                || exceedsInstrument(account, volume, limits.maxDayVolume())) {
             return RejectReason.MAX_DAY_VOLUME;
         }
         return RejectReason.NULL_VAL;
@@ -86,7 +88,11 @@ public final class RiskRules {
     }
 
     private boolean exceedsPosition(int account, InstrumentLimits limits, long lots) {
-        return exceeds(lots, accountLimits.maxPosition(account)) || exceeds(lots, limits.maxPosition());
+        return exceeds(lots, accountLimits.maxPosition(account)) || exceedsInstrument(account, lots, limits.maxPosition());
+    }
+
+    private boolean exceedsInstrument(int account, long amount, long limit) {
+        return exceeds(amount, limit) && !accounts.isExempt(account);
     }
 
     /** Returns the limit that caused a rejection, or 0 for other reasons. */

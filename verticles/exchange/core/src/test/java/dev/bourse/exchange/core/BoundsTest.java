@@ -68,6 +68,32 @@ class BoundsTest {
     }
 
     @Test
+    void bothLegsOfAnOcoCountUntilItTriggersAndItsStopUntilItEndsAlsoAfterARestart() {
+        trade(100);
+        exchange.send(w -> w.setBounds(1, ACME_USD, new Bounds(0, 100, 20, 1_000, 100, 4, 2, 1, 0, 0)));
+        exchange.placeWith(ALICE, SELL, 1, 110, order -> order.ocoStopPrice(99).ocoLimitPrice(99));
+        assertThat(reason(exchange.placeWith(ALICE, SELL, 1, 110, order -> order.ocoStopPrice(95))))
+                .isEqualTo("MAX_OCO_ORDERS");
+        exchange.placeWith(ALICE, SELL, 1, 0, order -> stops(order, 95));
+        long stop = exchange.lastOrderId;
+        assertThat(reason(exchange.placeWith(ALICE, SELL, 1, 0, BoundsTest::trails)))
+                .isEqualTo("MAX_STOP_ORDERS");
+        exchange.sell(ALICE, 1, 105);
+        restart();
+        assertThat(reason(exchange.sell(ALICE, 1, 105))).isEqualTo("MAX_INSTRUMENT_ORDERS");
+
+        trade(99);
+        assertThat(reason(exchange.placeWith(ALICE, SELL, 1, 0, BoundsTest::trails)))
+                .isEqualTo("MAX_STOP_ORDERS");
+        assertThat(exchange.sell(ALICE, 1, 105).getFirst()).startsWith("OrderAccepted");
+        assertThat(reason(exchange.sell(ALICE, 1, 105))).isEqualTo("MAX_INSTRUMENT_ORDERS");
+
+        exchange.cancel(ALICE, stop);
+        assertThat(exchange.placeWith(ALICE, SELL, 1, 0, BoundsTest::trails).getFirst())
+                .startsWith("OrderAccepted");
+    }
+
+    @Test
     void aTrailingStopThatEndsMakesRoomForAnotherAlsoAfterARestart() {
         trade(100);
         flood(19, SELL, 1, 0, BoundsTest::trails);

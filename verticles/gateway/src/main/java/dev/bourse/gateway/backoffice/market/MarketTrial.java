@@ -263,7 +263,7 @@ final class MarketTrial {
                     .forEach(name -> fault(name, name + " is missing, the required fields are " + required));
         }
 
-        /** YAML does not say whether digits are a number or a text, so the schema decides. */
+        /** YAML does not say whether a value is a number, a flag or a text, so the schema decides. */
         private void read(String name, Entry field, Schema schema) {
             if (field.fields().isPresent() || field.items().isPresent()) {
                 fault(name, name + " must have one value, but has several");
@@ -274,6 +274,8 @@ final class MarketTrial {
                     && !schema.admits(text)
                     && NUMBER.matcher(text).matches()) {
                 value = new BigDecimal(text);
+            } else if (value instanceof String text && !schema.admits(text) && text.matches("true|false")) {
+                value = Boolean.valueOf(text);
             }
             Problem fault = schema.fault(name, value);
             if (fault == null) {

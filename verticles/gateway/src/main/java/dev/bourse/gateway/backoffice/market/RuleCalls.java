@@ -120,8 +120,18 @@ final class RuleCalls {
                 PartialUpdate.whole(body, "maxIcebergParts", low.maxIcebergParts(), high.maxIcebergParts()),
                 PartialUpdate.whole(body, "maxTrailingStops", low.maxTrailingStops(), high.maxTrailingStops()),
                 PartialUpdate.whole(body, "maxTrades", low.maxTrades(), high.maxTrades()),
-                PartialUpdate.whole(body, "maxRoundOrders", low.maxRoundOrders(), high.maxRoundOrders()));
+                PartialUpdate.whole(body, "maxRoundOrders", low.maxRoundOrders(), high.maxRoundOrders()),
+                count(body, "maxOpenOrders", high.maxOpenOrders()),
+                count(body, "maxStopOrders", high.maxStopOrders()),
+                count(body, "maxOcoOrders", high.maxOcoOrders()),
+                count(body, "maxIcebergOrders", high.maxIcebergOrders()),
+                body.flag("exemptMarketOrders") ? 1 : body.has("exemptMarketOrders") ? Bounds.OFF : 0);
         return commands.setBounds(instrument.id(), change);
+    }
+
+    /** A bound that counts orders. {@code null} removes it. */
+    private static int count(Fields body, String name, int max) {
+        return body.has(name) ? (int) body.whole(name, 1, max) : body.all().containsKey(name) ? Bounds.OFF : 0;
     }
 
     private Future<Reply> setTicks(Request request) {

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.core.admission;
 
+import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.order.Exits;
@@ -7,15 +8,19 @@ import dev.bourse.exchange.core.order.TermChanges;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderTerms;
+import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.Bounds;
+import dev.bourse.exchange.risk.Exposures;
 
 /**
  * Checks new and changed orders against the {@link Bounds} of their instrument. Each check returns the reason for a
  * rejection, or NULL_VAL. Not thread-safe.
  */
 public final class BoundChecks {
+    private final Accounts accounts;
+    private final Exposures exposures;
     private final Balances balances;
     private final OrderRecords orders;
     private final TermChanges termChanges;
@@ -23,7 +28,15 @@ public final class BoundChecks {
 
     private long minPeak;
 
-    public BoundChecks(Balances balances, OrderRecords orders, TermChanges termChanges, Exits exits) {
+    public BoundChecks(
+            Accounts accounts,
+            Exposures exposures,
+            Balances balances,
+            OrderRecords orders,
+            TermChanges termChanges,
+            Exits exits) {
+        this.accounts = accounts;
+        this.exposures = exposures;
         this.balances = balances;
         this.orders = orders;
         this.termChanges = termChanges;
@@ -31,7 +44,10 @@ public final class BoundChecks {
     }
 
     /** @param value value of the order in quote units. For a market order, the value that it can trade in the book */
-    RejectReason checkNew(OrderIntent order, int account, CoreInstrument instrument, long value) {
+    RejectReason checkNew(OrderIntent order, int account, int exposure, CoreInstrument instrument, long value) {
+        if (accounts.isExempt(account)) {
+            return RejectReason.NULL_VAL;
+        }
         if (value < instrument.bounds().minOrderValue()
                 && !(order.isMarket() && isEnoughAtMarket(instrument, order.quantity))
                 && !isWholePosition(account, instrument, -1, order.buy, order.quantity)) {
@@ -45,7 +61,33 @@ public final class BoundChecks {
                 return RejectReason.MAX_TRAILING_STOPS;
             }
         }
-        return checkPeak(instrument, order.displayQuantity, order.price, order.quantity);
+        RejectReason reason = checkPeak(instrument, order.displayQuantity, order.price, order.quantity);
+        return reason == RejectReason.NULL_VAL && instrument.bounds().countsOrders()
+                ? checkCounts(OrderRecords.kindOf(order), exposure, instrument.bounds())
+                : reason;
+    }
+
+    /** An order needs a place even if it would trade at once. */
+    private RejectReason checkCounts(int kind, int exposure, Bounds bounds) {
+        long legs = exposures.openOrders(exposure)
+                + orders.countWith(exposure, OrderRecords.TWO_LEGS)
+                + ((kind & OrderRecords.TWO_LEGS) == 0 ? 1 : 2);
+        if (bounds.maxOpenOrders() != 0 && legs > bounds.maxOpenOrders()) {
+            return RejectReason.MAX_INSTRUMENT_ORDERS;
+        }
+        if (isFull(exposure, kind & OrderRecords.OCO, bounds.maxOcoOrders())) {
+            return RejectReason.MAX_OCO_ORDERS;
+        }
+        if (isFull(exposure, kind & OrderRecords.STOP, bounds.maxStopOrders())) {
+            return RejectReason.MAX_STOP_ORDERS;
+        }
+        return isFull(exposure, kind & OrderRecords.ICEBERG, bounds.maxIcebergOrders())
+                ? RejectReason.MAX_ICEBERG_ORDERS
+                : RejectReason.NULL_VAL;
+    }
+
+    private boolean isFull(int exposure, int flag, int max) {
+        return flag != 0 && max != 0 && orders.countWith(exposure, flag) >= max;
     }
 
     /**
@@ -56,7 +98,11 @@ public final class BoundChecks {
      * @param lots open quantity after the change
      */
     RejectReason checkChange(int order, OrderTerms before, CoreInstrument instrument, long price, long lots) {
-        long minValue = instrument.bounds().minOrderValue();
+        if (accounts.isExempt(orders.account(order))) {
+            return RejectReason.NULL_VAL;
+        }
+        boolean exempt = before.type == OrderType.MARKET && instrument.bounds().exemptMarketOrders() != 0;
+        long minValue = exempt ? 0 : instrument.bounds().minOrderValue();
         if (minValue != 0
                 && price != 0
                 && instrument.value(price, lots) < minValue
@@ -78,6 +124,10 @@ public final class BoundChecks {
             case MIN_DISPLAY_QUANTITY -> minPeak;
             case STOP_WOULD_TRIGGER -> instrument.book.lastPrice();
             case MAX_TRAILING_STOPS -> instrument.bounds().maxTrailingStops();
+            case MAX_INSTRUMENT_ORDERS -> instrument.bounds().maxOpenOrders();
+            case MAX_STOP_ORDERS -> instrument.bounds().maxStopOrders();
+            case MAX_OCO_ORDERS -> instrument.bounds().maxOcoOrders();
+            case MAX_ICEBERG_ORDERS -> instrument.bounds().maxIcebergOrders();
             case MAX_TRADES -> instrument.bounds().maxTrades();
             default -> otherwise;
         };
@@ -98,7 +148,9 @@ public final class BoundChecks {
     private static boolean isEnoughAtMarket(CoreInstrument instrument, long lots) {
         long market = instrument.book.guard().market();
         long value = market < 1 ? Money.OVERFLOW : instrument.value(market, lots);
-        return value == Money.OVERFLOW || value >= instrument.bounds().minOrderValue();
+        return value == Money.OVERFLOW
+                || value >= instrument.bounds().minOrderValue()
+                || instrument.bounds().exemptMarketOrders() != 0;
     }
 
     /**

@@ -328,7 +328,7 @@ public final class OrderAdmission {
             reason = checkFunds(order, instrument, value);
         }
         if (reason == RejectReason.NULL_VAL) {
-            reason = bounds.checkNew(order, account, instrument, value);
+            reason = bounds.checkNew(order, account, exposure, instrument, value);
         }
         int firm = accounts.firm(account);
         if (firm != Ledger.NONE && reason == RejectReason.NULL_VAL) {

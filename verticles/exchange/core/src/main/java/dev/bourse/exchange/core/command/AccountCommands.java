@@ -12,6 +12,7 @@ import dev.bourse.exchange.core.table.OptionalLimits;
 import dev.bourse.exchange.protocol.AccountLimitsSetEncoder;
 import dev.bourse.exchange.protocol.ChangeKycDecoder;
 import dev.bourse.exchange.protocol.CloseAccountDecoder;
+import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OpenAccountDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
@@ -114,7 +115,8 @@ public final class AccountCommands {
                 && OptionalLimits.isValid(command.maxOrderQuantity())
                 && OptionalLimits.isValid(command.maxOrderValue())
                 && OptionalLimits.isValid(command.maxPosition())
-                && OptionalLimits.isValid(command.maxDayVolume());
+                && OptionalLimits.isValid(command.maxDayVolume())
+                && (command.exempt() == Flag.NO || command.firmId() == 0);
         int account = accounts.find(accountId);
         if (!valid) {
             return RejectReason.INVALID_LIMIT;
@@ -129,6 +131,9 @@ public final class AccountCommands {
         }
         if (reason == RejectReason.NULL_VAL) {
             change(command, AccountLimits.setOf(account, byFirm));
+            if (command.exempt() == Flag.YES) {
+                accounts.exempt(account);
+            }
         }
         return reason;
     }

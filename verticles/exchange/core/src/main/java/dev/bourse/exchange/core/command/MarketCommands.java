@@ -220,7 +220,12 @@ public final class MarketCommands {
                 OptionalLimits.after(command.maxIcebergParts(), before.maxIcebergParts()),
                 OptionalLimits.after(command.maxTrailingStops(), before.maxTrailingStops()),
                 OptionalLimits.after(command.maxTrades(), before.maxTrades()),
-                OptionalLimits.after(command.maxRoundOrders(), before.maxRoundOrders()));
+                OptionalLimits.after(command.maxRoundOrders(), before.maxRoundOrders()),
+                OptionalLimits.afterChange(command.maxOpenOrders(), before.maxOpenOrders()),
+                OptionalLimits.afterChange(command.maxStopOrders(), before.maxStopOrders()),
+                OptionalLimits.afterChange(command.maxOcoOrders(), before.maxOcoOrders()),
+                OptionalLimits.afterChange(command.maxIcebergOrders(), before.maxIcebergOrders()),
+                OptionalLimits.afterChange(command.exemptMarketOrders(), before.exemptMarketOrders()));
         if (!after.isValid()) {
             return RejectReason.INVALID_BOUND;
         }

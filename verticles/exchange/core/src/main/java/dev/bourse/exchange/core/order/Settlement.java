@@ -448,6 +448,9 @@ public final class Settlement implements MatchListener {
         if (order.isStop() && order.timeInForce == TimeInForce.IOC && version.since(3)) {
             flags |= OrderRecords.IOC_STOP;
         }
+        if (version.since(3)) {
+            flags |= OrderRecords.kindOf(order);
+        }
         if (order.funds != 0 && order.isMarketInAuction()) {
             flags |= OrderRecords.FUNDS;
         }

@@ -89,6 +89,16 @@ public final class MarketOutputs {
                 .oldMaxTrailingStops(before.maxTrailingStops())
                 .oldMaxTrades(before.maxTrades())
                 .oldMaxRoundOrders(before.maxRoundOrders())
+                .maxOpenOrders(after.maxOpenOrders())
+                .maxStopOrders(after.maxStopOrders())
+                .maxOcoOrders(after.maxOcoOrders())
+                .maxIcebergOrders(after.maxIcebergOrders())
+                .exemptMarketOrders(after.exemptMarketOrders())
+                .oldMaxOpenOrders(before.maxOpenOrders())
+                .oldMaxStopOrders(before.maxStopOrders())
+                .oldMaxOcoOrders(before.maxOcoOrders())
+                .oldMaxIcebergOrders(before.maxIcebergOrders())
+                .oldExemptMarketOrders(before.exemptMarketOrders())
                 .instrumentId(instrumentId));
     }
 

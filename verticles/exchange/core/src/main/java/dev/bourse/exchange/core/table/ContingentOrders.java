@@ -149,6 +149,7 @@ public final class ContingentOrders {
     public void triggered(CoreInstrument instrument, int number) {
         ContingentOrder order = get(number);
         endWaiting(instrument, order);
+        records.triggered(number);
         order.options.set(OrderField.OCO_STOP_PRICE, 0);
         order.options.set(OrderField.OCO_LIMIT_PRICE, 0);
         order.options.set(OrderField.TRAILING_DISTANCE, 0);

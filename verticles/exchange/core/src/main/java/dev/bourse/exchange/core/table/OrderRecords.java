@@ -5,6 +5,7 @@ import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.core.sequence.ClientId;
 import dev.bourse.exchange.matching.OrderStore;
 import dev.bourse.exchange.order.OrderIds;
+import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
@@ -59,6 +60,17 @@ public final class OrderRecords {
     /** A buy that pays its fee from what it receives. The rest of its fee counts in base units. */
     public static final int BASE_FEE = 2048;
 
+    /** An order that was placed with a stop price or a stop leg. This flag and the next three are counted. */
+    public static final int STOP = 128;
+
+    public static final int OCO = 256;
+
+    /** A one-cancels-other order that has not triggered, and so stands for two orders. */
+    public static final int TWO_LEGS = 512;
+
+    public static final int ICEBERG = 16384;
+
+    private static final int COUNTED = STOP | OCO | TWO_LEGS | ICEBERG;
     private static final int FLAGS_SHIFT = 16;
     private static final int INSTRUMENT_MASK = 0xFFFF;
 
@@ -86,6 +98,9 @@ public final class OrderRecords {
     private long[] ids;
     /** By account and side: an order id up to which no order is open. It is only a cache, not part of the state. */
     private final Long2LongHashMap searched = new Long2LongHashMap(0);
+
+    /** By exposure and flag: the number of open orders. It follows from the records. */
+    private final Long2LongHashMap flagged = new Long2LongHashMap(0);
 
     /**
      * For each order with a minimum fee or a fee per share, by its number: the unpaid part of the minimum, the amount
@@ -169,6 +184,7 @@ public final class OrderRecords {
         accounts.addOrder(account, number);
         int id = clientOrderId.isNone() ? ClientIds.NONE : clientOrderIds.add(clientOrderId, number);
         set(number, EXPOSURE_AND_ID, pack(exposure, id));
+        countFlags(number, COUNTED, 1);
         if (id != ClientIds.NONE) {
             clientOrderId.copyTo(idsUpTo(number), number * ClientId.WORDS);
         }
@@ -202,6 +218,7 @@ public final class OrderRecords {
     /** Removes an order. */
     public void remove(int number) {
         assert isOpen(number) : "an order ends once";
+        countFlags(number, COUNTED, -1);
         int id = clientOrderId(number);
         if (id != ClientIds.NONE) {
             clientOrderIds.close(id);
@@ -224,6 +241,36 @@ public final class OrderRecords {
         }
         free[freeCount++] = number;
         count--;
+    }
+
+    /** Returns the counted flags of a new order. */
+    public static int kindOf(OrderIntent order) {
+        return (order.isStop() ? STOP : 0)
+                | (order.hasOptions && order.options.isOco() ? STOP | OCO | TWO_LEGS : 0)
+                | (order.displayQuantity != 0 ? ICEBERG : 0);
+    }
+
+    /** Returns how many open orders of an account in an instrument have a flag, such as {@link #STOP}. */
+    public long countWith(int exposure, int flag) {
+        return flagged.get(pack(exposure, flag));
+    }
+
+    /** Notes that the stop leg of an order has triggered, if it has one. */
+    public void triggered(int number) {
+        countFlags(number, TWO_LEGS, -1);
+        set(number, FLAGS_AND_INSTRUMENT, get(number, FLAGS_AND_INSTRUMENT) & ~((long) TWO_LEGS << FLAGS_SHIFT));
+    }
+
+    private void countFlags(int number, int flags, int change) {
+        for (int rest = (low(number, FLAGS_AND_INSTRUMENT) >> FLAGS_SHIFT) & flags; rest != 0; rest &= rest - 1) {
+            long key = pack(exposure(number), Integer.lowestOneBit(rest));
+            long orders = flagged.get(key) + change;
+            if (orders == 0) {
+                flagged.remove(key);
+            } else {
+                flagged.put(key, orders);
+            }
+        }
     }
 
     /** Returns whether the record contains an open order. */
@@ -376,6 +423,7 @@ public final class OrderRecords {
     public void transfer(Snapshot snapshot) {
         if (snapshot.isLoading()) {
             searched.clear();
+            flagged.clear();
         }
         accepted = snapshot.number("accepted orders", accepted);
         end = snapshot.integer("order records", end, 0, MAX_NUMBER + 1);
@@ -393,6 +441,7 @@ public final class OrderRecords {
                     int at = number * ClientId.WORDS;
                     snapshot.numbers("client order id", idsUpTo(number), at, at + ClientId.WORDS);
                 }
+                countFlags(number, snapshot.isLoading() ? COUNTED : 0, 1);
                 count++;
             }
         }
