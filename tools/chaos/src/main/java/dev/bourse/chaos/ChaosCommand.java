@@ -49,7 +49,7 @@ import picocli.CommandLine.Spec;
 public final class ChaosCommand implements Callable<Integer> {
     /** The options that apply to some scenarios only. */
     private static final List<String> SPECIFIC =
-            List.of("--seconds", "--rate", "--symbols", "--orders", "--seed", "--from");
+            List.of("--seconds", "--rate", "--symbols", "--orders", "--seed", "--from", "--freqtrade", "--hummingbot");
 
     private static final String CLASSES = "classes";
 
@@ -105,6 +105,15 @@ public final class ChaosCommand implements Callable<Integer> {
             description = "An unpacked release from which the scenario upgrade starts.")
     private @Nullable Path from;
 
+    @Option(
+            names = "--freqtrade",
+            paramLabel = "FOLDER",
+            description = "An installed checkout for real-bots. Its Python is in its .venv, or else on the PATH.")
+    private @Nullable Path freqtrade;
+
+    @Option(names = "--hummingbot", paramLabel = "FOLDER", description = "The same for Hummingbot.")
+    private @Nullable Path hummingbot;
+
     @Option(names = "--trace", description = "Prints what happens in a simulation.")
     private boolean trace;
 
@@ -120,8 +129,9 @@ public final class ChaosCommand implements Callable<Integer> {
 
     /** The names of all scenarios. */
     static final class Names implements Iterable<String> {
-        static final List<String> ALL =
-                SuiteEntry.all(Optional.empty()).stream().map(SuiteEntry::name).toList();
+        static final List<String> ALL = SuiteEntry.all(Optional.empty(), List.of()).stream()
+                .map(SuiteEntry::name)
+                .toList();
 
         static final List<String> SIMULATIONS =
                 SeedSuite.ALL.stream().map(SeededSimulation::name).toList();
@@ -149,7 +159,7 @@ public final class ChaosCommand implements Callable<Integer> {
         }
         List<String> names = Objects.requireNonNullElse(only, Names.ALL);
         requireAll(names, Names.ALL);
-        List<SuiteEntry> chosen = SuiteEntry.all(Optional.ofNullable(from)).stream()
+        List<SuiteEntry> chosen = SuiteEntry.all(Optional.ofNullable(from), bots()).stream()
                 .filter(scenario -> names.contains(scenario.name()))
                 .toList();
         refuse(
@@ -168,6 +178,13 @@ public final class ChaosCommand implements Callable<Integer> {
         } finally {
             IoUtil.delete(logs.resolve(CLASSES).toFile(), true);
         }
+    }
+
+    private List<RealBot> bots() {
+        return Stream.<RealBot>concat(
+                        Stream.ofNullable(freqtrade).map(RealBot.Freqtrade::new),
+                        Stream.ofNullable(hummingbot).map(RealBot.Hummingbot::new))
+                .toList();
     }
 
     private Size size() {
@@ -262,7 +279,8 @@ public final class ChaosCommand implements Callable<Integer> {
         List<String> names = Objects.requireNonNullElse(only, Names.SIMULATIONS);
         requireAll(names, Names.SIMULATIONS);
         refuse(
-                Stream.of("--short", "--seconds", "--rate", "--symbols", "--orders", "--from", "--folder"),
+                Stream.concat(Stream.of("--short", "--folder"), SPECIFIC.stream())
+                        .filter(option -> !option.equals("--seed")),
                 "simulations");
         long count = Objects.requireNonNullElse(seeds, 1L);
         if (count < 1) {

@@ -56,7 +56,7 @@ final class MarketSite implements AutoCloseable {
     String run(int code, Object... arguments) throws IOException {
         List<String> words = Stream.of(arguments).map(String::valueOf).toList();
         context.report("bourse " + words.getFirst() + " in " + folder.getFileName());
-        Program.Result result = Program.run(command(words));
+        Program.Result result = Program.run(command(folder, context, words));
         Files.writeString(
                 log("commands"),
                 "$ bourse " + String.join(" ", words) + "\n" + result.text() + "\n\n",
@@ -90,8 +90,8 @@ final class MarketSite implements AutoCloseable {
                 .forEach(group -> words.add("--" + group + ".snapshot-interval=5s"));
         Collections.addAll(words, settings);
         context.report("starting the market in " + folder.getFileName());
-        Process started =
-                ChildProcess.start(command(words), log("market"), line -> {}).process();
+        Process started = ChildProcess.start(command(folder, context, words), log("market"), line -> {})
+                .process();
         market = started;
         await("all groups run", () -> {
             if (!started.isAlive()) {
@@ -150,7 +150,8 @@ final class MarketSite implements AutoCloseable {
         return folder.resolve(name + ".log");
     }
 
-    private ProcessBuilder command(List<String> words) {
+    /** A command of {@code bourse} in a folder, without the settings in this process's environment. */
+    static ProcessBuilder command(Path folder, RunContext context, List<String> words) {
         List<String> command =
                 JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx" + 2 * RunContext.HEAP_MEGABYTES + "m"));
         command.addAll(1, context.archives().flags(KIND));

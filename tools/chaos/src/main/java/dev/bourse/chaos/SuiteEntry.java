@@ -24,8 +24,9 @@ record SuiteEntry(String name, Set<String> options, Supplier<Optional<String>> o
      * All scenarios, in the order in which they run.
      *
      * @param release the unpacked release from which the upgrade starts
+     * @param bots the checkouts that the user has named
      */
-    static List<SuiteEntry> all(Optional<Path> release) {
+    static List<SuiteEntry> all(Optional<Path> release, List<RealBot> bots) {
         List<SuiteEntry> all = new ArrayList<>();
         for (Scenario each : Scenario.all()) {
             all.add(new SuiteEntry(
@@ -55,6 +56,11 @@ record SuiteEntry(String name, Set<String> options, Supplier<Optional<String>> o
             all.add(new SuiteEntry(name, Set.of(), Optional::empty, context -> SiteLoss.run(name, context)));
         }
         all.add(new SuiteEntry(BotPair.SCENARIO, Set.of("--seed"), BotPair::impossible, BotPair::runAll));
+        all.add(new SuiteEntry(
+                RealBotRun.SCENARIO,
+                Set.of("--seed", "--freqtrade", "--hummingbot"),
+                () -> RealBotRun.impossible(bots),
+                context -> RealBotRun.runAll(bots, context)));
         return List.copyOf(all);
     }
 }

@@ -15,6 +15,8 @@ class ChaosCommandTest {
         --short --only=fix-restart --seconds=9 | --seconds does not apply to fix-restart
         --short --seeds=2                      | --short does not apply to simulations
         --short --symbols=2                    | --symbols must be 5 or more, but is 2
+        --seeds=2 --freqtrade=src              | --freqtrade does not apply to simulations
+        --only=real-bots --hummingbot=src      | --hummingbot must be a checkout that has bin/hbot, but is 'src'
         """)
     void anOptionThatCannotBeObeyedIsRefused(String arguments, String message) {
         StringWriter errors = new StringWriter();
