@@ -375,10 +375,10 @@ class SecondOperatorIT {
         String raise = anna.propose("PUT", limits, JsonObject.of("maxPosition", "110"));
         String shares = anna.propose("POST", "/v1/deposits", deposit(account, "FACT", "5000", 900));
         assertThat(proposal(raise).getJsonObject("facts").getString("maxPosition"))
-                .isEqualTo("100.00");
+                .isEqualTo("100");
 
         expect(200, ben.call("PUT", limits, JsonObject.of("maxPosition", "0")));
-        assertThat(ben.approve(raise).json().getString("detail")).contains("facts were", "\"maxPosition\":\"0.00\"");
+        assertThat(ben.approve(raise).json().getString("detail")).contains("facts were", "\"maxPosition\":\"0\"");
         expect(200, anna.call("PUT", "/v1/instruments/FACT/phase", JsonObject.of("phase", "halted")));
         approved(
                 "POST",

@@ -70,7 +70,8 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
         this.quote = quote;
         this.lotBaseUnits = lotBaseUnits;
         this.tickQuoteUnits = tickQuoteUnits;
-        lot = new Step(BigDecimal.valueOf(lotBaseUnits, base.decimals()));
+        BigDecimal lotSize = BigDecimal.valueOf(lotBaseUnits, base.decimals()).stripTrailingZeros();
+        lot = new Step(lotSize.setScale(Math.max(0, lotSize.scale())));
         tick = decimalTick(1);
         marginTerms = MarginTerms.standard(quote.decimals());
     }
