@@ -1,8 +1,8 @@
-// Buys 10: bids twice below the market, and then takes what is missing.
+// Buys 1: bids twice below the market, and then takes what is missing.
 import { cancel, lastPrice, pause, place, refresh } from './careful.js';
 
 const price = await lastPrice();
-let missing = 10;
+let missing = 1;
 for (const share of [0.995, 0.997]) {
   if (missing < 0.01) break;
   const order = await place('buy', missing, price * share);

@@ -4,5 +4,5 @@ import { lastPrice, place } from './careful.js';
 const price = await lastPrice();
 for (const share of [0.99, 0.98, 0.97]) {
   // It gives the order an id, and looks for that id before it tries again.
-  await place('buy', 1, price * share);
+  await place('buy', 0.1, price * share);
 }

@@ -53,7 +53,7 @@ test('it buys a quantity and an amount at the market, and finds its trades', asy
 });
 
 test('it gets the exceptions that it knows', async () => {
-  await assert.rejects(exchange.createLimitSellOrder(SYMBOL, 5000, at(2)), ccxt.InsufficientFunds);
+  await assert.rejects(exchange.createLimitSellOrder(SYMBOL, 50, at(2)), ccxt.InsufficientFunds);
   await assert.rejects(exchange.createPostOnlyOrder(SYMBOL, 'limit', 'buy', 1, at(2)), ccxt.OrderImmediatelyFillable);
   await assert.rejects(exchange.fetchOrder('999999999', SYMBOL), ccxt.OrderNotFound);
   await assert.rejects(exchange.publicGetDepth({ symbol: 'NONE' }), ccxt.BadSymbol);

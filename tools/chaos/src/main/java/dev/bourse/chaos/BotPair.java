@@ -38,7 +38,7 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
     static final String SCENARIO = "crashtest";
 
     static final List<BotPair> ALL = List.of(
-            new BotPair("chase", Map.of("fault", "fill-crosses-cancel"), Kind.EXPECTATION, List.of("position <= 10")),
+            new BotPair("chase", Map.of("fault", "fill-crosses-cancel"), Kind.EXPECTATION, List.of("position <= 1")),
             new BotPair("retry", Map.of("fault", "lost-answer"), Kind.SENT_TWICE, List.of()),
             new BotPair("quote", Map.of("fault", "refusal", "on", "cancel"), Kind.FORGOTTEN, List.of()),
             new BotPair("count", Map.of("fault", "doubled-report"), Kind.WRONG_BELIEF, List.of()),

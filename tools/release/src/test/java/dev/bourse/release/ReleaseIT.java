@@ -142,7 +142,7 @@ class ReleaseIT {
                 "--paused",
                 "--duration=2m",
                 "--faults=[{\"fault\":\"fill-crosses-cancel\"}]",
-                "--expect=position <= 10",
+                "--expect=position <= 1",
                 "--",
                 "node",
                 ROOT.resolve("clients/binance/bots/chase.js").toString());

@@ -18,8 +18,12 @@ import dev.bourse.dialect.market.MarketBroadcast;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.time.Clock;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Binance's spot API. */
@@ -62,6 +66,17 @@ public final class BinanceDialect implements Dialect {
 
     private static Stream<HostPort> hosts(String names, int port) {
         return Stream.of(names.split("\\s+", -1)).map(name -> new HostPort(name, port));
+    }
+
+    @Override
+    public List<JsonObject> usualPairs() {
+        return ExchangeInfoPairs.usual();
+    }
+
+    @Override
+    public Optional<List<JsonObject>> readPairs(
+            JsonObject answer, Predicate<String> wanted, BiConsumer<String, String> notes) {
+        return ExchangeInfoPairs.read(answer, wanted, notes);
     }
 
     @Override

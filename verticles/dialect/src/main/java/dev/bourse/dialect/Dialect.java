@@ -3,9 +3,13 @@ package dev.bourse.dialect;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.time.Clock;
+import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * An API that is compatible with that of another venue. An implementation names itself in its module's
@@ -36,6 +40,24 @@ public interface Dialect {
 
     /** The servers of the real venue, which speak TLS. In a sealed network, they all lead to the sandbox. */
     List<HostPort> hosts();
+
+    /** The pairs that a sandbox lists unless it is given others. */
+    default List<JsonObject> usualPairs() {
+        return List.of();
+    }
+
+    /**
+     * Reads the venue's own list of its pairs. Each pair has the fields of a scenario's instrument, but no price.
+     *
+     * @param answer a saved answer of the real venue
+     * @param wanted chooses among the symbols
+     * @param notes receives a reason and a name for each thing that is left out or not obeyed
+     * @return empty if the answer is not of this venue
+     */
+    default Optional<List<JsonObject>> readPairs(
+            JsonObject answer, Predicate<String> wanted, BiConsumer<String, String> notes) {
+        return Optional.empty();
+    }
 
     /** The id by which its clients know an order of the core. */
     String orderId(long coreId);

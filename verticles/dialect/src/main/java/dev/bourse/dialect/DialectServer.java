@@ -9,6 +9,7 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
 import java.util.Map;
+import java.util.function.Predicate;
 
 /** Serves one dialect on a running gateway, with the gateway's users, rights and limits. Thread-safe. */
 public final class DialectServer {
@@ -38,6 +39,19 @@ public final class DialectServer {
         TradingVenue venue = new TradingVenue(
                 gateway, new PublicMarketHost(name, gateway, past, clock), filters, clock, telemetry, api.sandbox());
         return new DialectServer(venue, gateway.call(() -> venue.listen(name, api)));
+    }
+
+    /**
+     * Lets a simulated market trade an instrument only once a client has named it.
+     *
+     * @param activate gets each symbol that a client names. Returns true if it has sent the exchange commands for it,
+     *     whose outputs the client must see
+     */
+    public Future<Void> onDemand(Predicate<String> activate) {
+        return venue.gateway.call(() -> {
+            venue.activateWith(activate);
+            return Future.succeededFuture();
+        });
     }
 
     /** Completes when it listens. */

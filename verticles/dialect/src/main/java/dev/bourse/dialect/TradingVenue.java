@@ -26,6 +26,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * The exchange as a dialect sees it. Public data is read here. The data of an account is read through a {@link Caller}
@@ -46,6 +47,8 @@ public final class TradingVenue {
     private final List<Long> timers = new ArrayList<>();
     private Future<Void> synchronising = Future.succeededFuture();
     private boolean synchronisingWaits;
+    private Predicate<String> activation = _ -> false;
+    private Future<Void> activated = Future.succeededFuture();
 
     TradingVenue(
             GatewayServices gateway,
@@ -119,7 +122,15 @@ public final class TradingVenue {
 
     /** The instrument with a current or former symbol. Fails if there is none, or if its prices are not decimals. */
     public ListedInstrument instrument(String symbol) {
-        return model().tradable(symbol);
+        ListedInstrument instrument = model().tradable(symbol);
+        if (activation.test(instrument.symbol())) {
+            activated = synchronise();
+        }
+        return instrument;
+    }
+
+    void activateWith(Predicate<String> activate) {
+        activation = activate;
     }
 
     /** The filters that a sandbox's scenario gives to an instrument, by type. A real market has none. */
@@ -148,8 +159,8 @@ public final class TradingVenue {
      * @param query gets the market and its time in microseconds, on the market's thread
      */
     public <T> Future<T> readMarket(BiFunction<PublicMarket, Long, T> query) {
-        return gateway.exchange()
-                .caughtUp()
+        return activated
+                .transform(_ -> gateway.exchange().caughtUp())
                 .compose(caughtUp -> market.ask(data -> query.apply(data, Math.max(data.time(), marketMicros()))));
     }
 

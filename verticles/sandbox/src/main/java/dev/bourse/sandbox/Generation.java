@@ -141,7 +141,7 @@ final class Generation implements Backends {
                 shared.blueprint().filters(),
                 telemetry);
         stops.push(server::stop);
-        return server.port().andThen((port, failure) -> {
+        return server.onDemand(market::activate).compose(_ -> server.port()).andThen((port, failure) -> {
             if (failure == null) {
                 ports.put(new Backend(dialect.name()), port);
             }

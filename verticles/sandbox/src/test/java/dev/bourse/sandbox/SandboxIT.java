@@ -31,7 +31,7 @@ class SandboxIT {
     private static final HttpClient HTTP =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
     private static final String BOOK = "/v1/marketdata/orderBook/L2?symbol=BTCUSDT";
-    private static final String BUY = "{'symbol':'BTCUSDT','side':'buy','orderType':'market','quantity':'0.5'}";
+    private static final String BUY = "{'symbol':'BTCUSDT','side':'buy','orderType':'market','quantity':'0.02'}";
 
     private static Sandbox sandbox;
     private static String alice;
@@ -101,11 +101,11 @@ class SandboxIT {
 
     @Test
     void aBalanceCanBeSetUpAndDown() {
-        for (String amount : List.of("100.50000", "0.00000")) {
+        for (String amount : List.of("100.50000000", "0.00000000")) {
             drive("balance", "{'trader':'alice','asset':'BTC','amount':'" + amount + "'}");
 
             assertThat(read("/v1/account").getJsonArray("balances"))
-                    .contains(JsonObject.of("asset", "BTC", "available", amount, "held", "0.00000"));
+                    .contains(JsonObject.of("asset", "BTC", "available", amount, "held", "0.00000000"));
         }
     }
 
@@ -160,7 +160,7 @@ class SandboxIT {
         reset sead {'sead':1}
         balance trader {'trader':'eve','asset':'BTC','amount':'1'}
         balance asset {'trader':'alice','asset':'EUR','amount':'1'}
-        balance amount {'trader':'alice','asset':'BTC','amount':'0.000001'}
+        balance amount {'trader':'alice','asset':'BTC','amount':'0.000000001'}
         balance amount {'trader':'alice','asset':'BTC','amount':'-1'}
         balance amount {'trader':'alice','asset':'BTC','amount':1e999999999}
         news percent {'symbol':'BTCUSDT','headline':'Gone','percent':'-100'}

@@ -34,21 +34,21 @@ class CrashTestCommandIT {
                 "--faults",
                 faults,
                 "--expect",
-                "position <= 10",
+                "position <= 1",
                 "--expect",
                 "final open-orders == 0",
                 "--",
                 "node",
                 bot);
 
-        String sentence = "Seed 1: your cancel crossed a fill, you placed the order again, and hold 20 ETHUSDT.";
+        String sentence = "Seed 1: your cancel crossed a fill, you placed the order again, and hold 1.998 ETHUSDT.";
         assertThat(output.toString())
                 .contains(
                         sentence,
                         "Shrunk from 2 faults to 1.",
                         "crashtest --watch --seed=1 --faults '[{",
-                        "--expect 'position <= 10'");
-        assertThat(folder.resolve("report.html")).content().contains(sentence, "position 10 ETHUSDT, 0 open");
+                        "--expect 'position <= 1'");
+        assertThat(folder.resolve("report.html")).content().contains(sentence, "position 0.999 ETHUSDT, 0 open");
         assertThat(folder.resolve("junit.xml")).content().contains(sentence);
         assertThat(code).isEqualTo(1);
     }
@@ -67,7 +67,7 @@ class CrashTestCommandIT {
 
         int code = crashtest(options.toArray(String[]::new));
 
-        assertThat(output.toString()).contains("hold 0.02 BTCUSDT");
+        assertThat(output.toString()).contains("hold 0.01998 BTCUSDT");
         assertThat(folder.resolve("report.html")).content().contains("bought 0.01 at");
         assertThat(code).isEqualTo(1);
     }

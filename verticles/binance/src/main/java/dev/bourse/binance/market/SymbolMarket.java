@@ -134,7 +134,7 @@ final class SymbolMarket {
         long length = KlineInterval.lengthOf(size);
         Period parts = length > TimeUnit.DAYS.toMicros(1) ? Period.HOUR : Period.MINUTE;
         long from = now - length - Math.floorMod(now, parts.seconds() * KlineInterval.SECOND);
-        return data.candles(parts).of(from, now + 1);
+        return (length == TimeUnit.DAYS.toMicros(1) ? data.candlesOfLastDay() : data.candles(parts)).of(from, now + 1);
     }
 
     Sum current(KlineInterval interval, long now) {

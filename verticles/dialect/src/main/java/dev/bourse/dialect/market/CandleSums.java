@@ -36,8 +36,12 @@ public final class CandleSums {
     }
 
     CandleSums(CandleRing ring, long newestTradeId) {
-        candles = ring.between(Long.MIN_VALUE, Long.MAX_VALUE);
-        overwritten = ring.hasOverwritten();
+        this(ring.between(Long.MIN_VALUE, Long.MAX_VALUE), ring.hasOverwritten(), newestTradeId);
+    }
+
+    CandleSums(List<Candle> candles, boolean overwritten, long newestTradeId) {
+        this.candles = candles;
+        this.overwritten = overwritten;
         end = candles.size();
         tradeId = newestTradeId;
     }

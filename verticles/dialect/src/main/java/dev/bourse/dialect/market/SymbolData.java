@@ -93,7 +93,13 @@ public final class SymbolData {
         return new CandleSums(market.candles().ring(period), nextTradeId() - 1);
     }
 
-    /** The same for only those trades in which the buyer was the taker. Empty if there were none. */
+    /** The candles for a window of 24 hours, which clients ask of all symbols at once. */
+    public CandleSums candlesOfLastDay() {
+        return new CandleSums(
+                market.candlesOfLastDay(), market.candles().ring(Period.MINUTE).hasOverwritten(), nextTradeId() - 1);
+    }
+
+    /** The candles of only those trades in which the buyer was the taker. Empty if there were none. */
     public Optional<CandleSums> takerBuys(Period period) {
         return takerBuys.map(candles -> new CandleSums(candles.ring(period), 0));
     }

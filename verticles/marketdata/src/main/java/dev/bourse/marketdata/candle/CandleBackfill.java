@@ -13,4 +13,9 @@ public interface CandleBackfill {
 
     /** All candles of an instrument, oldest first. They end before the first real one. */
     List<Candle> of(String symbol, Period period);
+
+    /** Candles for the statistics of 24 hours. They may be longer than a minute, and then cost far less. */
+    default List<Candle> ofLastDay(String symbol) {
+        return of(symbol, Period.MINUTE);
+    }
 }

@@ -9,28 +9,30 @@ import dev.bourse.market.candle.Prices;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.trade.AmendedTrade;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 
 /**
- * The newest candles of one instrument and period, in a ring of fixed size that is allocated once. The last candle is
- * in progress until its period ends. A period without trades has no candle. If all its trades are cancelled, it keeps
- * one with 0 trades. One thread.
+ * The newest candles of one instrument and period, in a ring that grows up to its capacity, so that a quiet instrument
+ * needs little memory. The last candle is in progress until its period ends. A period without trades has no candle. If
+ * all its trades are cancelled, it keeps one with 0 trades. One thread.
  */
 public final class CandleRing {
     private final Period period;
-    private final long[] fields;
     private final int capacity;
     private final TradingCalendar calendar;
-    private final CandleBuilder builder;
+    private long[] fields = new long[CandleBuilder.FIELDS];
+    private CandleBuilder builder = new CandleBuilder(fields);
     /** Candles started so far. */
     private long started;
 
     private boolean inProgress;
     private long end;
     private Supplier<List<Candle>> past = List::of;
+    private boolean converted;
 
     /**
      * Creates an empty ring.
@@ -44,8 +46,6 @@ public final class CandleRing {
         this.period = period;
         this.capacity = capacity;
         this.calendar = calendar;
-        fields = new long[capacity * CandleBuilder.FIELDS];
-        builder = new CandleBuilder(fields);
     }
 
     /** Lets {@link #between} begin with invented candles, until the ring is full or its prices are converted. */
@@ -80,7 +80,8 @@ public final class CandleRing {
             long start = period.startOf(calendar, timeMicros);
             end = period.endOf(calendar, start);
             inProgress = true;
-            builder.moveTo(at(started++)).begin(start);
+            int at = reserve(started++);
+            builder.moveTo(at).begin(start);
         }
         builder.add(price, quantity);
     }
@@ -95,7 +96,7 @@ public final class CandleRing {
     }
 
     private void convert(UnaryOperator<Candle> conversion) {
-        past = List::of;
+        converted = true;
         for (int position = 0; position < size(); position++) {
             change(position, conversion);
         }
@@ -158,10 +159,15 @@ public final class CandleRing {
 
     /** The candles that start at {@code fromMicros} or later and before {@code toMicros}, oldest first. */
     public List<Candle> between(long fromMicros, long toMicros) {
+        return between(fromMicros, toMicros, past);
+    }
+
+    /** The same with other invented candles before the first real one. */
+    public List<Candle> between(long fromMicros, long toMicros, Supplier<List<Candle>> invented) {
         List<Candle> found = new ArrayList<>();
         CandleBuilder reader = reader();
-        if (!hasOverwritten() && (started == 0 || fromMicros < reader.start())) {
-            past.get().stream()
+        if (!converted && !hasOverwritten() && (started == 0 || fromMicros < reader.start())) {
+            invented.get().stream()
                     .filter(candle -> candle.start() >= fromMicros && candle.start() < toMicros)
                     .forEach(found::add);
         }
@@ -183,7 +189,7 @@ public final class CandleRing {
         inProgress = snapshot.flag("in progress", inProgress);
         end = snapshot.number("end", end);
         for (int left = snapshot.count("candles", size()); left > 0; left--) {
-            int at = at(started - left);
+            int at = reserve(started - left);
             snapshot.numbers("candle", fields, at, at + CandleBuilder.FIELDS);
         }
     }
@@ -191,6 +197,16 @@ public final class CandleRing {
     /** A separate builder for queries, so that they change nothing, not even the position of the ring's own builder. */
     private CandleBuilder reader() {
         return new CandleBuilder(fields);
+    }
+
+    /** The place of a candle that is about to be written. */
+    private int reserve(long number) {
+        int at = at(number);
+        if (at >= fields.length) {
+            fields = Arrays.copyOf(fields, Math.min(2 * at, capacity * CandleBuilder.FIELDS));
+            builder = new CandleBuilder(fields);
+        }
+        return at;
     }
 
     private int at(long number) {

@@ -18,6 +18,7 @@ import dev.bourse.market.candle.Candle;
 import dev.bourse.market.candle.Prices;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.marketdata.candle.CandleRing;
 import dev.bourse.marketdata.candle.Candles;
 import dev.bourse.marketdata.market.InstrumentSnapshot.Hashed;
@@ -49,6 +50,7 @@ public final class InstrumentMarket {
 
     private final MarketBook book = new MarketBook();
     private final Candles candles;
+    private final CandleBackfill past;
     private final TradeRing trades;
     private final DayStatistics day = new DayStatistics();
     private final VolumeProfile profile = new VolumeProfile();
@@ -75,8 +77,9 @@ public final class InstrumentMarket {
         this.definition = definition;
         symbols = List.of(definition.symbol());
         candles = new Candles(limits.candles(), limits.calendar());
+        past = limits.past();
         for (Period period : Period.values()) {
-            candles.ring(period).beginWith(() -> limits.past().of(definition.symbol(), period));
+            candles.ring(period).beginWith(() -> past.of(definition.symbol(), period));
         }
         trades = new TradeRing(limits.trades());
         history = new BookHistory(limits.books());
@@ -109,6 +112,12 @@ public final class InstrumentMarket {
 
     public Candles candles() {
         return candles;
+    }
+
+    /** The stored candles of a minute, after the invented ones that statistics of 24 hours need. */
+    public List<Candle> candlesOfLastDay() {
+        return candles.ring(Period.MINUTE)
+                .between(Long.MIN_VALUE, Long.MAX_VALUE, () -> past.ofLastDay(symbols.getFirst()));
     }
 
     public TradeRing trades() {

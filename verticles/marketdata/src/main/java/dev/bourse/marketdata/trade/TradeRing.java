@@ -3,9 +3,10 @@ package dev.bourse.marketdata.trade;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.trade.Trade.Aggressor;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
-/** The newest trades of one instrument, in a ring of fixed size that is allocated once. One thread. */
+/** The newest trades of one instrument, in a ring that grows up to its capacity. One thread. */
 public final class TradeRing {
     private static final int FIELDS = 6;
     /** Added to the aggressor of a cancelled trade. */
@@ -14,7 +15,7 @@ public final class TradeRing {
     private static final int MAX_AMENDMENTS = 256;
     private static final Aggressor[] AGGRESSORS = Aggressor.values();
 
-    private final long[] fields;
+    private long[] fields = {};
     private final int capacity;
     private long count;
     /** Recent amendments. Only subscribers need them, so they are not saved in snapshots. */
@@ -25,12 +26,11 @@ public final class TradeRing {
     /** @param capacity number of trades, 1 or more */
     public TradeRing(int capacity) {
         this.capacity = capacity;
-        fields = new long[capacity * FIELDS];
     }
 
     /** Adds a trade. Replaces the oldest one if the ring is full. */
     public void add(long number, long matchId, long time, long price, long quantity, Aggressor aggressor) {
-        int at = at(count++);
+        int at = reserve(count++);
         fields[at] = number;
         fields[at + 1] = matchId;
         fields[at + 2] = time;
@@ -157,9 +157,18 @@ public final class TradeRing {
     public void transfer(Snapshot snapshot) {
         count = snapshot.number("count", count);
         for (int left = snapshot.count("trades", (int) (count - oldest())); left > 0; left--) {
-            int at = at(count - left);
+            int at = reserve(count - left);
             snapshot.numbers("trade", fields, at, at + FIELDS);
         }
+    }
+
+    /** The place of a trade that is about to be written. */
+    private int reserve(long index) {
+        int at = at(index);
+        if (at >= fields.length) {
+            fields = Arrays.copyOf(fields, Math.min(2 * (at + FIELDS), capacity * FIELDS));
+        }
+        return at;
     }
 
     private int at(long index) {

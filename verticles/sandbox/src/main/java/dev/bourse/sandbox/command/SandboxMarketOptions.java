@@ -4,22 +4,36 @@ import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.scenario.SandboxScenario;
+import dev.bourse.sandbox.scenario.VenuePairs;
 import java.io.IOException;
+import java.io.PrintWriter;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The options of a command that select the market of a sandbox. An invalid one throws an IllegalArgumentException. */
 public final class SandboxMarketOptions implements AutoCloseable {
+
+    @Spec(Spec.Target.MIXEE)
+    private @Nullable CommandSpec spec;
 
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
             description = "Instruments, calendar, crowd, events and traders in YAML.")
     private @Nullable Path scenario;
+
+    @Option(
+            names = "--exchange-info",
+            paramLabel = "FILE",
+            description = "Lists the pairs and filters of a saved answer of Binance's exchangeInfo.")
+    private @Nullable Path exchangeInfo;
 
     @Option(names = "--empty", description = "Has no crowd, for tests that place both sides themselves.")
     private boolean empty;
@@ -34,7 +48,7 @@ public final class SandboxMarketOptions implements AutoCloseable {
             names = "--symbols",
             paramLabel = "SYMBOL",
             split = ",",
-            description = "Only these instruments of a recording (default: all).")
+            description = "Only these instruments of a recording or of --exchange-info (default: all).")
     private List<String> symbols = List.of();
 
     @Mixin
@@ -45,12 +59,19 @@ public final class SandboxMarketOptions implements AutoCloseable {
     /** The default options with this market. Reads the files, so call it once. */
     public SandboxOptions read() throws IOException {
         SandboxOptions options = withSpeed();
-        if (scenario != null) {
-            options = options.withScenario(SandboxScenario.read(scenario));
+        VenuePairs pairs = exchangeInfo == null ? VenuePairs.USUAL : VenuePairs.read(exchangeInfo, symbols);
+        for (String note : pairs.notes()) {
+            PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+            err.println("bourse: " + note);
+            err.flush();
+        }
+        if (scenario != null || exchangeInfo != null) {
+            options = options.withScenario(
+                    scenario == null ? SandboxScenario.of(pairs) : SandboxScenario.read(scenario, pairs));
         }
         if (!recorded.isGiven()) {
-            if (!symbols.isEmpty()) {
-                throw new IllegalArgumentException("--symbols is allowed only with --replay");
+            if (!symbols.isEmpty() && exchangeInfo == null) {
+                throw new IllegalArgumentException("--symbols is allowed only with --replay or --exchange-info");
             }
             return empty ? options.withEmptyMarket() : options;
         }

@@ -6,6 +6,8 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.exchange.protocol.PlaceOrderDecoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
 import dev.bourse.exchange.protocol.TickDecoder;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.state.ExchangeState;
@@ -175,6 +177,7 @@ public final class DrivenMarket {
             // recorded.
             return Collections.nCopies(commands.size(), log.answer(exchange.commands(), () -> {}));
         }
+        commands.forEach(this::activateForOrder);
         remember(market -> market.applyTogether(commands));
         List<CommittedAnswer> answers = commands.stream()
                 .map(command -> log.answer(exchange.commands() + 1, () -> exchange.send(command)))
@@ -182,6 +185,27 @@ public final class DrivenMarket {
         answers.forEach(timers::follow);
         finishWork();
         return answers;
+    }
+
+    /** A client's first order in a pair must meet the whole book. */
+    private void activateForOrder(byte[] command) {
+        UnsafeBuffer message = new UnsafeBuffer(command);
+        int template = Messages.templateId(message, 0);
+        if (template == PlaceOrderDecoder.TEMPLATE_ID || template == PlaceOrderWithOptionsDecoder.TEMPLATE_ID) {
+            PlaceOrderDecoder order = new PlaceOrderDecoder()
+                    .wrap(message, Messages.HEADER, PlaceOrderDecoder.BLOCK_LENGTH, PlaceOrderDecoder.SCHEMA_VERSION);
+            if (order.accountId() != house()) {
+                activate(order.instrumentId());
+            }
+        }
+    }
+
+    /** Lets a crowd trade a pair in earnest that has been idle so far. */
+    void activate(int instrument) {
+        if (flow instanceof Crowd crowd && crowd.activate(instrument, now())) {
+            remember(market -> market.activate(instrument));
+            finishWork();
+        }
     }
 
     private static boolean isTick(byte[] command) {

@@ -185,6 +185,7 @@ final class Interventions {
                 .longValue();
         long target = book.grid().ceil(Math.max(1, moved));
         requireAffordable(symbol, percent, target);
+        market.activate(instrument);
         int band = book.guard().band();
         int collar = book.guard().collar();
         market.execute(writer.setPriceBands(0, instrument, 0, 0, target));

@@ -12,13 +12,12 @@ import dev.bourse.sandbox.scenario.SandboxTrader;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.crowd.Crowd;
+import dev.bourse.simulator.crowd.CrowdStock;
 import dev.bourse.simulator.crowd.DayShape;
 import dev.bourse.simulator.replay.ReplayFlow;
 import dev.bourse.simulator.scenario.FlowListing;
 import dev.bourse.simulator.scenario.SyntheticCompanies;
 import io.vertx.core.json.JsonObject;
-import java.math.BigDecimal;
-import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -27,9 +26,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** What all markets of one sandbox have in common. It is worked out once, so that a reset is cheap. Immutable. */
@@ -40,7 +41,6 @@ public final class MarketBlueprint {
     /** An opening auction may end late. */
     private static final long AFTER_OPENING = TimeUnit.MINUTES.toMicros(1);
 
-    private static final BigDecimal USUAL_WORTH = new BigDecimal("1000000");
     private static final int MAX_ORDERS = 250_000;
     /** In a paused market the current second never ends, so this limits the memory for its client order ids. */
     private static final int IDS_PER_SECOND = 4_000_000;
@@ -48,6 +48,7 @@ public final class MarketBlueprint {
     private final SandboxScenario scenario;
     private final Counterparties counterparties;
     private final List<FlowInstrument> instruments;
+    private final Set<String> onDemand;
     private final List<byte[]> listing = new ArrayList<>();
     private final List<SandboxTrader> traders = new ArrayList<>();
 
@@ -80,6 +81,10 @@ public final class MarketBlueprint {
         this.scenario = scenario;
         this.counterparties = counterparties;
         instruments = flow(0, 0).instruments();
+        onDemand = scenario.crowd().stocks().stream()
+                .filter(stock -> stock.onDemand() && counterparties instanceof Counterparties.OfCrowd)
+                .map(CrowdStock::symbol)
+                .collect(Collectors.toUnmodifiableSet());
         listing.add(new Commands().declareMarket(true));
         listing.add(capacities());
         listing.addAll(MarketDefinition.parse(FlowListing.NAME, FlowListing.marketFile(instruments, this::terms))
@@ -90,7 +95,7 @@ public final class MarketBlueprint {
                     traders.size() + 1,
                     each.key().orElseGet(credentials),
                     each.secret().orElseGet(credentials),
-                    each.balances().orElseGet(this::usualBalances),
+                    each.balances().orElseGet(() -> scenario.usualBalances(instruments, onDemand)),
                     each.faults()));
         }
     }
@@ -131,19 +136,6 @@ public final class MarketBlueprint {
         return filters;
     }
 
-    /**
-     * A million of each currency. Of each other asset, the largest power of ten that is worth up to about a million.
-     */
-    private Map<String, BigDecimal> usualBalances() {
-        Map<String, BigDecimal> balances = new TreeMap<>();
-        for (FlowInstrument each : instruments) {
-            BigDecimal amount = USUAL_WORTH.divide(each.price(each.referencePrice()), 0, RoundingMode.UP);
-            balances.putIfAbsent(scenario.termsOf(each).base(), BigDecimal.TEN.pow(amount.precision() - 1));
-        }
-        instruments.forEach(each -> balances.putIfAbsent(each.currency(), USUAL_WORTH));
-        return balances;
-    }
-
     /** The traders, whose accounts have the numbers from 1. */
     public List<SandboxTrader> traders() {
         return List.copyOf(traders);
@@ -166,6 +158,11 @@ public final class MarketBlueprint {
     public long whenOpen(long micros) {
         long open = DayShape.next(calendar(), micros).open();
         return open <= micros ? micros : open + AFTER_OPENING;
+    }
+
+    /** The symbols that the crowd hardly trades until a client asks for them. */
+    Set<String> onDemand() {
+        return onDemand;
     }
 
     List<byte[]> listing() {

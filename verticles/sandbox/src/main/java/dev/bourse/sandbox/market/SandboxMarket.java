@@ -47,10 +47,13 @@ import org.slf4j.LoggerFactory;
  */
 public final class SandboxMarket implements Exchange, FollowedOutputs.Source, AutoCloseable {
 
-    /** Readers can go back by this many outputs. */
+    /** Readers can go back by at least this many outputs. */
     public static final int STORED_OUTPUTS = 50_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(SandboxMarket.class);
+
+    /** Keeps the first outputs of a market with thousands of pairs as long as those of a small one. */
+    private static final int STORED_FOR_INSTRUMENT = 40;
 
     private static final int MAX_UNREAD_OUTPUTS = 4_096;
     private static final int MAX_WAITING = 4_096;
@@ -64,7 +67,8 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
 
     private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Set<Promise<?>> unanswered = ConcurrentHashMap.newKeySet();
-    private final OutputStore log = new OutputStore(STORED_OUTPUTS);
+    private final Set<String> unrequested = ConcurrentHashMap.newKeySet();
+    private final OutputStore log;
     private final Deque<Headline> headlines = new ArrayDeque<>();
     private final List<Consumer<Headline>> newsReaders = new ArrayList<>();
     private final Clock wall;
@@ -92,6 +96,9 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         this.wall = wall;
         seed = inputLog.seed();
         anchorNanos = wall.monotonicNanos();
+        log = new OutputStore(Math.max(
+                STORED_OUTPUTS, STORED_FOR_INSTRUMENT * blueprint.instruments().size()));
+        unrequested.addAll(blueprint.onDemand());
         try {
             market = new DrivenMarket(blueprint, inputLog, log, wall, this::tell);
         } catch (RuntimeException refused) {
@@ -102,7 +109,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         simulation = blueprint.simulation(seed, inputLog.start());
         limits = MarketLimits.DEFAULTS
                 .withCalendar(blueprint.calendar())
-                .withPast(new SyntheticCandles(simulation, blueprint.instruments()));
+                .withPast(new SyntheticCandles(simulation, blueprint.instruments(), blueprint.onDemand()));
         now = market.now();
         thread = Thread.ofPlatform().name("sandbox-market").daemon().start(this::run);
     }
@@ -184,6 +191,15 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
 
     private DayShape day(long time) {
         return DayShape.next(market.blueprint().calendar(), time);
+    }
+
+    /** Lets the crowd trade a pair in earnest, before any later command. Returns false if there is nothing to do. */
+    public boolean activate(String symbol) {
+        boolean first = unrequested.remove(symbol);
+        if (first) {
+            execute(() -> market.activate(market.instrument(symbol))).onFailure(_ -> unrequested.add(symbol));
+        }
+        return first;
     }
 
     /** Sets what an account has available of an asset. */

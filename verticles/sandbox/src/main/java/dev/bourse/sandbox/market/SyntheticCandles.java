@@ -11,12 +11,14 @@ import dev.bourse.simulator.FlowInstrument;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.function.ToLongFunction;
-import java.util.stream.Stream;
 
 /** The past of a simulation in ticks and lots. A series is computed when somebody first asks for it. */
 final class SyntheticCandles implements CandleBackfill {
@@ -24,13 +26,17 @@ final class SyntheticCandles implements CandleBackfill {
     /** More than a client can ask for at once, and enough minutes for a ticker of 24 hours. */
     private static final int CANDLES = 1_500;
 
-    private static final int MAX_SERIES = 64;
+    private static final int MAX_SERIES = 256;
+    private static final int HOURS = 25;
 
     private final Simulation simulation;
     private final List<FlowInstrument> instruments;
     private final SequencedMap<String, List<Candle>> series = new LinkedHashMap<>();
+    private final Set<String> onDemand;
+    private final Map<String, List<Candle>> lastDays = new HashMap<>();
 
-    SyntheticCandles(Simulation simulation, List<FlowInstrument> instruments) {
+    SyntheticCandles(Simulation simulation, List<FlowInstrument> instruments, Set<String> onDemand) {
+        this.onDemand = onDemand;
         this.simulation = simulation;
         this.instruments = instruments;
     }
@@ -40,19 +46,24 @@ final class SyntheticCandles implements CandleBackfill {
         if (series.size() > MAX_SERIES) {
             series.pollFirstEntry();
         }
-        return series.computeIfAbsent(
-                symbol + " " + period,
-                _ -> instruments.stream()
-                        .filter(instrument -> instrument.symbol().equals(symbol))
-                        .flatMap(instrument -> invent(instrument, period))
-                        .toList());
+        return series.computeIfAbsent(symbol + " " + period, _ -> invent(symbol, period, CANDLES));
     }
 
-    private Stream<Candle> invent(FlowInstrument of, Period period) {
-        return simulation
-                .past(of.symbol(), BarSize.parse(period.wireName()), Optional.empty(), Long.MAX_VALUE, CANDLES)
-                .stream()
-                .map(bar -> candle(of, bar));
+    /** The minutes of a thousand pairs would take a minute to invent. */
+    @Override
+    public synchronized List<Candle> ofLastDay(String symbol) {
+        return onDemand.contains(symbol)
+                ? lastDays.computeIfAbsent(symbol, _ -> invent(symbol, Period.HOUR, HOURS))
+                : of(symbol, Period.MINUTE);
+    }
+
+    private List<Candle> invent(String symbol, Period period, int count) {
+        BarSize size = BarSize.parse(period.wireName());
+        return instruments.stream()
+                .filter(instrument -> instrument.symbol().equals(symbol))
+                .flatMap(of -> simulation.past(symbol, size, Optional.empty(), Long.MAX_VALUE, count).stream()
+                        .map(bar -> candle(of, bar)))
+                .toList();
     }
 
     private static Candle candle(FlowInstrument of, Bar bar) {

@@ -8,16 +8,20 @@ import dev.bourse.simulator.crowd.CrowdScenario;
 import dev.bourse.simulator.scenario.FlowListing;
 import dev.bourse.simulator.scenario.ScenarioFile;
 import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
 
 /**
  * What a sandbox begins with. It is a scenario of the crowd with further sections.
  *
- * @param terms by the symbol of the instrument
+ * @param terms by symbol, also of the pairs that only a recording may bring
  * @param calendarSetting the same calendar as a value of the setting {@code calendar}
  * @param start the market's first time
  * @param token authenticates the calls that drive the sandbox
@@ -36,6 +40,9 @@ public record SandboxScenario(
         List<TraderSpec> traders,
         boolean hasMarket,
         boolean hasCrowd) {
+
+    private static final BigDecimal USUAL_DOLLARS = BigDecimal.valueOf(10_000);
+    private static final MathContext ONE_DIGIT = new MathContext(1, RoundingMode.DOWN);
 
     /** The terms of an instrument that the exchange needs but the crowd does not: its asset, fees and filters. */
     public record Terms(
@@ -56,28 +63,56 @@ public record SandboxScenario(
             Optional<Map<String, BigDecimal>> balances,
             FaultScript faults) {}
 
-    /** Two coins and three stocks around the clock, and the traders alice and bob. */
+    /** The usual pairs and three stocks around the clock, and the traders alice and bob. */
     public static SandboxScenario usual() {
-        return parse("the usual scenario", "{}");
+        return of(VenuePairs.USUAL);
+    }
+
+    /** The same with other pairs in place of all instruments. */
+    public static SandboxScenario of(VenuePairs pairs) {
+        return ScenarioFile.parse("the usual scenario", "{}", new SandboxSections(pairs));
     }
 
     /**
      * Reads a file. Blocks.
      *
+     * @param pairs its instruments if it names none, and otherwise the defaults of those with the same symbols
      * @throws IllegalArgumentException with a line for each fault, which names file, line and reason
      */
-    public static SandboxScenario read(Path file) {
-        return ScenarioFile.read(file, new SandboxSections());
+    public static SandboxScenario read(Path file, VenuePairs pairs) {
+        return ScenarioFile.read(file, new SandboxSections(pairs));
     }
 
-    /** Reads the text of a file like {@link #read}. */
+    /** Reads the text of a file like {@link #read}, with the usual pairs. */
     public static SandboxScenario parse(String name, String text) {
-        return ScenarioFile.parse(name, text, new SandboxSections());
+        return ScenarioFile.parse(name, text, new SandboxSections(VenuePairs.USUAL));
     }
 
     /** The terms of any instrument. */
     public Terms termsOf(FlowInstrument instrument) {
         return terms.getOrDefault(instrument.symbol(), Terms.usual(instrument));
+    }
+
+    /**
+     * What a private trader might have: up to 10,000 dollars' worth of each currency, and of each traded asset.
+     *
+     * @param onDemand the symbols that are too many for that. Of their assets, only the most common are held
+     */
+    public Map<String, BigDecimal> usualBalances(List<FlowInstrument> instruments, Set<String> onDemand) {
+        Map<String, BigDecimal> balances = new TreeMap<>();
+        instruments.forEach(each -> balances.computeIfAbsent(each.currency(), SandboxScenario::usualAmount));
+        for (FlowInstrument each : instruments) {
+            String base = termsOf(each).base();
+            if (!onDemand.contains(each.symbol()) || CoinPrices.isCommon(base)) {
+                BigDecimal amount = usualAmount(each.currency()).divide(each.price(each.referencePrice()), ONE_DIGIT);
+                balances.putIfAbsent(base, amount.divide(each.lot(), 0, RoundingMode.UP).multiply(each.lot()));
+            }
+        }
+        return balances;
+    }
+
+    private static BigDecimal usualAmount(String currency) {
+        return USUAL_DOLLARS.divide(BigDecimal.valueOf(CoinPrices.usual(currency)), ONE_DIGIT);
     }
 
     /** Leaves out the secrets. */

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -33,13 +34,15 @@ import java.util.stream.Stream;
 /** Reads the sections and fields of one scenario that only a sandbox has. */
 final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
 
+    static final String ASSET = "[A-Za-z0-9][A-Za-z0-9._-]{0,15}";
+    static final String AN_ASSET = "1 to 16 letters, digits, '.', '_' or '-'";
+
     private static final int MAX_TRADERS = 32;
     private static final int SHORTEST_KEY = 8;
     private static final int LONGEST_KEY = 64;
-    private static final String ASSET = "[A-Za-z0-9][A-Za-z0-9._-]{0,15}";
-    private static final String AN_ASSET = "1 to 16 letters, digits, '.', '_' or '-'";
     private static final Instant EARLIEST = Instant.parse("1980-01-01T00:00:00Z");
     private static final Instant LATEST = Instant.parse("2100-01-01T00:00:00Z");
+    /** These trade all the time. The other usual pairs follow them. */
     private static final String USUAL_INSTRUMENTS = """
             instruments:
               - {symbol: BTCUSDT, name: Bitcoin, sector: Coins, quote: USDT, price: 60000, lot: 0.00001,
@@ -51,9 +54,15 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
               - {symbol: TECH01, name: Draymere Photonics, sector: Technology, price: 250, activity: 0.1, levels: 13}
             """;
 
-    private final Map<String, Terms> terms = new HashMap<>();
+    private final VenuePairs pairs;
+    private final Map<String, Terms> terms;
     private final Set<String> names = new HashSet<>();
     private final Set<String> keys = new HashSet<>();
+
+    SandboxSections(VenuePairs pairs) {
+        this.pairs = pairs;
+        terms = new HashMap<>(pairs.terms());
+    }
 
     @Override
     public List<String> sections() {
@@ -62,9 +71,21 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
 
     @Override
     public List<CrowdStock> usualStocks() {
-        return SandboxScenario.parse("the usual instruments", USUAL_INSTRUMENTS)
+        if (!pairs.equals(VenuePairs.USUAL)) {
+            return pairs.stocks();
+        }
+        Map<String, CrowdStock> stocks = new LinkedHashMap<>();
+        SandboxScenario.parse("the usual instruments", USUAL_INSTRUMENTS)
                 .crowd()
-                .stocks();
+                .stocks()
+                .forEach(stock -> stocks.put(stock.symbol(), stock));
+        pairs.stocks().forEach(stock -> stocks.putIfAbsent(stock.symbol(), stock));
+        return List.copyOf(stocks.values());
+    }
+
+    @Override
+    public Optional<CrowdStock> template(String symbol) {
+        return pairs.stock(symbol);
     }
 
     @Override
@@ -78,20 +99,22 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                 fields.text("bands", "true|false", "true or false")
                         .map(Boolean::valueOf)
                         .orElse(false));
-        Terms usual = Terms.usual(instrument);
-        terms.put(
-                plain.symbol(),
-                new Terms(
-                        fields.text("base", ASSET, AN_ASSET).orElse(usual.base()),
-                        fields.decimal("makerFeeBps", "-100", "10000").orElse(usual.makerFeeBps()),
-                        fields.decimal("takerFeeBps", "0", "10000").orElse(usual.takerFeeBps()),
-                        fields.text("feeAsset", "quote|received", "quote or received")
-                                .map(name -> FeeAsset.valueOf(name.toUpperCase(Locale.ROOT)))
-                                .orElse(usual.feeAsset()),
-                        fields.mapping("filters")
-                                .map(filters -> PairFilters.read(filters, instrument))
-                                .orElse(usual.filters())));
+        Terms ofPair = instrument.currency().equals(plain.currency()) ? terms.get(plain.symbol()) : null;
+        terms.put(plain.symbol(), terms(fields, instrument, ofPair == null ? Terms.usual(instrument) : ofPair));
         return instrument;
+    }
+
+    static Terms terms(ScenarioFields fields, FlowInstrument instrument, Terms usual) {
+        return new Terms(
+                fields.text("base", ASSET, AN_ASSET).orElse(usual.base()),
+                fields.decimal("makerFeeBps", "-100", "10000").orElse(usual.makerFeeBps()),
+                fields.decimal("takerFeeBps", "0", "10000").orElse(usual.takerFeeBps()),
+                fields.text("feeAsset", "quote|received", "quote or received")
+                        .map(name -> FeeAsset.valueOf(name.toUpperCase(Locale.ROOT)))
+                        .orElse(usual.feeAsset()),
+                fields.mapping("filters")
+                        .map(filters -> PairFilters.read(filters, instrument))
+                        .orElse(usual.filters()));
     }
 
     @Override
@@ -107,6 +130,9 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                         .map(name -> new TraderSpec(
                                 name, Optional.empty(), Optional.empty(), Optional.empty(), FaultScript.NONE))
                         .toList();
+        if (top.has("instruments") && pairs.isNarrowed()) {
+            top.fault("instruments", "instruments is not allowed with --symbols, give one of them");
+        }
         boolean hasCrowd = top.has("crowd") || top.has("events");
         return new SandboxScenario(
                 crowd,

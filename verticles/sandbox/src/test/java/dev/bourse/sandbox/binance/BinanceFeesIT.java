@@ -23,7 +23,7 @@ class BinanceFeesIT {
     private static final String LIMIT = "type=LIMIT&timeInForce=GTC&price=3000&quantity=";
     private static final String SCENARIO = """
         instruments:
-          - {symbol: ETHUSDT, quote: USDT, price: 3000, lot: 0.0001, feeAsset: received}
+          - {symbol: ETHUSDT, quote: USDT, price: 3000, lot: 0.0001, feeAsset: received, filters: {}}
         traders:
           - {name: alice, balances: {USDT: 3000}}
           - {name: bob, balances: {ETH: 2}}

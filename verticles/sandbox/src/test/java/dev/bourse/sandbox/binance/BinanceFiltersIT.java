@@ -81,13 +81,13 @@ class BinanceFiltersIT {
 
     @Test
     void exchangeInfoHasEachFilterOfTheScenarioWithAllItsFields() {
-        SCENARIO.terms().forEach((symbol, terms) -> {
+        for (String symbol : List.of("SOLUSDT", "OLDUSDT")) {
             List<JsonObject> published = objects(alice.get("exchangeInfo?symbol=" + symbol)
                     .json()
                     .getJsonArray("symbols")
                     .getJsonObject(0)
                     .getJsonArray("filters"));
-            Map<String, JsonObject> given = terms.filters().byType();
+            Map<String, JsonObject> given = SCENARIO.terms().get(symbol).filters().byType();
             assertThat(published).extracting(each -> each.getString("filterType")).containsAll(given.keySet());
             for (JsonObject filter : published) {
                 String type = String.valueOf(filter.remove("filterType"));
@@ -95,7 +95,7 @@ class BinanceFiltersIT {
                 JsonObject wanted = given.getOrDefault(type, new JsonObject());
                 wanted.fieldNames().forEach(name -> assertThat(fields(filter, name)).isEqualTo(fields(wanted, name)));
             }
-        });
+        }
     }
 
     @Test

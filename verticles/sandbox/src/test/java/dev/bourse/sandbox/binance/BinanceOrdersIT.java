@@ -43,6 +43,18 @@ class BinanceOrdersIT {
     private static final String OCO =
             ETH + "side=SELL&quantity=3&aboveType=LIMIT_MAKER&abovePrice=110&belowType=STOP_LOSS_LIMIT"
                     + "&belowStopPrice=90&belowPrice=80&belowTimeInForce=GTC";
+    private static final String SCENARIO = """
+        rateLimits: false
+        instruments:
+          - {symbol: BTCUSDT, price: 60000}
+          - {symbol: ETHUSDT, price: 3000, filters: {}}
+          - {symbol: AERO01, price: 100}
+          - {symbol: BANK01, price: 40}
+          - {symbol: TECH01, price: 250}
+        traders:
+          - {name: alice, balances: &rich {USDT: 1000000, USD: 1000000, ETH: 100, BTC: 10}}
+          - {name: bob, balances: *rich}
+        """;
 
     private static Sandbox sandbox;
 
@@ -54,7 +66,7 @@ class BinanceOrdersIT {
     @BeforeAll
     static void start() {
         sandbox = Sandbox.start(SandboxOptions.DEFAULTS
-                        .withScenario(SandboxScenario.parse("fast", "rateLimits: false"))
+                        .withScenario(SandboxScenario.parse("fast", SCENARIO))
                         .withEmptyMarket()
                         .withPaused(true))
                 .await();
@@ -99,7 +111,7 @@ class BinanceOrdersIT {
 
         assertThat(fields(order, "status executedQty cummulativeQuoteQty")).isEqualTo("EXPIRED 3 302");
         assertThat(each(objects(order.getJsonArray("fills")), "qty price commission commissionAsset"))
-                .containsExactly("1 100 0.1 USDT", "2 101 0.202 USDT");
+                .containsExactly("1 100 0.001 ETH", "2 101 0.002 ETH");
         assertThat(reports(stream, "x X l z Z"))
                 .containsExactly(
                         "NEW NEW 0 0 0",

@@ -81,8 +81,13 @@ class FaultMatrixIT {
                 .withPaused(true)
                 .withScenario(SandboxScenario.parse("test", """
                 rateLimits: false
-                traders: [{name: other}, {name: binance-rest}, {name: binance-socket},
-                          {name: bourse-rest}, {name: bourse-socket}, {name: fix}]
+                traders:
+                  - {name: other, balances: &rich {USD: 1000000, AERO01: 10000}}
+                  - {name: binance-rest, balances: *rich}
+                  - {name: binance-socket, balances: *rich}
+                  - {name: bourse-rest, balances: *rich}
+                  - {name: bourse-socket, balances: *rich}
+                  - {name: fix, balances: *rich}
                 """))));
     }
 

@@ -115,6 +115,7 @@ class SandboxMarketTest {
     @ValueSource(booleans = {true, false})
     void aJumpFillsTheOrdersInItsWayAndStartsNoAuction(boolean crowd) {
         SandboxMarket market = start(ACME, crowd ? new Counterparties.OfCrowd() : new Counterparties.Absent());
+        market.setBalance(ALICE, "USD", new BigDecimal(100_000)).await();
         IntStream.range(0, crowd ? 1 : Bounds.DEFAULT.maxTrades() + 1).forEach(_ -> buy(market, 9_000));
         buy(market, 5_000);
 

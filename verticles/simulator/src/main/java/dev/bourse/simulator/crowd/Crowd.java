@@ -26,9 +26,12 @@ import dev.bourse.simulator.FlowStart;
 import dev.bourse.simulator.Headline;
 import dev.bourse.simulator.OrderFlow;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.OptionalLong;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -50,6 +53,7 @@ public final class Crowd extends OrderFlow implements BookListener {
     private final List<FlowInstrument> instruments;
     private final ActorQueue actors = new ActorQueue();
     private final List<StockCrowd> stocks = new ArrayList<>();
+    private final Map<String, StockCrowd> bySymbol = new HashMap<>();
     private final Long2ObjectHashMap<QuoteSlot> quotes = new Long2ObjectHashMap<>();
     private @Nullable StockCrowd[] byId = {};
     private @Nullable Economy economy;
@@ -106,7 +110,30 @@ public final class Crowd extends OrderFlow implements BookListener {
         if (crowd != null && economy != null) {
             economy.advanceTo(now);
             crowd.shock(now, commands, percent / 100, Earnings.PROVOKED_ORDERS);
+            stocks.stream()
+                    .filter(each -> each.stock.legs().contains(crowd.stock.symbol()))
+                    .forEach(cross -> cross.tradeNow(now));
         }
+    }
+
+    /**
+     * Lets a stock that is traded on demand trade in earnest, and the stocks that it follows. Call it between two
+     * actions.
+     *
+     * @return false if it did so already
+     */
+    public boolean activate(int instrumentId, long now) {
+        StockCrowd crowd = find(instrumentId);
+        if (crowd == null || !crowd.isIdle()) {
+            return false;
+        }
+        crowd.activate(now);
+        crowd.stock.legs().forEach(leg -> named(leg).activate(now));
+        return true;
+    }
+
+    private StockCrowd named(String symbol) {
+        return Objects.requireNonNull(bySymbol.get(symbol));
     }
 
     /** Lets the market makers of a stock quote at once, without their reaction delay. Call it between two actions. */
@@ -140,6 +167,8 @@ public final class Crowd extends OrderFlow implements BookListener {
     public void join(FlowStart start) {
         Economy shared = new Economy(seed, start.time(), start.calendar(), speed, timeless);
         economy = shared;
+        shared.idleStocks =
+                (int) scenario.stocks().stream().filter(CrowdStock::onDemand).count();
         acted = start.time();
         int highest = start.instruments().stream()
                 .mapToInt(FlowStart.Listed::id)
@@ -152,16 +181,25 @@ public final class Crowd extends OrderFlow implements BookListener {
             StockCrowd crowd = new StockCrowd(stock, scenario.mix(), venue, shared, actors, quotes);
             stocks.add(crowd);
             byId[venue.id] = crowd;
+            bySymbol.put(stock.symbol(), crowd);
             actors.add(crowd, start.time());
             crowd.enter(venue.phase, start.time());
+        }
+        for (StockCrowd crowd : stocks) {
+            crowd.stock
+                    .cross()
+                    .ifPresent(legs -> crowd.crossWith(
+                            legs.base().map(this::named), legs.quote().map(this::named)));
         }
         if (scenario.mix().news() > 0 && !stocks.isEmpty()) {
             planNews(shared, start.time());
         }
         for (ScenarioEvent event : scenario.events()) {
-            List<StockCrowd> hit = stocks.stream()
-                    .filter(each -> event.symbols().isEmpty() || event.symbols().contains(each.stock.symbol()))
-                    .toList();
+            List<StockCrowd> hit =
+                    stocks.stream().filter(each -> hits(event, each.stock)).toList();
+            if (!event.symbols().isEmpty()) {
+                hit.forEach(each -> activate(each.venue.id, start.time()));
+            }
             if (!hit.isEmpty()) {
                 PlayedEvent played = new PlayedEvent(event, hit, shared, origin.orElse(start.time()));
                 actors.add(played, played.first(start.time()));
@@ -169,15 +207,28 @@ public final class Crowd extends OrderFlow implements BookListener {
         }
     }
 
+    /** A cross that moves with its legs must not move a second time. */
+    private static boolean hits(ScenarioEvent event, CrowdStock stock) {
+        boolean halts = event.kind() == ScenarioEvent.Kind.HALT;
+        if (event.symbols().isEmpty()) {
+            return halts || stock.cross().isEmpty();
+        }
+        return event.symbols().contains(stock.symbol()) && (halts || Collections.disjoint(event.symbols(), stock.legs()));
+    }
+
     private void planNews(Economy shared, long now) {
         Map<String, List<StockCrowd>> sectors = new LinkedHashMap<>();
-        List<NewsSource> sources = new ArrayList<>(List.of(NewsSource.ofMarket(stocks, shared, scenario.mix())));
-        for (StockCrowd crowd : stocks) {
+        List<StockCrowd> independent =
+                stocks.stream().filter(each -> each.stock.cross().isEmpty()).toList();
+        List<NewsSource> sources = new ArrayList<>(List.of(NewsSource.ofMarket(independent, shared, scenario.mix())));
+        for (StockCrowd crowd : independent) {
             sectors.computeIfAbsent(crowd.stock.sector(), name -> new ArrayList<>())
                     .add(crowd);
-            sources.add(NewsSource.ofCompany(crowd, shared, scenario.mix()));
-            Earnings earnings = new Earnings(crowd, shared);
-            actors.add(earnings, earnings.after(now));
+            if (!crowd.stock.onDemand()) {
+                sources.add(NewsSource.ofCompany(crowd, shared, scenario.mix()));
+                Earnings earnings = new Earnings(crowd, shared);
+                actors.add(earnings, earnings.after(now));
+            }
         }
         sectors.values().forEach(members -> sources.add(NewsSource.ofSector(members, shared, scenario.mix())));
         sources.forEach(source -> actors.add(source, source.after(now)));

@@ -17,9 +17,12 @@ import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.DoubleUnaryOperator;
+import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.stream.Stream;
 
@@ -110,7 +113,10 @@ public final class CrowdHistory {
         BigDecimal tick = path.stock().instrument().tick();
         Optional<Long> open =
                 next.flatMap(Bar::prices).map(first -> Math.round(first.open().doubleValue() / tick.doubleValue()));
-        LongUnaryOperator prices = time -> time == end && open.isPresent() ? open.get() : ticksAt(path, time);
+        // Each price needs the course at two anchors, and neighbouring bars share their ends.
+        Map<Double, Double> known = new HashMap<>();
+        DoubleUnaryOperator course = minutes -> known.computeIfAbsent(minutes, _ -> logPrice(path, minutes));
+        LongUnaryOperator prices = time -> time == end && open.isPresent() ? open.get() : ticksAt(path, course, time);
         return intervals(period, Math.ceilDiv(Math.min(end, before), 1_000), limit).reversed().stream()
                 .map(interval -> bar(path, prices, DayShape.micros(interval.start()), DayShape.micros(interval.end())))
                 .toList();
@@ -146,17 +152,28 @@ public final class CrowdHistory {
         return Math.max(0, day.minutesBefore() - day.shape().elapsed(time) / MINUTE);
     }
 
-    private long ticksAt(PricePath path, long time) {
+    /** A cross has the course of its legs. */
+    private double logPrice(PricePath path, double minutesBefore) {
+        Function<String, Double> ofLeg =
+                leg -> Objects.requireNonNull(paths.get(leg)).at(minutesBefore);
+        return path.stock()
+                .cross()
+                .filter(legs -> legs.base().isPresent() || legs.quote().isPresent())
+                .map(legs -> legs.base().map(ofLeg).orElse(0.0) - legs.quote().map(ofLeg).orElse(0.0))
+                .orElseGet(() -> path.at(minutesBefore));
+    }
+
+    private long ticksAt(PricePath path, DoubleUnaryOperator course, long time) {
         Long earlier = anchors.floor(time);
         Long later = anchors.higher(time);
         double present = minutesBefore(time);
         double from = minutesBefore(earlier == null ? anchors.first() : earlier);
-        double level = path.at(from);
+        double level = course.applyAsDouble(from);
         if (earlier != null && later != null) {
             double to = minutesBefore(later);
-            level += (path.at(to) - level) * (from - present) / (from - to);
+            level += (course.applyAsDouble(to) - level) * (from - present) / (from - to);
         }
-        double factor = StrictMath.exp(Math.clamp(path.at(present) - level, -10, 10));
+        double factor = StrictMath.exp(Math.clamp(course.applyAsDouble(present) - level, -10, 10));
         return Math.max(1, Math.round(path.stock().instrument().referencePrice() * factor));
     }
 

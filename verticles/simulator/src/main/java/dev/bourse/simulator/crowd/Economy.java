@@ -31,6 +31,11 @@ final class Economy {
         }
     }
 
+    /** How many of the stocks on demand are still idle, and how many are active. */
+    int idleStocks;
+
+    int activatedStocks;
+
     private final long seed;
     private final long start;
     private final boolean even;

@@ -21,6 +21,9 @@ final class MarketMakers {
     /** A quote's size is random, between this share of what the book's shape gives and all of it. */
     private static final double MIN_DRAWN = 0.5;
 
+    /** The only maker who quotes in a thin book. */
+    private static final int THIN_MAKER = 1;
+
     private static final double MIN_KEPT = 0.3;
     private static final double MAX_KEPT = 1.2;
     private static final int MAX_QUOTE_IN_ORDERS = 500;
@@ -47,6 +50,7 @@ final class MarketMakers {
     private double centre;
     private double courage = 1;
     private boolean heldByCollar;
+    private boolean thin;
 
     /** @param halfSpread the least distance of a quote from the centre, as a share of the price */
     MarketMakers(
@@ -69,6 +73,13 @@ final class MarketMakers {
                 .flatMap(Arrays::stream)
                 .toArray(QuoteSlot[]::new);
         centre = venue.lastPrice;
+        thin = stock.onDemand();
+    }
+
+    /** From the next {@link #quote} on, all makers are in the book. */
+    void fillBook() {
+        thin = false;
+        review();
     }
 
     /** The ticks between two levels. */
@@ -240,6 +251,9 @@ final class MarketMakers {
             step = spacing * unitsOfTick;
             firstDistance = Math.max(0, side * (centre - first * spacing)) * unitsOfTick;
             for (int maker = 0; maker < CrowdVenue.MAKERS; maker++) {
+                if (thin && maker != THIN_MAKER) {
+                    continue;
+                }
                 QuoteSlot[] ring = slots[maker];
                 int account = venue.account(maker);
                 double appetite = appetite(maker);

@@ -3,6 +3,7 @@ package dev.bourse.simulator.crowd;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.simulator.FlowCommands;
 import dev.bourse.simulator.OrderFlow;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Long2ObjectHashMap;
 
@@ -21,6 +22,10 @@ final class StockCrowd extends ActorQueue.Actor {
     private static final double NIGHT_MINUTES = 30;
 
     private static final double COURAGE_UNDER_PRESSURE = 0.4;
+    /** All idle stocks together trade once in this time, however many they are. */
+    private static final long IDLE_PAUSE = TimeUnit.SECONDS.toMicros(3);
+    /** Stocks on demand slow down if more than these are active, so that a scan of all symbols stays cheap. */
+    private static final double MAX_ACTIVATED = 20;
 
     final CrowdStock stock;
     final CrowdVenue venue;
@@ -39,6 +44,7 @@ final class StockCrowd extends ActorQueue.Actor {
     private boolean owesAuctionOrders;
     private boolean mustWithdraw;
     private boolean hasSlept;
+    private boolean idle;
     private int forcedSide;
     private long forcedUntil;
 
@@ -61,6 +67,47 @@ final class StockCrowd extends ActorQueue.Actor {
         takers = new Takers(stock, mix, venue, valuation, makers, economy.random("takers " + stock.symbol()));
         timing = economy.random("timing " + stock.symbol());
         nights = economy.random("nights " + stock.symbol());
+        idle = stock.onDemand();
+    }
+
+    /** Makes the value of a cross follow its legs. */
+    void crossWith(Optional<StockCrowd> base, Optional<StockCrowd> quote) {
+        valuation.crossWith(() -> growth(base) / growth(quote));
+    }
+
+    private static double growth(Optional<StockCrowd> leg) {
+        return leg.isPresent() ? leg.get().valuation.growth() : 1;
+    }
+
+    boolean isIdle() {
+        return idle;
+    }
+
+    /** Fills the book of an idle stock, and lets it trade at its own pace. */
+    void activate(long now) {
+        if (idle) {
+            idle = false;
+            economy.idleStocks--;
+            economy.activatedStocks++;
+            makers.fillBook();
+            nextLook = now;
+            nextTrade = now + tradePause();
+            actors.wake(this, now);
+        }
+    }
+
+    /** Moves the quotes and trades once, so that the last price shows a change of the value. */
+    void tradeNow(long now) {
+        nextTrade = now;
+        actors.wake(this, now);
+    }
+
+    private long tradePause() {
+        return idle ? (long) (timing.between(0.1, 1.9) * IDLE_PAUSE * economy.idleStocks) : slowed(takers.delay(economy));
+    }
+
+    private long slowed(long pause) {
+        return stock.onDemand() ? (long) (pause * Math.max(1, economy.activatedStocks / MAX_ACTIVATED)) : pause;
     }
 
     @Override
@@ -80,16 +127,19 @@ final class StockCrowd extends ActorQueue.Actor {
             takers.joinAuction(commands);
         }
         boolean trades = venue.phase == Phase.CONTINUOUS;
-        if (nextLook <= now) {
+        if (idle) {
+            nextLook = OrderFlow.NEVER;
+        } else if (nextLook <= now) {
             for (int change = 0; trades && change < CHANGES; change++) {
                 makers.requote(now, commands);
             }
             double looks = trades ? LOOKS * stock.activity() * economy.tradingPace() : 0;
-            nextLook = now + (long) (timing.between(1, 2e6) / Math.max(looks, MIN_LOOKS_PER_SECOND * economy.speed()));
+            double pause = timing.between(1, 2e6) / Math.max(looks, MIN_LOOKS_PER_SECOND * economy.speed());
+            nextLook = now + slowed((long) pause);
         }
         if (trades && nextTrade <= now) {
             takers.trade(commands, economy, now < forcedUntil ? forcedSide : 0);
-            nextTrade = now + takers.delay(economy);
+            nextTrade = now + tradePause();
             nextReaction = Math.min(nextReaction, now + PATIENCE);
         }
         return Math.min(Math.min(nextLook, nextReaction), venue.phase == Phase.CONTINUOUS ? nextTrade : nextLook);
@@ -129,7 +179,7 @@ final class StockCrowd extends ActorQueue.Actor {
         hasSlept = phase == Phase.CLOSED && venue.phase != Phase.CLOSED;
         venue.phase = phase;
         owesAuctionOrders = venue.takesOrders() && phase != Phase.CONTINUOUS && phase != Phase.PRE_OPEN;
-        nextTrade = time + (long) nights.between(2e5, 1e6);
+        nextTrade = time + (idle ? tradePause() : (long) nights.between(2e5, 1e6));
         nextLook = time;
         makers.restart();
         react(time);
@@ -138,7 +188,7 @@ final class StockCrowd extends ActorQueue.Actor {
     /** Multiplies what is left of the traders' pauses, because the speed changes. */
     void stretchPauses(long now, double factor) {
         nextTrade = now + (long) (Math.max(0, nextTrade - now) * factor);
-        nextLook = now + (long) (Math.max(0, nextLook - now) * factor);
+        nextLook = idle ? now : now + (long) (Math.max(0, nextLook - now) * factor);
         react(now);
     }
 
@@ -157,10 +207,10 @@ final class StockCrowd extends ActorQueue.Actor {
      */
     void shock(long now, FlowCommands commands, double share, double orders) {
         valuation.move(share);
-        if (venue.takesOrders()) {
+        if (venue.takesOrders() && !idle) {
             quote(now, commands);
             takers.excite((int) (orders * Math.sqrt(stock.activity()) + nights.uniform()));
-            nextTrade = Math.min(nextTrade, now + takers.delay(economy));
+            nextTrade = Math.min(nextTrade, now + tradePause());
             actors.wake(this, Math.min(nextTrade, nextReaction));
         }
     }

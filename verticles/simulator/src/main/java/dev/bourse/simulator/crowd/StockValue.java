@@ -1,5 +1,8 @@
 package dev.bourse.simulator.crowd;
 
+import java.util.function.DoubleSupplier;
+import org.jspecify.annotations.Nullable;
+
 /**
  * What a stock is worth in ticks. The <i>belief</i> is what everybody can know. It moves with the market, the sector,
  * news and orders, and never by a step that could have been foreseen. The <i>value</i> is known only to informed
@@ -22,6 +25,9 @@ final class StockValue {
     /** How far the value is above the belief, as a fraction of the belief. */
     private double secret;
 
+    private @Nullable DoubleSupplier crossRate;
+    private double followedRate = 1;
+
     StockValue(CrowdStock stock, long price, Economy economy) {
         this.economy = economy;
         this.sector = economy.sector(stock.sector());
@@ -30,8 +36,26 @@ final class StockValue {
         belief = price;
     }
 
-    /** Takes in what the market and the sector have done since the last call. */
+    /** Makes it follow a rate that begins at 1, in place of the market and the sector. */
+    void crossWith(DoubleSupplier rate) {
+        crossRate = rate;
+    }
+
+    /** The present belief as a multiple of the first. */
+    double growth() {
+        follow();
+        return belief / anchor;
+    }
+
+    /** Takes in what the market and the sector, or the legs of a cross, have done since the last call. */
     void follow() {
+        if (crossRate != null) {
+            double rate = crossRate.getAsDouble();
+            move(rate / followedRate - 1);
+            anchor *= rate / followedRate;
+            followedRate = rate;
+            return;
+        }
         double present = economy.common(sector);
         if (present != common) {
             move(beta * (present - common));

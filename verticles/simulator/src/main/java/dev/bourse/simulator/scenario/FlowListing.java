@@ -31,7 +31,9 @@ public final class FlowListing {
         Map<String, Integer> decimals = new LinkedHashMap<>();
         for (FlowInstrument each : flow) {
             int ofStep = places(each.tick().multiply(each.lot())) - DIVISOR_DECIMALS;
-            decimals.merge(each.currency(), Math.max(usualDecimals(each.currency()), ofStep), Math::max);
+            // A venue for coins counts money in fractions of a cent too.
+            int usual = paysFromReceived(further.apply(each)) ? COIN_DECIMALS : usualDecimals(each.currency());
+            decimals.merge(each.currency(), Math.max(usual, ofStep), Math::max);
         }
         List<String> currencies = List.copyOf(decimals.keySet());
         JsonArray instruments = new JsonArray();
@@ -78,10 +80,14 @@ public final class FlowListing {
      */
     private static int baseDecimals(FlowInstrument instrument, JsonObject listing) {
         int ofLot = places(instrument.lot());
-        if (!"received".equals(listing.getString("feeAsset"))) {
+        if (!paysFromReceived(listing)) {
             return ofLot;
         }
         return ofLot == 0 ? FEE_DECIMALS : Math.max(COIN_DECIMALS, ofLot + 1);
+    }
+
+    private static boolean paysFromReceived(JsonObject listing) {
+        return "received".equals(listing.getString("feeAsset"));
     }
 
     private static int usualDecimals(String currency) {

@@ -1,17 +1,19 @@
 package dev.bourse.simulator.scenario;
 
 import dev.bourse.market.calendar.Durations;
-import dev.bourse.platform.config.MarketFile;
 import dev.bourse.platform.config.MarketFile.Entry;
+import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.regex.Pattern;
 
 /**
@@ -22,26 +24,44 @@ public final class ScenarioFields {
     private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,15}(\\.\\d{1,12})?");
     private static final int SHOWN_CHARACTERS = 40;
 
-    private final MarketFile file;
+    /** The beginning of a message about a line. */
+    private final IntFunction<String> place;
+
     private final Consumer<String> faults;
     private final Entry entry;
     private final Map<String, Entry> fields;
     private final List<String> asked = new ArrayList<>();
 
     /** @param what names the mapping in a message */
-    ScenarioFields(MarketFile file, Entry entry, String what, Consumer<String> faults) {
-        this.file = file;
+    ScenarioFields(IntFunction<String> place, Entry entry, String what, Consumer<String> faults) {
+        this.place = place;
         this.entry = entry;
         this.fields = entry.fields().orElse(Map.of());
         if (entry.fields().isEmpty()) {
-            faults.accept(file.at(entry.line()) + what + " has no fields, expected lines such as 'name: value'");
+            faults.accept(place.apply(entry.line()) + what + " has no fields, expected lines such as 'name: value'");
         }
         this.faults = entry.fields().isEmpty() ? consequence -> {} : faults;
     }
 
+    /** The fields of an object that comes from no scenario's file, so that its faults name no line. */
+    public static ScenarioFields of(JsonObject object, Consumer<String> faults) {
+        return new ScenarioFields(_ -> "", entryOf(object), "the object", faults);
+    }
+
+    private static Entry entryOf(Object value) {
+        if (!(value instanceof JsonObject object)) {
+            return new Entry(1, value.toString());
+        }
+        Map<String, Entry> fields = new LinkedHashMap<>();
+        object.stream()
+                .filter(field -> field.getValue() != null)
+                .forEach(field -> fields.put(field.getKey(), entryOf(field.getValue())));
+        return new Entry(1, fields);
+    }
+
     /** Notes a fault at the line of a field, or at that of the mapping if it lacks the field. */
     public void fault(String name, String message) {
-        faults.accept(file.at(fields.getOrDefault(name, entry).line()) + message);
+        faults.accept(place.apply(fields.getOrDefault(name, entry).line()) + message);
     }
 
     /** The names of all fields. */
@@ -140,7 +160,7 @@ public final class ScenarioFields {
 
     /** The fields of a field. */
     public Optional<ScenarioFields> mapping(String name) {
-        return entry(name).map(field -> new ScenarioFields(file, field, name, faults));
+        return entry(name).map(field -> new ScenarioFields(place, field, name, faults));
     }
 
     /** One text, or a list of them. */
@@ -163,7 +183,8 @@ public final class ScenarioFields {
         return Optional.of(text).filter(NUMBER.asMatchPredicate()).map(BigDecimal::new);
     }
 
-    static String shown(String text) {
+    /** The beginning of a text, for a message of one line. */
+    public static String shown(String text) {
         String line = text.replaceAll("\\p{Cntrl}", " ");
         return line.length() > SHOWN_CHARACTERS ? line.substring(0, SHOWN_CHARACTERS) + "..." : line;
     }

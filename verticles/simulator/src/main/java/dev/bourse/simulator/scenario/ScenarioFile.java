@@ -61,6 +61,11 @@ public final class ScenarioFile {
             return CrowdScenario.standard(CrowdScenario.STANDARD_STOCKS).stocks();
         }
 
+        /** The stock from which an instrument of this symbol takes currency, tick, lot and size of orders. */
+        default Optional<CrowdStock> template(String symbol) {
+            return Optional.empty();
+        }
+
         /** Reads further fields of an instrument. */
         default FlowInstrument instrument(ScenarioFields fields, FlowInstrument plain) {
             return plain;
@@ -134,7 +139,7 @@ public final class ScenarioFile {
             extension.usualStocks().forEach(stock -> stocks.put(stock.symbol(), stock));
         }
         CrowdMix mix = Optional.ofNullable(file.sections().get("crowd"))
-                .map(entry -> mix(new ScenarioFields(file, entry, "crowd", faults::add)))
+                .map(entry -> mix(new ScenarioFields(file::at, entry, "crowd", faults::add)))
                 .orElse(CrowdMix.STANDARD);
         List<ScenarioEvent> events = new ArrayList<>();
         items("events", 0, MAX_EVENTS).forEach(fields -> event(fields).ifPresent(events::add));
@@ -148,7 +153,7 @@ public final class ScenarioFile {
 
     /** The sections as fields, for those that have a single value. */
     public ScenarioFields top() {
-        return new ScenarioFields(file, new Entry(1, file.sections()), "the file", faults::add);
+        return new ScenarioFields(file::at, new Entry(1, file.sections()), "the file", faults::add);
     }
 
     /** The entries of a section that is a list, none if it is left out. */
@@ -163,7 +168,7 @@ public final class ScenarioFile {
                     + " entries, each of which begins with '-'");
         }
         return items.orElse(List.of()).stream()
-                .map(item -> new ScenarioFields(file, item, "an entry of " + section, faults::add))
+                .map(item -> new ScenarioFields(file::at, item, "an entry of " + section, faults::add))
                 .toList();
     }
 
@@ -175,15 +180,19 @@ public final class ScenarioFile {
                 "1 to 16 letters, digits, '.', '_' or '-', but not USD");
         String symbol = given.orElse("");
         Optional<BigDecimal> price = fields.decimal("price", "0.000001", "10000000");
-        BigDecimal tick = fields.decimal("tick", "0.00000001", "1000").orElse(new BigDecimal("0.01"));
-        BigDecimal lot = fields.decimal("lot", "0.00000001", "1000000").orElse(BigDecimal.ONE);
+        Optional<CrowdStock> template = extension.template(symbol);
+        FlowInstrument usual = template.map(CrowdStock::instrument)
+                .orElse(new FlowInstrument(symbol, CURRENCY, new BigDecimal("0.01"), BigDecimal.ONE, 1, true));
+        BigDecimal tick = fields.decimal("tick", "0.00000001", "1000").orElse(usual.tick());
+        BigDecimal lot = fields.decimal("lot", "0.00000001", "1000000").orElse(usual.lot());
         long ticks = price.map(each -> steps(fields, "price", each, tick, MIN_TICKS, MAX_TICKS))
                 .orElse(MIN_TICKS);
         long orderSize = fields.decimal("orderSize", "0.00000001", "10000000000")
                 .map(size -> steps(fields, "orderSize", size, lot, 1, MAX_ORDER_LOTS))
+                .or(() -> template.filter(_ -> lot.compareTo(usual.lot()) == 0).map(CrowdStock::orderSize))
                 .orElse(CrowdStock.ORDER_SIZE);
         CrowdStock stock = new CrowdStock(
-                extension.instrument(fields, new FlowInstrument(symbol, CURRENCY, tick, lot, ticks, true)),
+                extension.instrument(fields, new FlowInstrument(symbol, usual.currency(), tick, lot, ticks, true)),
                 fields.text("name", LINE, A_LINE).orElse(symbol),
                 fields.text("sector", LINE, A_LINE).orElse("Other"),
                 fields.number("activity", CrowdStock.ACTIVITY, "0.001", "100"),
