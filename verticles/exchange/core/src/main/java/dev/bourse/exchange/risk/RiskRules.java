@@ -88,7 +88,8 @@ public final class RiskRules {
     }
 
     private boolean exceedsPosition(int account, InstrumentLimits limits, long lots) {
-        return exceeds(lots, accountLimits.maxPosition(account)) || exceedsInstrument(account, lots, limits.maxPosition());
+        return exceeds(lots, accountLimits.maxPosition(account))
+                || exceedsInstrument(account, lots, limits.maxPosition());
     }
 
     private boolean exceedsInstrument(int account, long amount, long limit) {

@@ -110,6 +110,9 @@ public final class AccountCommands {
     RejectReason setLimits(SetAccountLimitsDecoder command, CommandSubject subject) {
         int accountId = command.accountId();
         subject.set(accountId, 0, 0);
+        if (command.exemptRaw() > Flag.YES.value()) {
+            return RejectReason.MALFORMED;
+        }
         boolean valid = OptionalLimits.isValid(command.maxOpenOrders())
                 && OptionalLimits.isValid(command.maxOrdersPerSecond())
                 && OptionalLimits.isValid(command.maxOrderQuantity())

@@ -18,12 +18,12 @@ public final class OptionalLimits {
         return given == Integer.MIN_VALUE ? before : given;
     }
 
+    public static long after(long given, long before) {
+        return given == Long.MIN_VALUE ? before : given;
+    }
+
     /** For a field that older commands lack. There, 0 keeps the limit, and -1 removes it. */
     public static int afterChange(int given, int before) {
         return given == 0 ? before : given == MIN ? 0 : given;
-    }
-
-    public static long after(long given, long before) {
-        return given == Long.MIN_VALUE ? before : given;
     }
 }
