@@ -101,6 +101,7 @@ final class ArchitectureRules {
         "exchange.order.NewOrder",
         "exchange.order.OrderIds",
         "exchange.protocol.CancelReason",
+        "exchange.protocol.FeeAsset",
         "exchange.protocol.Liquidity",
         "exchange.protocol.OrderType",
         "exchange.protocol.Phase",
@@ -244,6 +245,9 @@ final class ArchitectureRules {
                 .and()
                 // A library for other people's tests, which must not bring the platform along.
                 .doNotHaveFullyQualifiedName(root + ".junit.SandboxProcess")
+                .and()
+                // It plays a foreign program, and runs without the platform.
+                .doNotHaveFullyQualifiedName(root + ".crashtest.command.SealProbe")
                 .should(accessTargetWhere(ForbiddenCalls.START_A_PROCESS))
                 .because("all child processes start in one way");
     }
