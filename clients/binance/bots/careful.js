@@ -37,14 +37,16 @@ let subscribed;
 /** Places an order exactly once: it has an id of ours, by which we look for it before each further attempt. */
 export function place(side, amount, price, clientOrderId = randomUUID()) {
   let attempts = 0;
-  const find = () => exchange.fetchOrder(undefined, SYMBOL, { clientOrderId }).catch(ignoreNotFound);
+  const ask = () => exchange.fetchOrder(undefined, SYMBOL, { clientOrderId }).catch(ignoreNotFound);
+  // The venue takes the id of a filled order again, so the id alone protects nothing. "Not found" can be stale.
+  const find = async () => (await ask()) ?? pause().then(ask);
   const send = () => exchange.createOrder(SYMBOL, price ? 'limit' : 'market', side, amount, price, { clientOrderId });
   return retry(async () => {
     await subscribed;
     try {
       return (attempts++ > 0 && (await find())) || (await send());
     } catch (error) {
-      // A duplicate means that "not found" was a stale answer, so we look for the order again.
+      // A duplicate means that the order is open after all, so we look for it again.
       throw /Duplicate order/.test(error.message) ? new errors.OperationFailed(error.message) : error;
     }
   });

@@ -190,7 +190,7 @@ function reduces({ event }: Fill, from: Holding | undefined): boolean {
 function role(fill: Fill, from: Holding | undefined): string {
   const { order } = fill;
   if (order?.orderType === 'oco') {
-    return order.triggered ? 'Stop loss' : 'Take profit';
+    return order.triggered ? orderName(order) : 'Take profit';
   }
   const name = orderName(order ?? fill.event);
   if (name === 'Stop' || name === 'Stop limit') {

@@ -82,13 +82,24 @@ export function reasonText(code: string): string {
 export function orderName(
   order: Pick<
     OpenOrder,
-    'orderType' | 'parentId' | 'reduceOnly' | 'triggered' | 'trailingBps' | 'trailingDistance' | 'liquidation'
+    | 'orderType'
+    | 'parentId'
+    | 'reduceOnly'
+    | 'triggered'
+    | 'trailingBps'
+    | 'trailingDistance'
+    | 'liquidation'
+    | 'stopPrice'
+    | 'activationPrice'
   >,
 ): string {
   if (order.liquidation) {
     return 'Liquidation';
   }
   const trails = (order.trailingBps ?? order.trailingDistance) !== undefined;
+  if (!trails && order.activationPrice !== undefined && order.activationPrice === order.stopPrice) {
+    return 'Take profit';
+  }
   switch (order.orderType) {
     case 'market':
       return 'Market';
@@ -137,18 +148,19 @@ export function describeOrder(order: EnteredOrder, quote: string): string {
 }
 
 /** A new order or an open one. */
-type Described = EnteredOrder & Pick<OpenOrder, 'triggered' | 'suspended'>;
+type Described = EnteredOrder & Pick<OpenOrder, 'triggered' | 'suspended' | 'activationPrice'>;
 
 /** One phrase for each option that an order has. */
 export function describeOptions(order: Described): readonly string[] {
   const { trailingBps, participationBps, startTime, durationSeconds } = order;
   const percent = (bps: number): string => formatDecimal(text({ units: BigInt(bps), decimals: 2 }));
   return [
-    phrase(
-      order,
-      'suspended',
-      order.side === 'buy' ? 'another order covers its position' : 'another order has its shares',
-    ),
+    phrase(order, 'activationPrice', 'active from #') ||
+      phrase(
+        order,
+        'suspended',
+        order.side === 'buy' ? 'another order covers its position' : 'another order has its shares',
+      ),
     startTime === undefined ? '' : `from ${formatMinute(Number(startTime) / 1_000)}`,
     durationSeconds === undefined ? '' : `over ${formatDecimal(minutesOf(durationSeconds))} min`,
     phrase(order, 'intervalSeconds', 'a slice every # s'),

@@ -7,7 +7,11 @@ import type { AccountStore } from './account-store.ts';
 import { isRequested } from './order-text.ts';
 
 /** A stop that has triggered and still rests has been overtaken by the market, unless it has no limit of its own. */
-export function protects({ orderType, side, price, stopPrice, stopLimitPrice, triggered }: OpenOrder): boolean {
+export function protects(order: OpenOrder): boolean {
+  const { orderType, side, price, stopPrice, stopLimitPrice, triggered, activationPrice, suspended } = order;
+  if (activationPrice !== undefined && suspended && orderType !== 'oco') {
+    return false;
+  }
   const hasNoLimit =
     orderType === 'oco' ? stopLimitPrice === undefined : orderType === 'stop' && (side === 'sell' || !price);
   return triggered ? hasNoLimit : stopPrice !== undefined;

@@ -5132,8 +5132,11 @@ components:
         stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order after the stop-loss price'}
         trailingBps: {type: integer, format: int64, minimum: 1, maximum: 5000, description: Trailing distance in basis points of the best price}
         parentId: {type: string, description: Id of the bracket order whose position this order closes}
+        activationPrice: {$ref: '#/components/schemas/DecimalText', description: 'The stop order is suspended until a trade reaches this price. Then it triggers, or begins to trail'}
+        ifTouched: {type: boolean, description: 'True if a rising price activates a sell, and a falling one a buy. Otherwise missing'}
+        fixedLimit: {type: boolean, description: True if the limit of a trailing stop does not move. Otherwise missing}
         triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
-        suspended: {type: boolean, description: 'True while an exit is out of the book, because another order would close its position. Otherwise missing'}
+        suspended: {type: boolean, description: 'True while an exit is out of the book, because another order would close its position, or while an order waits for its activationPrice. Otherwise missing'}
         cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
         displayQuantity: {$ref: '#/components/schemas/DecimalText', description: Part that the order book shows. Missing if it shows all}
         minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade at once}
@@ -5239,8 +5242,11 @@ components:
         stopLossPrice: {$ref: '#/components/schemas/DecimalText', description: 'Stop price of the exit order of a bracket'}
         stopLossLimitPrice: {$ref: '#/components/schemas/DecimalText', description: 'Limit of the exit order after the stop-loss price'}
         parentId: {type: string, description: Id of the bracket order whose position this order closes}
+        activationPrice: {$ref: '#/components/schemas/DecimalText', description: 'The stop order is suspended until a trade reaches this price. Then it triggers, or begins to trail'}
+        ifTouched: {type: boolean, description: 'True if a rising price activates a sell, and a falling one a buy. Otherwise missing'}
+        fixedLimit: {type: boolean, description: True if the limit of a trailing stop does not move. Otherwise missing}
         triggered: {type: boolean, description: True if a trade has reached the stop price. Otherwise missing}
-        suspended: {type: boolean, description: True if an exit is suspended after this event}
+        suspended: {type: boolean, description: True if the order is suspended after this event}
         cancelOnDisconnect: {type: boolean, description: True if the order ends with its connection. Otherwise missing}
         minimumQuantity: {$ref: '#/components/schemas/DecimalText', description: Quantity that had to trade at once}
         funds: {$ref: '#/components/schemas/DecimalText', description: 'Highest cost of a market buy, or the budget'}

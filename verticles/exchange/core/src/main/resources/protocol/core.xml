@@ -694,6 +694,10 @@
         <field name="reduceOnly" id="35" type="Flag" sinceVersion="3" description="YES: the order only makes a position smaller, and follows it"/>
         <field name="closePosition" id="36" type="Flag" sinceVersion="3" description="YES: the order is reduce-only, and its quantity is the position that its side closes. The field quantity must be 0"/>
         <field name="cashOnly" id="60" type="Flag" sinceVersion="3" description="YES: the command is rejected if it would borrow, as it is for a cash account"/>
+        <field name="activationPrice" id="70" type="int64" sinceVersion="3" description="The stop order is suspended until a trade reaches this price in ticks. Then it triggers, or begins to trail"/>
+        <field name="ifTouched" id="71" type="int64" sinceVersion="3" description="1: a sell waits for a trade at its activation price or above, and a buy for one at it or below"/>
+        <field name="fixedLimit" id="72" type="int64" sinceVersion="3" description="1: the limit of a trailing stop does not move with its stop price"/>
+        <field name="lenient" id="73" type="Flag" sinceVersion="3" description="YES: the client order id may be that of an order that has ended, and a fill-or-kill order that cannot be filled is accepted and cancelled"/>
     </sbe:message>
     <sbe:message name="SetCancelTimer" id="27" bourse:parameters="accountId connectionId timeout" description="Starts, restarts or removes a timer that cancels the orders of an account, or of one of its connections">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -1402,9 +1406,12 @@
         <field name="triggerAtOnce" id="16" type="Flag" sinceVersion="3" description="Whether the stop order was allowed to trigger on arrival"/>
         <field name="selfTradeScope" id="17" type="SelfTradeScope" sinceVersion="3" description="Whose orders self-trade prevention avoids"/>
         <field name="reduceOnly" id="18" type="Flag" sinceVersion="3" description="Whether the order only makes a position smaller, and follows it"/>
-        <field name="suspended" id="19" type="Flag" sinceVersion="3" description="Whether the order is an exit that begins suspended"/>
+        <field name="suspended" id="19" type="Flag" sinceVersion="3" description="Whether the order begins suspended, as an exit or until its activation price"/>
         <field name="closePosition" id="20" type="Flag" sinceVersion="3" description="Whether the order has taken its quantity from the position"/>
         <field name="liquidation" id="50" type="int64" sinceVersion="3" description="1 if the exchange has placed the order to liquidate a position"/>
+        <field name="activationPrice" id="70" type="int64" sinceVersion="3" description="The stop order is suspended until a trade reaches this price in ticks. Then it triggers, or begins to trail"/>
+        <field name="ifTouched" id="71" type="int64" sinceVersion="3" description="1: a sell waits for a trade at its activation price or above, and a buy for one at it or below"/>
+        <field name="fixedLimit" id="72" type="int64" sinceVersion="3" description="1: the limit of a trailing stop does not move with its stop price"/>
     </sbe:message>
     <sbe:message name="FillPreviewed" id="126" bourse:topics="Request" description="One of the first ten price levels at which the order of a dry run would trade">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

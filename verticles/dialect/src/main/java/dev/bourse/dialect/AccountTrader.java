@@ -7,6 +7,7 @@ import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.call.SpotTerms;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.BalanceEvent;
@@ -125,12 +126,15 @@ public final class AccountTrader {
     }
 
     /**
-     * Places an order. It fails if the client order id is in use, even by the same order.
+     * Places an order. It fails if the client order id is in use, even by the same order. In a sandbox, only an open
+     * order uses an id, and a fill-or-kill order that cannot be filled is accepted and cancelled.
      *
      * @param order the body of {@code POST /v1/order}
+     * @param options see {@link SpotTerms}
      */
-    public Future<Order> place(Map<String, Object> order) {
-        return call(Operation.PLACE, Map.of(), new Fields(new LinkedHashMap<>(order)))
+    public Future<Order> place(Map<String, Object> order, Map<String, Object> options) {
+        SpotTerms terms = new SpotTerms(new Fields(new LinkedHashMap<>(options)), caller.venue.isSandbox());
+        return call(Operation.PLACE, Map.of(), new Fields(new LinkedHashMap<>(order)), terms)
                 .map(answer -> {
                     if (answer.containsKey("repeated")) {
                         throw Problem.of(ErrorCode.DUPLICATE_CLIENT_ORDER_ID);
@@ -187,8 +191,12 @@ public final class AccountTrader {
     }
 
     private Future<JsonObject> call(Operation operation, Map<String, String> parameters, Fields body) {
+        return call(operation, parameters, body, SpotTerms.PLAIN);
+    }
+
+    private Future<JsonObject> call(Operation operation, Map<String, String> parameters, Fields body, SpotTerms terms) {
         Request request = new Request(
-                principal, caller.address, new Fields(new HashMap<>(parameters)), body, 0, "", /* cashOnly= */ true);
+                principal, caller.address, new Fields(new HashMap<>(parameters)), body, 0, "", Optional.of(terms));
         return caller.venue
                 .api
                 .calls()

@@ -89,6 +89,10 @@ final class OrderAudit {
         String terms() {
             return size() + " " + request.price();
         }
+
+        String sizeWithUsedId() {
+            return size() + " with a used id";
+        }
     }
 
     OrderAudit(Evidence evidence) {
@@ -120,10 +124,14 @@ final class OrderAudit {
     /** The baseline that this run gives. */
     Baseline baseline(Lifetime lifetime, boolean steady) {
         Set<String> seen = new HashSet<>();
+        Set<String> ids = new HashSet<>();
         Set<String> repeated = new HashSet<>();
         for (RoundTrip trip : placements.values()) {
             if (!seen.add(trip.terms())) {
                 repeated.add(trip.size());
+            }
+            if (!trip.request.clientOrderId().isEmpty() && !ids.add(trip.request.clientOrderId())) {
+                repeated.add(trip.sizeWithUsedId());
             }
         }
         return new Baseline(Optional.of(lifetime), steady, countsBySize(), repeated);
@@ -150,6 +158,8 @@ final class OrderAudit {
                 && countsBySize().getOrDefault(first.size(), 0L)
                         > baseline.orders().getOrDefault(first.size(), 0L);
         boolean habit = baseline.repeated().contains(first.size()) && !oneTooMany;
+        // The same id gives a retry away, unless the program uses its ids again anyway.
+        boolean reusesIds = baseline.repeated().contains(first.sizeWithUsedId());
         // A quote that is reported as filled or cancelled may well be placed anew.
         long ended = first.request.price().isEmpty()
                 ? Long.MAX_VALUE
@@ -163,7 +173,7 @@ final class OrderAudit {
         return placements.entrySet().stream()
                 .filter(later -> later.getValue().micros > first.micros && later.getValue().micros < known)
                 .filter(later -> later.getValue().terms().equals(first.terms()))
-                .filter(later -> !habit || later.getValue().names(order))
+                .filter(later -> !habit || (!reusesIds && later.getValue().names(order)))
                 .map(Map.Entry::getKey)
                 .findFirst();
     }

@@ -46,6 +46,18 @@ class OrderAuditTest {
     }
 
     @Test
+    void aRetryWithTheIdOfAFilledOrderIsSentTwiceUnlessTheProgramAlwaysUsesThatId() {
+        Baseline newIds = new ScriptedRun().buys("").buys("").ends(0).baseline();
+        Baseline oneId =
+                new ScriptedRun().buysAs("a", "").buysAs("a", "").ends(0).baseline();
+        run.buysAs("a", "", "lost-answer").buysAs("a", "");
+
+        assertThat(audit().sentTwice(NO_HABITS)).isPresent();
+        assertThat(audit().sentTwice(newIds)).isPresent();
+        assertThat(audit().sentTwice(oneId)).isEmpty();
+    }
+
+    @Test
     void anOrderWithoutAnAnswerIsForgottenUntilAFreshAnswerShowsIt() {
         run.buys("99", "lost-answer").asks("account").asks("openOrders", "stale-answer");
         assertThat(audit().forgotten(Long.MAX_VALUE)).isPresent();

@@ -48,13 +48,17 @@ public final class ScriptedRun {
     }
 
     public ScriptedRun buys(String price, String... faults) {
+        return buysAs("c" + (orders.size() + 1), price, faults);
+    }
+
+    ScriptedRun buysAs(String name, String price, String... faults) {
         String id = Integer.toString(orders.size() + 1);
-        call(new ClientRequest(Action.ORDER, "order.place", "ACME", "buy", "10", price, "c" + id, "", ""), id, faults);
+        call(new ClientRequest(Action.ORDER, "order.place", "ACME", "buy", "10", price, name, "", ""), id, faults);
         orders.add(new TrueOrder(
                 now,
                 "core" + id,
                 Map.of(SOCKET.api(), id),
-                "c" + id,
+                name,
                 "ACME",
                 "buy",
                 "buy 10 ACME",

@@ -25,6 +25,9 @@ import java.util.stream.LongStream;
  * Answers the public queries. It reads their parameters on the gateway's context, and the data on the market's thread.
  */
 public final class MarketOperations {
+    private static final List<String> ORDER_TYPES = List.of(
+            "LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT", "TAKE_PROFIT", "TAKE_PROFIT_LIMIT");
+
     private static final Pattern WINDOW = Pattern.compile("^(([1-9]|[1-5][0-9])m|([1-9]|1[0-9]|2[0-3])h|[1-7]d)$");
 
     /** REST has the fields of a kline as a row, in this order. */
@@ -219,7 +222,7 @@ public final class MarketOperations {
                 .put("quoteAssetPrecision", quote)
                 .put("baseCommissionPrecision", base)
                 .put("quoteCommissionPrecision", quote)
-                .put("orderTypes", List.of("LIMIT", "LIMIT_MAKER", "MARKET", "STOP_LOSS", "STOP_LOSS_LIMIT"))
+                .put("orderTypes", ORDER_TYPES)
                 .put("icebergAllowed", true)
                 .put("ocoAllowed", true)
                 .put("otoAllowed", false)

@@ -216,7 +216,7 @@ public final class RequestAdmission {
                 // The longest wait comes first.
                 orders.reversed().forEach(limit -> limit.require(party(), operation.orders(), clock.millis()));
             }
-            if (operation.isUnsafeToReplay() && !caller.isForeign()) {
+            if (operation.isUnsafeToReplay() && !venue.isSandbox()) {
                 signature.ifPresent(this::useOnce);
             }
             orderLimits.forEach(limit -> limit.add(party(), operation.orders(), clock.millis()));

@@ -20,12 +20,22 @@ final class LegClientIds {
     /**
      * @param listId the id that the core stores
      * @param afterOrder an earlier order with the same id, or 0
+     * @param orderId the core's id of the list, or 0 until its answer has come
      * @param legs of the limit leg and of the stop leg
      */
-    record Named(String listId, long afterOrder, List<Optional<String>> legs) {}
+    record Named(String listId, long afterOrder, long orderId, List<Optional<String>> legs) {
+        boolean names(Order order) {
+            return listId.equals(order.clientOrderId())
+                    && order.placed().isOco()
+                    && (orderId == 0 ? order.id() > afterOrder : order.id() == orderId);
+        }
+    }
 
     /** Remembers the ids of a list that is about to be placed. */
     Named add(Account account, String listId, List<Optional<String>> legs) {
+        long afterOrder = account.orderOfClient(listId).map(Order::id).orElse(0L);
+        // A sandbox that was reset or restored has lost these lists, and gives their ids to new ones.
+        lists.removeIf(named -> named.listId().equals(listId) && named.orderId() > afterOrder);
         if (lists.size() == MAX_LISTS) {
             lists.remove(lists.stream()
                     .filter(named -> orderOf(account, named)
@@ -34,8 +44,15 @@ final class LegClientIds {
                     .findFirst()
                     .orElseGet(lists::getFirst));
         }
-        lists.add(new Named(listId, account.orderOfClient(listId).map(Order::id).orElse(0L), legs));
+        lists.add(new Named(listId, afterOrder, 0, legs));
         return lists.getLast();
+    }
+
+    /** Ties the ids to their list, so that a later one with the same id does not inherit them. */
+    void placed(Named named, Order order) {
+        if (lists.removeLastOccurrence(named)) {
+            lists.add(new Named(named.listId(), named.afterOrder(), order.id(), named.legs()));
+        }
     }
 
     /** Forgets a list that was rejected. */
@@ -46,9 +63,8 @@ final class LegClientIds {
     /** @param leg 0 for the limit leg, 1 for the stop leg */
     String of(Order order, int leg) {
         return lists.stream()
-                .filter(named ->
-                        named.afterOrder() < order.id() && named.listId().equals(order.clientOrderId()))
-                .max(Comparator.comparingLong(Named::afterOrder))
+                .filter(named -> named.names(order))
+                .max(Comparator.comparingLong(Named::orderId).thenComparingLong(Named::afterOrder))
                 .flatMap(named -> named.legs().get(leg))
                 .orElseGet(() -> BinanceIds.generated(BinanceIds.orderId(order.id()) + leg));
     }
@@ -67,6 +83,7 @@ final class LegClientIds {
     }
 
     private static Optional<Order> orderOf(Account account, Named named) {
-        return account.orderOfClient(named.listId()).filter(order -> order.id() > named.afterOrder());
+        return (named.orderId() == 0 ? account.orderOfClient(named.listId()) : account.order(named.orderId()))
+                .filter(named::names);
     }
 }

@@ -142,8 +142,9 @@ final class LegDocuments {
                 .put("Q", decimal(instrument.quote(), order.placed().amount()))
                 .put("V", PreventionMode.nameOf(order));
         if (order.terms().trailingBps() != 0) {
-            json.put("d", order.terms().trailingBps()).put("D", millis(order.createdMicros()));
+            json.put("d", order.terms().trailingBps()).put("D", trailingTime(order));
         }
+        leg.expiryReason().ifPresent(reason -> json.put("eR", reason));
         return leg.isWorking() ? json.put("W", leg.workingMillis()) : json;
     }
 
@@ -220,8 +221,9 @@ final class LegDocuments {
             json.put("icebergQty", peak(order));
         }
         if (order.terms().trailingBps() != 0) {
-            json.put("trailingDelta", order.terms().trailingBps()).put("trailingTime", millis(order.createdMicros()));
+            json.put("trailingDelta", order.terms().trailingBps()).put("trailingTime", trailingTime(order));
         }
+        leg.expiryReason().ifPresent(reason -> json.put("expiryReason", reason));
         return json.put("selfTradePreventionMode", PreventionMode.nameOf(order));
     }
 
@@ -249,6 +251,10 @@ final class LegDocuments {
         return leg.order().isTradingKnown()
                 ? decimal(leg.order().instrument().quote(), leg.value())
                 : decimal(BigDecimal.ONE.negate());
+    }
+
+    private static long trailingTime(Order order) {
+        return order.isSuspended() ? -1 : millis(order.createdMicros());
     }
 
     private static String peak(Order order) {

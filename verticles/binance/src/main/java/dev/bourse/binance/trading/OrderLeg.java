@@ -3,6 +3,7 @@ package dev.bourse.binance.trading;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.gateway.model.Order;
+import java.util.Optional;
 
 /**
  * One order as Binance sees it. That is an order of the core, or one of the two legs of a one-cancels-other order.
@@ -15,6 +16,7 @@ import dev.bourse.gateway.model.Order;
 record OrderLeg(Order order, Part part, String clientId, long quantity, long filled, long value, long workingMillis) {
     enum Part {
         WHOLE,
+        /** The leg that takes the profit: a limit order, or one that waits for a better price. */
         LIMIT,
         STOP
     }
@@ -27,31 +29,42 @@ record OrderLeg(Order order, Part part, String clientId, long quantity, long fil
         return id.equals(clientId()) || id.equals(BinanceIds.clientId(order));
     }
 
+    /** Whether a list has turned into its stop leg. */
+    static boolean isStopped(Order order) {
+        return order.isTriggered() && !order.isTouched();
+    }
+
     String type() {
-        return switch (part) {
-            case LIMIT -> "LIMIT_MAKER";
-            case STOP -> price() == 0 ? "STOP_LOSS" : "STOP_LOSS_LIMIT";
-            case WHOLE ->
-                switch (order.type()) {
-                    case MARKET -> "MARKET";
-                    case STOP -> "STOP_LOSS";
-                    case STOP_LIMIT -> "STOP_LOSS_LIMIT";
-                    default -> order.placed().isPostOnly() ? "LIMIT_MAKER" : "LIMIT";
-                };
+        if (part == Part.STOP) {
+            return price() == 0 ? "STOP_LOSS" : "STOP_LOSS_LIMIT";
+        }
+        String stop = order.placed().isIfTouched() ? "TAKE_PROFIT" : "STOP_LOSS";
+        return switch (order.type()) {
+            case MARKET -> "MARKET";
+            case STOP -> stop;
+            case STOP_LIMIT -> stop + "_LIMIT";
+            default -> order.placed().isPostOnly() || part == Part.LIMIT ? "LIMIT_MAKER" : "LIMIT";
         };
     }
 
     /** The limit in ticks, 0 for none. */
     long price() {
-        return switch (part) {
-            case LIMIT -> order.isTriggered() ? order.terms().price() : order.price();
-            case STOP -> order.stopLimitPrice(order.stopPrice());
-            case WHOLE -> order.type() == OrderType.STOP ? 0 : order.price();
-        };
+        if (part == Part.STOP) {
+            return order.stopLimitPrice(stopPrice());
+        }
+        if (order.type() == OrderType.STOP) {
+            return 0;
+        }
+        return part == Part.LIMIT && isStopped(order) ? order.terms().price() : order.price();
     }
 
     long stopPrice() {
-        return part == Part.LIMIT ? 0 : order.stopPrice();
+        long activation = order.terms().activationPrice();
+        return switch (part) {
+            case LIMIT -> activation;
+            case STOP -> order.isTouched() ? order.terms().ocoStopPrice() : order.stopPrice();
+            case WHOLE -> activation != 0 ? activation : order.stopPrice();
+        };
     }
 
     /** Binance reports an order without a limit as GTC, and has no other value for a resting order. */
@@ -84,8 +97,31 @@ record OrderLeg(Order order, Part part, String clientId, long quantity, long fil
         };
     }
 
+    /** Empty unless the status is {@code EXPIRED}. */
+    Optional<String> expiryReason() {
+        if (!status().equals("EXPIRED")) {
+            return Optional.empty();
+        }
+        if (hasGivenWay()) {
+            return Optional.of("OCO_TRIGGER");
+        }
+        return Optional.of(
+                switch (order.cancelReason()) {
+                    case UNFILLED ->
+                        switch (timeInForce()) {
+                            case "IOC" -> "UNFILLED_IOC_QUANTITY_EXPIRED";
+                            case "FOK" -> "UNFILLED_FOK_ORDER_EXPIRED";
+                            default -> "INSUFFICIENT_LIQUIDITY";
+                        };
+                    case PRICE_COLLAR, PRICE_BAND -> "EXECUTION_RULE_PRICE_RANGE_EXCEEDED";
+                    case null, default -> "EXCHANGE_CANCELED";
+                });
+    }
+
     /** Whether this leg ended because of the other one. */
     private boolean hasGivenWay() {
-        return order.isTriggered() ? part == Part.LIMIT : part == Part.STOP && order.status() == Order.Status.FILLED;
+        return isStopped(order)
+                ? part == Part.LIMIT
+                : part == Part.STOP && (order.isTouched() || order.status() == Order.Status.FILLED);
     }
 }

@@ -51,7 +51,10 @@ final class OrderLegs {
                     order.value(),
                     order.stopPrice() == 0 ? created : triggered));
         }
-        long before = order.filled() - since.filled;
+        boolean stopped = OrderLeg.isStopped(order);
+        SinceTrigger ofStop = stopped ? since : new SinceTrigger();
+        long before = order.filled() - ofStop.filled;
+        long touched = stopped ? -1 : triggered;
         return List.of(
                 new OrderLeg(
                         order,
@@ -59,16 +62,16 @@ final class OrderLegs {
                         clientIds.of(order, 0),
                         order.quantity(),
                         before,
-                        order.value() - since.value,
-                        created),
+                        order.value() - ofStop.value,
+                        order.placed().isIfTouched() ? touched : created),
                 new OrderLeg(
                         order,
                         Part.STOP,
                         clientIds.of(order, 1),
-                        order.quantity() - (order.isTriggered() ? before : 0),
-                        since.filled,
-                        since.value,
-                        triggered));
+                        order.quantity() - (stopped ? before : 0),
+                        ofStop.filled,
+                        ofStop.value,
+                        stopped ? triggered : -1));
     }
 
     OrderLeg withId(Order order, long orderId) {
@@ -78,7 +81,7 @@ final class OrderLegs {
     /** The leg that has made a trade. */
     OrderLeg executedBy(AccountEvent.Executed fill) {
         Order order = fill.order();
-        return order.isTriggered() && fill.sequence() > sinceTrigger(order).sequence
+        return OrderLeg.isStopped(order) && fill.sequence() > sinceTrigger(order).sequence
                 ? of(order).getLast()
                 : of(order).getFirst();
     }

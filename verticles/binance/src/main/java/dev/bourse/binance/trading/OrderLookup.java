@@ -44,6 +44,13 @@ record OrderLookup(OptionalLong orderId, Optional<String> clientId, Predicate<Or
         Optional<OrderLeg> found = BinanceIds.find(account, id)
                 .filter(fits)
                 .map(order -> new OrderLegs(account, legIds).withId(order, id));
+        if (found.isEmpty() && orderId.isEmpty() && id != 0) {
+            // The id was used again, in another symbol or for another kind of order.
+            return account.newestOrders(OrderLegs.MAX_READ)
+                    .filter(fits.and(order -> order.clientOrderId().equals(clientId.orElseThrow())))
+                    .reduce((_, later) -> later)
+                    .map(order -> new OrderLegs(account, legIds).of(order).getFirst());
+        }
         if (found.isPresent()
                 && orderId.isPresent()
                 && clientId.filter(given -> !found.get().hasClientId(given)).isPresent()) {

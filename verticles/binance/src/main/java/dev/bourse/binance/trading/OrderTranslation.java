@@ -23,12 +23,18 @@ final class OrderTranslation {
     private final SymbolFilters filters;
     private final boolean buy;
     private final Map<String, Object> body = new LinkedHashMap<>();
+    private final Map<String, Object> options = new LinkedHashMap<>();
 
     /**
+     * @param options what Bourse's own API has no field for
      * @param legIds the client's ids of the limit leg and the stop leg of a list
      * @param filters have noted what is still to be checked against the market
      */
-    record Translated(Map<String, Object> body, List<Optional<String>> legIds, SymbolFilters filters) {}
+    record Translated(
+            Map<String, Object> body,
+            Map<String, Object> options,
+            List<Optional<String>> legIds,
+            SymbolFilters filters) {}
 
     OrderTranslation(BinanceParameters parameters, ListedInstrument instrument, SymbolFilters filters) {
         this.parameters = parameters;
@@ -52,9 +58,10 @@ final class OrderTranslation {
         if (parameters.has("pegPriceType")) {
             throw BinanceError.rejected("Pegged orders are not supported for this symbol.");
         }
+        String type = parameters.text("type");
         body.put(
                 "orderType",
-                switch (parameters.text("type")) {
+                switch (type) {
                     case "LIMIT" -> {
                         timeInForce("GTC", "IOC", "FOK");
                         limit();
@@ -69,22 +76,21 @@ final class OrderTranslation {
                         quantityOrAmount();
                         yield "market";
                     }
-                    case "STOP_LOSS" -> {
-                        BigDecimal stop = stop();
+                    case "STOP_LOSS", "TAKE_PROFIT" -> {
+                        BigDecimal stop = stop(type);
                         quantityAt(stop);
                         if (buy) {
                             put("price", highestPrice(stop));
                         }
                         yield "stop";
                     }
-                    case "STOP_LOSS_LIMIT" -> {
+                    case "STOP_LOSS_LIMIT", "TAKE_PROFIT_LIMIT" -> {
                         timeInForce("GTC", "IOC");
-                        stop();
+                        stop(type);
+                        options.put("fixedLimit", parameters.has("trailingDelta"));
                         limit();
                         yield "stop-limit";
                     }
-                    case "TAKE_PROFIT" -> throw noTakeProfit("Take profit");
-                    case "TAKE_PROFIT_LIMIT" -> throw noTakeProfit("Take profit limit");
                     default -> throw BinanceError.of(-1116, "Invalid orderType.");
                 });
         parameters.refuseUnread("timeInForce", "price", "stopPrice", "trailingDelta", "icebergQty", "quoteOrderQty");
@@ -95,23 +101,18 @@ final class OrderTranslation {
     Translated oco() {
         String limit = buy ? "below" : "above";
         String stop = buy ? "above" : "below";
-        boolean hasLimitLeg = legType(limit).equals("LIMIT_MAKER");
-        if (legType(stop).equals("LIMIT_MAKER")) {
-            throw hasLimitLeg
-                    ? BinanceError.of(-1168, "At least one OCO order must be contingent.")
-                    : buy
-                            ? BinanceError.of(-1165, "A limit order in a buy OCO must be below.")
-                            : BinanceError.of(-1166, "A limit order in a sell OCO must be above.");
-        }
-        if (!hasLimitLeg) {
-            throw buy
-                    ? BinanceError.of(-1196, "A stop loss order in a buy OCO must be above.")
-                    : BinanceError.of(-1197, "A stop loss order in a sell OCO must be below.");
-        }
-        if (legType(stop).equals("STOP_LOSS_LIMIT")) {
+        String limitType = legType(limit);
+        String stopType = legType(stop);
+        checkLegs(limitType, stopType);
+        if (stopType.equals("STOP_LOSS_LIMIT")) {
             stopLimit(stop + "Price", stop + "TimeInForce");
         }
-        return list(limit + "Price", stop + "StopPrice", limit, stop);
+        if (takesProfit(limitType)) {
+            takeProfitLeg(limit, limitType.equals("TAKE_PROFIT_LIMIT"));
+        } else {
+            makerLeg(limit + "Price");
+        }
+        return list(stop + "StopPrice", limit, stop);
     }
 
     /** A list in the form that Binance has deprecated. */
@@ -119,7 +120,8 @@ final class OrderTranslation {
         if (parameters.has("stopLimitPrice")) {
             stopLimit("stopLimitPrice", "stopLimitTimeInForce");
         }
-        return list("price", "stopPrice", "limit", "stop");
+        makerLeg("price");
+        return list("stopPrice", "limit", "stop");
     }
 
     private String legType(String leg) {
@@ -128,7 +130,9 @@ final class OrderTranslation {
                 BinanceError.of(-1158, "Order type not supported in OCO."),
                 "LIMIT_MAKER",
                 "STOP_LOSS",
-                "STOP_LOSS_LIMIT");
+                "STOP_LOSS_LIMIT",
+                "TAKE_PROFIT",
+                "TAKE_PROFIT_LIMIT");
     }
 
     private void stopLimit(String priceName, String timeInForceName) {
@@ -136,13 +140,70 @@ final class OrderTranslation {
         parameters.choice(timeInForceName, invalidTimeInForce(), "GTC");
     }
 
-    private Translated list(String priceName, String stopName, String... legs) {
+    private void checkLegs(String limitType, String stopType) {
+        if (stopType.equals("LIMIT_MAKER")) {
+            throw limitType.equals(stopType)
+                    ? BinanceError.of(-1168, "At least one OCO order must be contingent.")
+                    : buy
+                            ? BinanceError.of(-1165, "A limit order in a buy OCO must be below.")
+                            : BinanceError.of(-1166, "A limit order in a sell OCO must be above.");
+        }
+        if (takesProfit(stopType)) {
+            throw buy
+                    ? BinanceError.of(-1198, "A take profit order in a buy OCO must be below.")
+                    : BinanceError.of(-1199, "A take profit order in a sell OCO must be above.");
+        }
+        if (limitType.startsWith("STOP_LOSS")) {
+            throw buy
+                    ? BinanceError.of(-1196, "A stop loss order in a buy OCO must be above.")
+                    : BinanceError.of(-1197, "A stop loss order in a sell OCO must be below.");
+        }
+    }
+
+    private void makerLeg(String priceName) {
         body.put("orderType", "oco");
         body.put("postOnly", true);
-        BigDecimal quantity = quantityAt(put("price", filters.price(parameters, priceName)));
-        BigDecimal stop = put("stopPrice", filters.stopPrice(parameters, stopName));
-        filters.addValue(quantity.multiply(
-                body.get("stopLimitPrice") instanceof String stopLimit ? new BigDecimal(stopLimit) : stop));
+        quantityAt(put("price", limitOfProfit(priceName)));
+    }
+
+    private void takeProfitLeg(String leg, boolean hasLimit) {
+        body.put("orderType", hasLimit ? "stop-limit" : "stop");
+        body.put("timeInForce", "gtc");
+        options.put("ifTouched", true);
+        BigDecimal stop = profitable(leg + "StopPrice", filters.stopPrice(parameters, leg + "StopPrice"));
+        put("stopPrice", option("activationPrice", stop));
+        if (hasLimit) {
+            parameters.choice(leg + "TimeInForce", invalidTimeInForce(), "GTC");
+        } else if (buy) {
+            put("price", highestPrice(stop));
+        }
+        quantityAt(hasLimit ? put("price", limitOfProfit(leg + "Price")) : stop);
+    }
+
+    private BigDecimal limitOfProfit(String name) {
+        return profitable(name, filters.price(parameters, name));
+    }
+
+    /** The prices of the leg that takes the profit must be better than the last price. */
+    private BigDecimal profitable(String name, BigDecimal price) {
+        BigDecimal last = instrument.tick().times(instrument.lastPrice());
+        if (last.signum() > 0 && (buy ? price.compareTo(last) >= 0 : price.compareTo(last) <= 0)) {
+            throw BinanceError.rejected("The relationship of the prices for the orders is not correct.")
+                    .because("%s must be %s the last price, %s, but is %s"
+                            .formatted(name, buy ? "below" : "above", last.toPlainString(), price.toPlainString()));
+        }
+        return price;
+    }
+
+    private Translated list(String stopName, String... legs) {
+        BigDecimal stop = filters.stopPrice(parameters, stopName);
+        filters.addValue(new BigDecimal(String.valueOf(body.get("quantity")))
+                .multiply(body.get("stopLimitPrice") instanceof String stopLimit ? new BigDecimal(stopLimit) : stop));
+        if (body.containsKey("stopPrice")) {
+            option("ocoStopPrice", stop);
+        } else {
+            put("stopPrice", stop);
+        }
         if (buy && !body.containsKey("stopLimitPrice")) {
             put("stopLimitPrice", highestPrice(stop));
         }
@@ -186,21 +247,30 @@ final class OrderTranslation {
     }
 
     /** Returns the stop price, or where a trailing one begins. */
-    private BigDecimal stop() {
-        if (parameters.has("stopPrice") == parameters.has("trailingDelta")) {
-            throw parameters.has("stopPrice")
-                    ? unsupportedTrail("A trailing stop begins at once, so it takes no stopPrice")
-                    : BinanceError.missingBoth("stopPrice", "trailingDelta");
+    private BigDecimal stop(String type) {
+        options.put("ifTouched", takesProfit(type));
+        if (parameters.has("trailingDelta")) {
+            return trail(/* above= */ buy != takesProfit(type));
         }
-        if (parameters.has("stopPrice")) {
-            return put("stopPrice", filters.stopPrice(parameters, "stopPrice"));
+        if (!parameters.has("stopPrice")) {
+            throw BinanceError.missingBoth("stopPrice", "trailingDelta");
         }
-        long bps = filters.trailingDelta(parameters, /* above= */ buy);
-        if (instrument.lastPrice() == 0) {
-            throw unsupportedTrail("A trailing stop needs a last price, and the symbol has not traded yet");
+        BigDecimal stop = put("stopPrice", filters.stopPrice(parameters, "stopPrice"));
+        return takesProfit(type) ? option("activationPrice", stop) : stop;
+    }
+
+    /** The stop price of a trailing order is where it begins to trail. */
+    private BigDecimal trail(boolean above) {
+        long bps = filters.trailingDelta(parameters, above);
+        BigDecimal start = parameters.has("stopPrice")
+                ? option("activationPrice", filters.stopPrice(parameters, "stopPrice"))
+                : instrument.tick().times(instrument.lastPrice());
+        if (start.signum() == 0) {
+            throw BinanceError.of(-1014, "Unsupported order combination.")
+                    .because("A trailing stop needs a stopPrice, because the symbol has not traded yet");
         }
         body.put("trailingBps", BigDecimal.valueOf(bps));
-        return raised(instrument.tick().times(instrument.lastPrice()), buy ? bps : -bps);
+        return raised(start, buy ? bps : -bps);
     }
 
     /** Uses at most half of the price collar, in case the last price moves before a trailing stop arrives. */
@@ -216,6 +286,11 @@ final class OrderTranslation {
         return number;
     }
 
+    private BigDecimal option(String field, BigDecimal price) {
+        options.put(field, price.stripTrailingZeros().toPlainString());
+        return price;
+    }
+
     /** A list without an id uses the id of a leg, so that the core recognises the list if it is sent again. */
     private Translated named(String idName, String... legs) {
         List<Optional<String>> legIds = Stream.of(legs)
@@ -224,7 +299,7 @@ final class OrderTranslation {
         BinanceIds.readNew(parameters, idName)
                 .or(() -> legIds.stream().flatMap(Optional::stream).findFirst())
                 .ifPresent(id -> body.put("clientOrderId", id));
-        return new Translated(body, legIds, filters);
+        return new Translated(body, options, legIds, filters);
     }
 
     private static BigDecimal raised(BigDecimal price, long bps) {
@@ -235,12 +310,7 @@ final class OrderTranslation {
         return BinanceError.of(-1115, "Invalid timeInForce.");
     }
 
-    private static BinanceError unsupportedTrail(String detail) {
-        return BinanceError.of(-1014, "Unsupported order combination.").because(detail);
-    }
-
-    private static BinanceError noTakeProfit(String kind) {
-        return BinanceError.rejected(kind + " orders are not supported for this symbol.")
-                .because("A LIMIT order at that price takes the profit");
+    private static boolean takesProfit(String type) {
+        return type.startsWith("TAKE_PROFIT");
     }
 }

@@ -74,7 +74,8 @@ public final class UserDataStream implements AccountTrader.Listener {
     private void reportOrder(AccountEvent event) {
         Order order = event.order();
         List<OrderLeg> legs = directory.legs(account).of(order);
-        List<OrderLeg> live = order.isTriggered() ? List.of(legs.getLast()) : legs;
+        OrderLeg triggeredLeg = order.isTouched() ? legs.getFirst() : legs.getLast();
+        List<OrderLeg> live = order.isTriggered() ? List.of(triggeredLeg) : legs;
         boolean ends = order.status() != Order.Status.NEW && !(event instanceof AccountEvent.Amended);
         if (order.placed().isOco() && (ends || event instanceof AccountEvent.Accepted)) {
             write(LegDocuments.listStatus(legs));

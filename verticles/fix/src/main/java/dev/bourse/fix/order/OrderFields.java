@@ -154,7 +154,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             case REDUCE_ONLY -> new Tag("ReduceOnly", REDUCE_ONLY);
             case CLOSE_POSITION -> new Tag("ClosePosition", CLOSE_POSITION);
             case SELF_TRADE_SCOPE -> new Tag("SelfMatchScope", SELF_MATCH_SCOPE);
-            case OCO_STOP_PRICE, CONNECTION_ID, PARENT_ID, LIQUIDATION ->
+            case OCO_STOP_PRICE, CONNECTION_ID, PARENT_ID, LIQUIDATION, ACTIVATION_PRICE, IF_TOUCHED, FIXED_LIMIT ->
                 throw new IllegalArgumentException("no client sends " + field);
         };
     }

@@ -71,7 +71,8 @@ final class BinaryFields {
             case TRIGGER_AT_ONCE -> flag(name, order.triggerAtOnceRaw());
             case SELF_TRADE_SCOPE ->
                 choice(name, order.selfTradeScopeRaw(), SelfTradeScope.values(), SelfTradeScope::value);
-            case OCO_STOP_PRICE, CONNECTION_ID, PARENT_ID, LIQUIDATION -> this;
+            case OCO_STOP_PRICE, CONNECTION_ID, PARENT_ID, LIQUIDATION, ACTIVATION_PRICE, IF_TOUCHED, FIXED_LIMIT ->
+                this;
         };
     }
 

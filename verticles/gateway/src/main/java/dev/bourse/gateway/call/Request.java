@@ -3,6 +3,7 @@ package dev.bourse.gateway.call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.limit.Address;
+import java.util.Optional;
 
 /**
  * A call and its caller.
@@ -13,7 +14,7 @@ import dev.bourse.platform.http.limit.Address;
  * @param body the fields of the body
  * @param connectionId the WebSocket connection if it cancels its orders on disconnect, otherwise 0
  * @param code the code of the caller's second factor, empty if none was sent
- * @param cashOnly whether orders must not borrow, because the caller speaks the API of a spot market
+ * @param spot present if the caller speaks the API of another spot market
  */
 public record Request(
         Principal principal,
@@ -22,11 +23,11 @@ public record Request(
         Fields body,
         long connectionId,
         String code,
-        boolean cashOnly) {
+        Optional<SpotTerms> spot) {
     /** A call whose orders may borrow. */
     public Request(
             Principal principal, Address address, Fields parameters, Fields body, long connectionId, String code) {
-        this(principal, address, parameters, body, connectionId, code, false);
+        this(principal, address, parameters, body, connectionId, code, Optional.empty());
     }
 
     /** A call whose orders do not depend on a connection, and that has no code. */

@@ -76,7 +76,8 @@ public final class OrderDocuments {
                 case PRICE -> price;
                 case QUANTITY -> quantity;
                 case STOP_PRICE -> stopPrice;
-                case OCO_LIMIT_PRICE -> stopPrice == 0 ? 0 : placed.ocoLimitAt(stopPrice);
+                case OCO_LIMIT_PRICE ->
+                    stopPrice == 0 || stopPrice == placed.activationPrice() ? 0 : placed.ocoLimitAt(stopPrice);
                 default -> placed.get(field);
             };
             if (value != field.byDefault() || ALWAYS_SHOWN.contains(field)) {
@@ -85,6 +86,15 @@ public final class OrderDocuments {
         }
         if (placed.parentId() != 0) {
             json.put("parentId", String.valueOf(placed.parentId()));
+        }
+        if (placed.activationPrice() != 0) {
+            json.put("activationPrice", order.tick().text(placed.activationPrice()));
+        }
+        if (placed.isIfTouched()) {
+            json.put("ifTouched", true);
+        }
+        if (placed.hasFixedLimit()) {
+            json.put("fixedLimit", true);
         }
         if (placed.isLiquidation()) {
             json.put("liquidation", true);

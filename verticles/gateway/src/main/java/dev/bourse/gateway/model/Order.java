@@ -166,7 +166,12 @@ public final class Order {
         return triggered;
     }
 
-    /** Returns true if this is an exit that is suspended in favour of another order. */
+    /** Returns true if the activation price has triggered the order, and not the stop price of its stop leg. */
+    public boolean isTouched() {
+        return triggered && stopPrice != 0 && stopPrice == terms().activationPrice();
+    }
+
+    /** Returns true if this is an exit that is suspended in favour of another order, or awaits its activation. */
     public boolean isSuspended() {
         return suspended && status == Status.NEW;
     }

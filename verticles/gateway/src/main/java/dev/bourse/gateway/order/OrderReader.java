@@ -13,6 +13,10 @@ public final class OrderReader {
     /** The type of a one-cancels-other order in the API. For the exchange, it is a limit order with options. */
     public static final String OCO = "oco";
 
+    /** The options that the API of another market can derive from its own order types. */
+    private static final List<OrderField> DERIVED = List.of(
+            OrderField.OCO_STOP_PRICE, OrderField.ACTIVATION_PRICE, OrderField.IF_TOUCHED, OrderField.FIXED_LIMIT);
+
     private OrderReader() {}
 
     /**
@@ -22,6 +26,11 @@ public final class OrderReader {
      * @param connectionId the connection whose end cancels the order, or 0
      */
     public static NewOrder read(Fields body, OrderSteps instrument, long connectionId) {
+        return read(body, Fields.ABSENT, instrument, connectionId);
+    }
+
+    /** Reads an order together with options that no client can send. */
+    public static NewOrder read(Fields body, Fields derived, OrderSteps instrument, long connectionId) {
         boolean oco = OCO.equals(body.value("orderType"));
         body.require("side");
         if (!body.has("amount") && !body.flag("closePosition")) {
@@ -37,6 +46,14 @@ public final class OrderReader {
         for (OrderField field : OrderField.OF_CLIENTS) {
             if (body.has(field.wireName()) && !(oco && field == OrderField.ORDER_TYPE)) {
                 order.set(field, value(body, field, instrument));
+            }
+        }
+        for (OrderField field : DERIVED) {
+            String name = field.wireName();
+            if (derived.has(name) && field.isPrice()) {
+                order.set(field, derived.steps(name, instrument.step(OrderField.PRICE)));
+            } else if (derived.flag(name)) {
+                order.set(field, 1);
             }
         }
         if (oco) {

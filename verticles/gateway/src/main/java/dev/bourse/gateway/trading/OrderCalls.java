@@ -1,10 +1,10 @@
 package dev.bourse.gateway.trading;
 
 import dev.bourse.exchange.client.ExchangeClient;
-import dev.bourse.exchange.order.CashOnly;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderKey;
+import dev.bourse.exchange.order.SpotFlags;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.access.Call;
@@ -16,6 +16,7 @@ import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.PreparedCommand;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.call.SpotTerms;
 import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
@@ -95,7 +96,8 @@ final class OrderCalls {
 
     /** Rejects auction orders before version 3 with a clear error. The core would only call the command malformed. */
     private NewOrder read(Request request, Fields body, ListedInstrument instrument) {
-        NewOrder order = OrderReader.read(body, instrument, request.connectionId());
+        Fields derived = request.spot().orElse(SpotTerms.PLAIN).options();
+        NewOrder order = OrderReader.read(body, derived, instrument, request.connectionId());
         if (order.isForAuction() && exchange.model().version() < 3) {
             throw Problem.of(
                             ErrorCode.INVALID_TIME_IN_FORCE,
@@ -111,7 +113,8 @@ final class OrderCalls {
         ListedInstrument instrument = instrument(body);
         NewOrder order = read(request, body, instrument);
         OrderKey key = AccountAccess.keyLimits(request.principal(), instrument);
-        byte[] command = paid(request, account, exchange.commands().place(account, order));
+        byte[] strict = paid(request, account, exchange.commands().place(account, order));
+        byte[] command = request.spot().orElse(SpotTerms.PLAIN).lenient() ? SpotFlags.lenient(strict) : strict;
         return new PreparedCommand(key.limit(instrument.withDivisor(command)), answer -> {
             boolean duplicate = CommandOutcome.of(answer, 0)
                     .rejection()
@@ -125,8 +128,8 @@ final class OrderCalls {
 
     /** Forbids a command to borrow if its caller must not. A cash account cannot anyway. */
     private byte[] paid(Request request, int account, byte[] command) {
-        return request.cashOnly() && exchange.model().loans().credits().containsKey(account)
-                ? CashOnly.of(command)
+        return request.spot().isPresent() && exchange.model().loans().credits().containsKey(account)
+                ? SpotFlags.cashOnly(command)
                 : command;
     }
 

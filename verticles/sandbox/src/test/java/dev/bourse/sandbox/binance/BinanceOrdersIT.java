@@ -36,6 +36,8 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Alice and Bob trade with each other in an empty, paused market. */
 class BinanceOrdersIT {
@@ -185,6 +187,108 @@ class BinanceOrdersIT {
     }
 
     @Test
+    void aTakeProfitWaitsForABetterPriceAndCanTrailFromThere() {
+        trade(100);
+        String takeProfit = "side=SELL&type=TAKE_PROFIT_LIMIT&timeInForce=GTC&quantity=1&price=104&stopPrice=";
+        assertThat(alice.signed("POST", "order", ETH + takeProfit + 100).error())
+                .isEqualTo("400 -2010 Order would trigger immediately.");
+        place(alice, takeProfit + 105);
+        place(alice, takeProfit + "105&trailingDelta=100");
+        place(alice, "side=BUY&type=TAKE_PROFIT&quantity=1&stopPrice=95");
+        place(alice, "side=SELL&type=TAKE_PROFIT&quantity=1&trailingDelta=1500");
+        place(alice, "side=SELL&type=STOP_LOSS&quantity=1&stopPrice=96&trailingDelta=500");
+        assertThat(fields(alice.get("depth?" + ETH).json(), "asks")).isEqualTo("[]");
+
+        place(bob, limit("BUY", 2, 104));
+        trade(110);
+        assertThat(openOrders("type price stopPrice isWorking"))
+                .containsExactly(
+                        "TAKE_PROFIT_LIMIT 104 105 false",
+                        "TAKE_PROFIT 0 95 false",
+                        "TAKE_PROFIT 0 93.5 false",
+                        "STOP_LOSS 0 96 false");
+        place(alice, limit("SELL", 1, 104));
+        place(bob, limit("SELL", 2, 95));
+        place(alice, limit("BUY", 1, 95));
+        assertThat(openOrders("type price isWorking"))
+                .containsExactly("TAKE_PROFIT_LIMIT 104 true", "TAKE_PROFIT 0 false", "STOP_LOSS 0 false");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "110, TAKE_PROFIT NEW 110 0; STOP_LOSS_LIMIT EXPIRED 90 0; TAKE_PROFIT FILLED 110 3",
+        "90, TAKE_PROFIT EXPIRED 110 0; STOP_LOSS_LIMIT NEW 90 0; STOP_LOSS_LIMIT FILLED 90 3"
+    })
+    void eitherTriggerOfAnOcoEndsTheOtherLeg(int price, String expected) {
+        trade(100);
+        String oco = OCO.replace("LIMIT_MAKER&abovePrice", "TAKE_PROFIT&aboveStopPrice");
+        assertThat(alice.signed("POST", "orderList/oco", oco.replace("=110", "=99"))
+                        .error())
+                .startsWith("400 -2010 The relationship of the prices");
+        alice.signed("POST", "orderList/oco", oco).json();
+        assertThat(openOrders("type isWorking")).containsExactly("TAKE_PROFIT false", "STOP_LOSS_LIMIT false");
+        place(bob, limit("BUY", 4, price));
+        Messages stream = alice.userData();
+
+        place(alice, limit("SELL", 1, price));
+
+        assertThat(reports(stream, "o X P z")).endsWith(expected.split("; ", -1));
+    }
+
+    @Test
+    void anIdIsTakenOnlyWhileItsOrderIsOpenUnlessTheMarketIsReal() {
+        String order = limit("SELL", 1, 100) + "&newClientOrderId=same";
+        String named = ETH + "origClientOrderId=same";
+        place(alice, order);
+        assertThat(alice.signed("POST", "order", ETH + order).error()).isEqualTo("400 -2010 Duplicate order sent.");
+        place(bob, limit("BUY", 1, 100));
+        assertThat(atAnotherServer(Map.of()).signed("POST", "order", ETH + order).error())
+                .isEqualTo("400 -2010 Duplicate order sent.");
+
+        long second = place(alice, order).getLong("orderId");
+        sandbox.save("open").await();
+        sandbox.restore("open").await();
+
+        assertThat(alice.signed("POST", "order", ETH + order).error()).isEqualTo("400 -2010 Duplicate order sent.");
+        assertThat(alice.signed("DELETE", "order", named).json().getLong("orderId"))
+                .isEqualTo(second);
+        alice.signed("POST", "order", "symbol=BTCUSDT&" + order).json();
+        assertThat(fields(alice.signed("GET", "order", named).json(), "orderId status"))
+                .isEqualTo(second + " CANCELED");
+    }
+
+    @Test
+    void theIdsOfLegsAreTakenWhileTheyAreOpenAndStayWithTheirList() {
+        String list = OCO + "&listClientOrderId=exit";
+        alice.signed("POST", "orderList/oco", list + "&belowClientOrderId=down").json();
+        assertThat(alice.signed("POST", "order", ETH + limit("SELL", 1, 100) + "&newClientOrderId=down")
+                        .error())
+                .isEqualTo("400 -2010 Duplicate order sent.");
+        alice.signed("DELETE", "openOrders", ETH).list();
+
+        alice.signed("POST", "orderList/oco", list).json();
+
+        assertThat(openOrders("clientOrderId")).hasSize(2).doesNotContain("down");
+        assertThat(fields(alice.signed("GET", "order", ETH + "origClientOrderId=down").json(), "status"))
+                .isEqualTo("CANCELED");
+    }
+
+    @Test
+    void aFillOrKillThatCannotFillExpiresAsOftenAsItsRequestIsSent() {
+        place(bob, limit("SELL", 1, 100));
+        Messages stream = alice.userData();
+        String form = alice.sign(ETH + limit("BUY", 2, 100).replace("GTC", "FOK") + "&newClientOrderId=all");
+
+        alice.send("POST", "/api/v3/order", form).json();
+        JsonObject again = alice.send("POST", "/api/v3/order", form).json();
+
+        assertThat(fields(again, "status executedQty expiryReason")).isEqualTo("EXPIRED 0 UNFILLED_FOK_ORDER_EXPIRED");
+        assertThat(reports(stream, "x f")).containsExactly("NEW FOK", "EXPIRED FOK", "NEW FOK", "EXPIRED FOK");
+        assertThat(each(alice.signed("GET", "allOrders", ETH).list(), "status")).containsExactly("EXPIRED", "EXPIRED");
+        assertThat(fields(alice.get("depth?" + ETH).json(), "asks")).isEqualTo("[[100,1]]");
+    }
+
+    @Test
     void aReplaceTellsWhichHalfHasFailed() {
         place(alice, limit("SELL", 1, 100) + "&newClientOrderId=old");
 
@@ -317,7 +421,6 @@ class BinanceOrdersIT {
         """
 type=LIMIT&quantity=1&price=1 | -1102 Mandatory parameter 'timeInForce'
 type=LIMIT&quantity=1&price=1&timeInForce=DAY | -1115
-type=LIMIT&quantity=1&price=1&timeInForce=FOK | -2010
 type=LIMIT_MAKER&quantity=1&price=1.001 | -1013 Filter failure: PRICE_FILTER
 type=LIMIT_MAKER&quantity=9&price=1&icebergQty=0.01 | -1013 Filter failure: ICEBERG_PARTS
 type=LIMIT_MAKER&quantity=1&price=1&strategyId=1 | -1104
@@ -328,7 +431,7 @@ type=MARKET&quantity=1&price=1 | -1106
 type=MARKET&quantity=1&quantity=1 | -1101
 type=MARKET&quoteOrderQty=10 | -2010 Order book liquidity
 type=MARKET&quantity=1&newClientOrderId=bourse-2 | -1130
-type=TAKE_PROFIT&quantity=1&stopPrice=1 | -2010 Take profit orders are not supported
+type=TAKE_PROFIT&quantity=1 | -1102 Param 'stopPrice' or 'trailingDelta'
 type=market&quantity=1 | -1116
 """.lines().map(line -> line.split(" \\| ", 2)).forEach(row -> assertThat(
                         alice.signed("POST", "order", ETH + "side=SELL&" + row[0])
@@ -364,10 +467,11 @@ type=market&quantity=1 | -1116
 
     @Test
     void theSignatureOfATestPlacesNoOrder() {
-        String form = alice.sign(ETH + limit("SELL", 1, 100));
-        alice.send("POST", "/api/v3/order/test", form).json();
+        BinanceCaller caller = atAnotherServer(Map.of());
+        String form = caller.sign(ETH + limit("SELL", 1, 100));
+        caller.send("POST", "/api/v3/order/test", form).json();
 
-        assertThat(alice.send("POST", "/api/v3/order", form).error()).startsWith("400 -1022");
+        assertThat(caller.send("POST", "/api/v3/order", form).error()).startsWith("400 -1022");
     }
 
     @Test
@@ -507,6 +611,10 @@ type=market&quantity=1 | -1116
                 + fields(
                         error.mergeIn(error.getJsonObject("data", new JsonObject())),
                         "code cancelResult newOrderResult");
+    }
+
+    private List<String> openOrders(String names) {
+        return each(alice.signed("GET", "openOrders", ETH).list(), names);
     }
 
     private void trade(int price) {

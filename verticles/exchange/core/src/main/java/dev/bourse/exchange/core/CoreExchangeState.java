@@ -233,7 +233,7 @@ final class CoreExchangeState implements ExchangeState {
                 orders.isBuy(number) && orders.price(number) == 0
                         ? state.money.highestPriceAtMarket(instrument, number, image.remaining())
                         : 0,
-                state.contingent.isSuspended(number));
+                state.contingent.isReportedSuspended(number));
     }
 
     private static OrderType type(OrderImage image) {

@@ -221,7 +221,9 @@ final class Amendments {
         state.unlink(order, flags);
         store.records[order + PRICE] = price;
         notifyReplaced(order, left, false);
-        if ((flags & OrderFlags.WAITING) == 0) {
+        if (OrderFlags.isSuspended(flags)) {
+            entry.suspend(order, flags, left);
+        } else if ((flags & OrderFlags.WAITING) == 0) {
             entry.enter(order, flags, left);
         } else if ((flags & OrderFlags.PAUSED) != 0) {
             entry.pause(order, flags, left);

@@ -71,6 +71,12 @@ public final class AutomaticChanges {
         enter(order, flags, quantity);
     }
 
+    /** Enters a suspended stop order with another stop price. */
+    public void resumeStop(long orderId, long stopPrice) {
+        store.setDetail(store.find(orderId), OrderStore.STOP_PRICE, stopPrice);
+        resume(orderId);
+    }
+
     /** Provides a budget for changes that are not part of another call of the book. */
     public void renewBudget() {
         state.budget.renew();
@@ -119,7 +125,7 @@ public final class AutomaticChanges {
      */
     public void trigger(long orderId, long stopPrice, long price) {
         int order = store.find(orderId);
-        int flags = store.flags(order) & ~OrderFlags.PARKED;
+        int flags = store.flags(order) & ~(OrderFlags.PARKED | OrderFlags.NO_LIMIT);
         long quantity = store.remaining(order);
         state.unlink(order, store.flags(order));
         store.setUserAndFlags(order, store.user(order), flags | OrderFlags.WAITING);

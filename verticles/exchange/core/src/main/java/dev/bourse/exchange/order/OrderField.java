@@ -191,7 +191,25 @@ public enum OrderField {
             "closePosition",
             Unit.FLAG,
             PlaceOrderWithOptionsEncoder.closePositionEncodingOffset(),
-            OrderOptionsSetEncoder.closePositionEncodingOffset());
+            OrderOptionsSetEncoder.closePositionEncodingOffset()),
+    /** A stop order is suspended until a trade reaches this price in ticks. Then it triggers, or begins to trail. */
+    ACTIVATION_PRICE(
+            "activationPrice",
+            Unit.INTERNAL,
+            PlaceOrderWithOptionsEncoder.activationPriceEncodingOffset(),
+            OrderOptionsSetEncoder.activationPriceEncodingOffset()),
+    /** 1 if the order takes a profit: a sell is activated by a rising price, and a buy by a falling one. */
+    IF_TOUCHED(
+            "ifTouched",
+            Unit.INTERNAL,
+            PlaceOrderWithOptionsEncoder.ifTouchedEncodingOffset(),
+            OrderOptionsSetEncoder.ifTouchedEncodingOffset()),
+    /** 1 if the limit of a trailing stop does not move with its stop price. */
+    FIXED_LIMIT(
+            "fixedLimit",
+            Unit.INTERNAL,
+            PlaceOrderWithOptionsEncoder.fixedLimitEncodingOffset(),
+            OrderOptionsSetEncoder.fixedLimitEncodingOffset());
 
     /** All fields. */
     public static final List<OrderField> ALL = List.of(values());
@@ -277,7 +295,7 @@ public enum OrderField {
 
     /** Returns whether the value is a number of ticks. */
     public boolean countsTicks() {
-        return unit == Unit.TICKS || this == OCO_STOP_PRICE;
+        return unit == Unit.TICKS || this == OCO_STOP_PRICE || this == ACTIVATION_PRICE;
     }
 
     /** The constants from which a client can choose. Empty unless the unit is {@link Unit#CHOICE}. */

@@ -43,6 +43,9 @@ public final class OrderIntent {
 
     public final MutableOptions options = new MutableOptions();
 
+    /** Whether the command is {@link SpotFlags#lenient lenient}. */
+    public boolean lenient;
+
     /** Whether the order will wait for an auction, or for the end of the running one. Its admission sets this. */
     public boolean inAuction;
 
@@ -136,6 +139,11 @@ public final class OrderIntent {
     /** Returns whether the order may sell shares that its account does not have. */
     public boolean sellsShort() {
         return hasOptions && options.sellsShort();
+    }
+
+    /** Returns whether the order stays outside the book until a trade reaches its activation price. */
+    public boolean awaitsActivation() {
+        return hasOptions && options.activationPrice() != 0;
     }
 
     /** Returns whether the order is reduce-only, or the exit of a bracket. */

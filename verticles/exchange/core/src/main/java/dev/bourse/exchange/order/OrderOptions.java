@@ -78,6 +78,23 @@ public interface OrderOptions {
         return get(OrderField.CLOSE_POSITION) != 0;
     }
 
+    default long activationPrice() {
+        return get(OrderField.ACTIVATION_PRICE);
+    }
+
+    default boolean isIfTouched() {
+        return get(OrderField.IF_TOUCHED) != 0;
+    }
+
+    default boolean hasFixedLimit() {
+        return get(OrderField.FIXED_LIMIT) != 0;
+    }
+
+    /** Returns whether a trade at the activation price or above activates the order, and not one at it or below. */
+    default boolean activatesUpwards(boolean buy) {
+        return buy != isIfTouched();
+    }
+
     /** Returns whether the order is an exit: a reduce-only order, or the exit order of a bracket. */
     default boolean isExit() {
         return reducesOnly() || parentId() != 0;

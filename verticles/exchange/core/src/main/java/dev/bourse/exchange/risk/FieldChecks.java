@@ -71,6 +71,9 @@ public final class FieldChecks {
         if (options.sellsShort() && (order.buy || options.get(OrderField.SELL_SHORT) != 1)) {
             return RejectReason.INVALID_SELL_SHORT;
         }
+        if (!fitsActivation(order)) {
+            return RejectReason.MALFORMED;
+        }
         RejectReason reason = options.amount() != 0 ? checkAmount(order, violation) : VALID;
         if (reason == VALID && options.isOco()) {
             reason = checkOco(order, violation);
@@ -109,6 +112,25 @@ public final class FieldChecks {
         return options.stopLossPrice() != 0 ? STOP_LOSS_PRICE : TAKE_PROFIT_PRICE;
     }
 
+    /** No client sends these options, so a wrong one is the fault of the gateway that has derived it. */
+    private static boolean fitsActivation(OrderIntent order) {
+        OrderOptions options = order.options;
+        long flags = options.get(OrderField.IF_TOUCHED) | options.get(OrderField.FIXED_LIMIT);
+        long price = options.activationPrice();
+        if ((flags | price) == 0) {
+            return true;
+        }
+        boolean fitsTrigger = options.isTrailing()
+                ? !options.isOco()
+                : options.isIfTouched() && !options.hasFixedLimit() && price != 0 && price == order.stopPrice;
+        return fitsTrigger
+                && order.isStop()
+                && (flags & ~1L) == 0
+                && price >= 0
+                && price < Money.MAX
+                && !(options.reducesOnly() || options.isBracket() || options.triggersAtOnce());
+    }
+
     private static RejectReason checkAmount(OrderIntent order, Violation violation) {
         if (order.quantity != 0) {
             return violation.of(INVALID_ORDER_AMOUNT, OrderRule.AMOUNT_WITH_QUANTITY, AMOUNT);
@@ -125,7 +147,7 @@ public final class FieldChecks {
     }
 
     private static RejectReason checkOco(OrderIntent order, Violation violation) {
-        if (order.type != OrderType.LIMIT) {
+        if (order.type != OrderType.LIMIT && !order.awaitsActivation()) {
             return violation.of(INVALID_OCO, OrderRule.OCO_OF_TYPE, ORDER_TYPE, 0, order.type.code());
         }
         if (!order.timeInForce.rests()) {

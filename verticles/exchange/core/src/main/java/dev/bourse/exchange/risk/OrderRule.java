@@ -102,6 +102,7 @@ public enum OrderRule {
     NEW_EXPIRY(77, "An open order without an expire time cannot get one"),
     NEW_TRAIL(78, "An open order cannot become a trailing stop"),
     NEW_BRACKET(79, "An open order cannot get a bracket"),
+    STOP_BEFORE_ACTIVATION(110, "The stop cannot change before a trade has reached the activation price, {bound}"),
     QUANTITY_ABOVE_AMOUNT(80, "A buy for the amount {amount} cannot grow to {value}"),
     PRICE_ABOVE_AMOUNT(81, "At {value}, the buy would cost more than its amount, {amount}"),
     AMOUNT_NOT_CONVERTED(82, "An order for an amount cannot be changed before it has a quantity");

@@ -116,7 +116,8 @@ public final class PriceChecks {
     public static RejectReason checkOptions(
             OrderBook book, boolean buy, long price, long stopPrice, OrderOptions options, Violation violation) {
         if (options.isOco()) {
-            return checkOco(book, buy, price, stopPrice, options, violation);
+            long profit = options.activationPrice() != 0 ? options.activationPrice() : price;
+            return checkOco(book, buy, profit, stopPrice, options, violation);
         }
         if (options.ocoLimitPrice() != 0) {
             return violation.of(INVALID_STOP_LIMIT_PRICE, OrderRule.STOP_LIMIT_WITHOUT_OCO, OCO_LIMIT_PRICE);

@@ -17,7 +17,7 @@ import dev.bourse.exchange.protocol.Side;
  * @param hidden hidden open quantity
  * @param held held amount in smallest units, of the quote asset for a buy and of the base asset for a sell
  * @param highestPrice the highest price that a market buy can pay in ticks, and 0 for other orders
- * @param suspended whether it is an exit that has made room for another order
+ * @param suspended whether it is an exit that has made room for another order, or waits for its activation price
  */
 public record ExchangeOrder(
         long id,

@@ -480,6 +480,14 @@ final class HostileCommands {
         }
         if (side == Side.BUY && random.nextInt(4) == 0) {
             options.takeProfitPrice(2 * PRICE).stopLossPrice(PRICE - 100);
+        } else if (kind == 6 && orders % 4 != 0) {
+            long profit = side == Side.BUY ? -2 : 2;
+            order.stopPrice(PRICE + profit).timeInForce(TimeInForce.GTC);
+            options.triggerAtOnce(Flag.NO).ifTouched(1).activationPrice(PRICE + profit);
+            options.trailingDistance(orders % 4 == 1 ? 3 : 0);
+            if (orders % 4 == 2) {
+                options.ocoStopPrice(PRICE - 2 * profit).ocoLimitPrice(far(side));
+            }
         }
         send(CommandWriter.PLACE_WITH_OPTIONS);
     }

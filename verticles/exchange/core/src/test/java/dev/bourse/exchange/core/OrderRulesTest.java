@@ -27,6 +27,7 @@ import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.OrderKey;
+import dev.bourse.exchange.order.SpotFlags;
 import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
@@ -249,6 +250,54 @@ class OrderRulesTest {
     }
 
     @Test
+    void anOrderThatTakesAProfitWaitsForABetterPrice() {
+        assertThat(verdict(send(takeProfit(1000).build().command(0, ALICE)))).isEqualTo("STOP_WOULD_TRIGGER");
+        long order = place(ALICE, takeProfit(1050).set(DISPLAY_QUANTITY, 5));
+        assertThat(change(order, DISPLAY_QUANTITY, 4).getLast()).contains("suspended=YES");
+        assertThat(verdict(replace(order, KEEP, KEEP, 990, OrderChange.NONE))).isEqualTo("INVALID_STOP_PRICE");
+        restart();
+
+        trade(1049);
+        assertThat(exchange.openOrders(ALICE)).singleElement().asString().contains("stop 1050");
+        place(BOB, buy(11, 1050));
+        place(NORTH, sell(1, 1050));
+
+        assertThat(exchange.openOrders(ALICE)).isEmpty();
+        assertThat(exchange.openOrders(BOB)).isEmpty();
+    }
+
+    @Test
+    void aTrailBeginsAtItsActivationPriceAndCanKeepItsLimit() {
+        NewOrder.Builder trailing = takeProfit(1050).set(STOP_PRICE, 0).set(TRAILING_DISTANCE, 20);
+        place(ALICE, trailing.set(OrderField.FIXED_LIMIT, 1));
+        restart();
+        trade(990);
+        trade(1060);
+        restart();
+        assertThat(exchange.openOrders(ALICE)).singleElement().asString().contains("stop 1040");
+
+        trade(1090);
+        place(BOB, buy(10, 1040));
+        trade(1070);
+
+        assertThat(exchange.openOrders(ALICE)).isEmpty();
+    }
+
+    @Test
+    void aLenientOrderTakesTheIdOfOneThatHasEndedAndCanExpireUnfilled() {
+        byte[] fillOrKill = buy(10, 990).timeInForce(TimeInForce.FOK).clientOrderId("a").build().command(0, ALICE);
+        byte[] resting = buy(10, 990).clientOrderId("a").build().command(0, ALICE);
+
+        assertThat(verdict(send(fillOrKill))).isEqualTo("CANNOT_FILL");
+        assertThat(send(SpotFlags.lenient(fillOrKill)).getLast()).endsWith("reason=UNFILLED");
+        assertThat(exchange.held(ALICE, USD)).isZero();
+        assertThat(verdict(send(resting))).isEqualTo("DUPLICATE_CLIENT_ORDER_ID");
+        assertThat(verdict(send(SpotFlags.lenient(resting)))).isEqualTo("OrderAccepted");
+        restart();
+        assertThat(verdict(send(SpotFlags.lenient(resting)))).isEqualTo("DUPLICATE_CLIENT_ORDER_ID");
+    }
+
+    @Test
     void anAuctionTakesAnyStopPrice() {
         exchange.phase(Phase.OPENING_AUCTION);
 
@@ -413,6 +462,14 @@ class OrderRulesTest {
 
     private static NewOrder.Builder stopSell(long stopPrice) {
         return sell(10, 0).type(OrderType.STOP).timeInForce(TimeInForce.IOC).set(STOP_PRICE, stopPrice);
+    }
+
+    private static NewOrder.Builder takeProfit(long price) {
+        return sell(10, 1040)
+                .type(OrderType.STOP_LIMIT)
+                .set(STOP_PRICE, price)
+                .set(OrderField.ACTIVATION_PRICE, price)
+                .set(OrderField.IF_TOUCHED, 1);
     }
 
     private static NewOrder.Builder expiring(long second) {

@@ -38,7 +38,7 @@ class NewOrderTest {
                 .wrapAndApplyHeader(new UnsafeBuffer(command), 0, new MessageHeaderDecoder())
                 .toString();
         assertThat(text.substring(text.indexOf("):") + 2).split("\\|", -1))
-                .filteredOn(field -> !field.matches("(p|endP)adding=.*|(key\\w+|tickDivisor)=0|cashOnly=NO"))
+                .filteredOn(field -> !field.matches("(p|endP)adding=.*|(key\\w+|tickDivisor)=0|(cashOnly|lenient)=NO"))
                 .containsExactlyInAnyOrderElementsOf(expected);
         assertThat(NewOrder.ofCommand(command)).isEqualTo(order.build());
     }

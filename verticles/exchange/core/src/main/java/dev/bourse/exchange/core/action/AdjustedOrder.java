@@ -80,6 +80,7 @@ final class AdjustedOrder {
             adjustQuantities();
         }
         return valid
+                && options.activationPrice() == 0
                 && image.remaining() > 0
                 && image.remaining() <= OrderRequest.MAX_QUANTITY - image.filled
                 && instrument.baseUnits(image.remaining()) != Money.OVERFLOW

@@ -68,9 +68,9 @@ public final class OptionAdmission {
                 return RejectReason.INVALID_SELF_TRADE_SCOPE;
             }
         }
-        long last = instrument.book.lastPrice();
-        if (options.isTrailing() && order.stopPrice == 0 && last != OrderBook.NO_PRICE) {
-            order.stopPrice = options.trailingStop(order.buy, last, instrument.book.grid());
+        long start = order.awaitsActivation() ? options.activationPrice() : instrument.book.lastPrice();
+        if (options.isTrailing() && order.stopPrice == 0 && start != OrderBook.NO_PRICE) {
+            order.stopPrice = options.trailingStop(order.buy, start, instrument.book.grid());
             request.stopPrice = order.stopPrice;
         }
         reason = PriceChecks.checkWithOptions(instrument.book, order, violation);

@@ -161,7 +161,7 @@ public final class OrderAdmission {
         // This check comes first. A repeated order is then reported as a duplicate, even if its account can no longer
         // trade.
         order.inAuction = instrument.book.phase().collects() || order.timeInForce.isForAuction();
-        RejectReason reason = checkId(clientOrderId);
+        RejectReason reason = checkId(clientOrderId, order.lenient);
         if (reason == RejectReason.NULL_VAL) {
             reason = accounts.checkTrading(account, order.accountId);
         }
@@ -208,21 +208,23 @@ public final class OrderAdmission {
     }
 
     private RejectReason checkTrigger(OrderIntent order, CoreInstrument instrument) {
-        return version.since(3)
-                        && instrument.triggersAtOnce(order.buy, order.stopPrice)
-                        && !order.options.triggersAtOnce()
+        boolean reached = order.awaitsActivation()
+                ? instrument.triggersAtOnce(order.options.activatesUpwards(order.buy), order.options.activationPrice())
+                : instrument.triggersAtOnce(order.buy, order.stopPrice);
+        return version.since(3) && reached && !order.options.triggersAtOnce()
                 ? RejectReason.STOP_WOULD_TRIGGER
                 : RejectReason.NULL_VAL;
     }
 
-    private RejectReason checkId(ClientId id) {
+    private RejectReason checkId(ClientId id, boolean lenient) {
         if (id.isNone()) {
             return RejectReason.NULL_VAL;
         }
         if (!id.isText()) {
             return RejectReason.INVALID_CLIENT_ORDER_ID;
         }
-        return clientOrderIds.find(id) == ClientIds.NONE
+        int entry = clientOrderIds.find(id);
+        return entry == ClientIds.NONE || (lenient && clientOrderIds.order(entry) < 0)
                 ? RejectReason.NULL_VAL
                 : RejectReason.DUPLICATE_CLIENT_ORDER_ID;
     }

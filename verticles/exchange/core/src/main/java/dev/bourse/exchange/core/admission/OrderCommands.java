@@ -17,8 +17,10 @@ import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderTerms;
+import dev.bourse.exchange.matching.TimeInForce;
 import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.CancelOrderDecoder;
+import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.PlaceOrderDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
@@ -100,6 +102,7 @@ public final class OrderCommands {
     /** Places an order that has no options. */
     public RejectReason place(PlaceOrderDecoder command, CommandSubject subject) {
         plain.tickDivisor = 0;
+        plain.lenient = false;
         return place(command, plain, /* dryRunFlag= */ 0, /* hasKey= */ false, subject);
     }
 
@@ -115,14 +118,17 @@ public final class OrderCommands {
                 || command.reduceOnlyRaw() > Flag.YES.value()
                 || command.closePositionRaw() > Flag.YES.value()
                 || command.cashOnlyRaw() > Flag.YES.value()
+                || command.lenientRaw() > Flag.YES.value()
                 || command.selfTradeScopeRaw() > SelfTradeScope.FIRM.value()) {
             return RejectReason.MALFORMED;
         }
         boolean hasKey = command.keyId() != 0;
         margin.cashOnly = command.cashOnly() == Flag.YES;
-        boolean needsLongCommand = hasKey || command.tickDivisor() != 0 || margin.cashOnly;
+        boolean lenient = command.lenient() == Flag.YES;
+        boolean needsLongCommand = hasKey || command.tickDivisor() != 0 || margin.cashOnly || lenient;
         OrderIntent intent = needsLongCommand && withOptions.options.isEmpty() ? plain : withOptions;
         intent.tickDivisor = command.tickDivisor();
+        intent.lenient = lenient;
         RejectReason reason = place(plainFields, intent, command.dryRunRaw(), hasKey, subject);
         keyRisk.withdraw();
         margin.cashOnly = false;
@@ -144,7 +150,7 @@ public final class OrderCommands {
         IncomingOrder.fill(request, orders.nextOrderId(), intent, instrument);
         request.displayedOnly = dryRunFlag != 0;
         RejectReason reason = admission.check(intent, subject.clientId, instrument, request);
-        request.suspended = intent.suspended;
+        request.suspended = intent.suspended || intent.awaitsActivation();
         if (reason == RejectReason.NULL_VAL && hasKey) {
             reason = key.checkNew(admission.account(), instrument, intent, request, admission.held());
             if (reason != RejectReason.NULL_VAL) {
@@ -156,6 +162,9 @@ public final class OrderCommands {
             reason = dryRunFlag == 0
                     ? enter(intent, instrument, subject)
                     : dryRun.run(instrument, request, admission.held(), admission.margin());
+        }
+        if (reason == RejectReason.CANNOT_FILL && intent.lenient && dryRunFlag == 0) {
+            reason = acceptAndCancel(intent, instrument, subject);
         }
         if (reason != RejectReason.NULL_VAL) {
             subject.allowed = admission.allowed(reason, intent, instrument);
@@ -175,6 +184,17 @@ public final class OrderCommands {
                 .place(intent, subject.clientId, admission.held(), admission.account(), admission.exposure());
         subject.matched = true;
         return ProtocolReasons.of(book.place(request));
+    }
+
+    /** The book takes the order as a suspended one, which cannot trade before it is cancelled. */
+    private RejectReason acceptAndCancel(OrderIntent intent, CoreInstrument instrument, CommandSubject subject) {
+        request.kind(request.type, TimeInForce.IOC, request.selfTradePrevention);
+        request.suspended = true;
+        RejectReason reason = enter(intent, instrument, subject);
+        if (reason == RejectReason.NULL_VAL) {
+            settlement.cancel(instrument, request.user, CancelReason.UNFILLED);
+        }
+        return reason;
     }
 
     /** Changes the limit, the quantity or the stop price of an order. */

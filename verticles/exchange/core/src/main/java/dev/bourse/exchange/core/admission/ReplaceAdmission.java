@@ -224,6 +224,15 @@ public final class ReplaceAdmission {
             terms.stopPrice = options.ocoStopPrice();
         }
         RejectReason reason = checkFields(command, terms);
+        boolean movesStop = stopPrice != terms.stopPrice || changes.changesTrail();
+        if (reason == RejectReason.NULL_VAL && movesStop && options.activationPrice() != 0 && !options.isOco()) {
+            return violation.of(
+                    RejectReason.INVALID_STOP_PRICE,
+                    OrderRule.STOP_BEFORE_ACTIVATION,
+                    OrderField.STOP_PRICE,
+                    stopPrice,
+                    options.activationPrice());
+        }
         if (reason == RejectReason.NULL_VAL && changes.changesTrail()) {
             reason = followNewTrail(command, instrument, buy, options);
         }
@@ -259,7 +268,7 @@ public final class ReplaceAdmission {
             return violation.of(
                     RejectReason.INVALID_STOP_PRICE, OrderRule.TRAIL_TOO_WIDE, FieldChecks.trailField(options));
         }
-        if (command.price() == NONE && price != 0) {
+        if (command.price() == NONE && price != 0 && !options.hasFixedLimit()) {
             long shifted = Math.max(grid.lowest(), price + (trailing - stopPrice));
             price = buy ? grid.ceil(shifted) : grid.floor(shifted);
         }

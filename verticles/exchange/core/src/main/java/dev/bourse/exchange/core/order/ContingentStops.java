@@ -26,6 +26,7 @@ import dev.bourse.exchange.matching.TickTable;
  *   <li>A <em>one-cancels-other</em> order is one order with one held amount. It rests as a limit order, and becomes
  *       its stop leg at the stop price. Its legs can therefore never trade more than its quantity together.
  *   <li>A <em>trailing stop</em> is a stop order of the book, which is replaced after each new best price.
+ *   <li>A stop order with an <em>activation price</em> is suspended in the book until a trade reaches that price.
  * </ul>
  */
 public final class ContingentStops {
@@ -78,7 +79,37 @@ public final class ContingentStops {
         }
     }
 
-    private static boolean isDue(OrderBook book, DueQueue<ContingentOrder> queue, long key) {
+    /** Activates the orders that trades between two prices have reached. No new trail sees these trades. */
+    void activate(CoreInstrument instrument, long low, long high) {
+        PriceTriggers triggers = instrument.triggers();
+        while (isDue(instrument.book, triggers.activatedAbove, high)) {
+            activate(instrument, orders.find(triggers.activatedAbove.first().id));
+        }
+        while (isDue(instrument.book, triggers.activatedBelow, -low)) {
+            activate(instrument, orders.find(triggers.activatedBelow.first().id));
+        }
+    }
+
+    /** A trailing stop begins at the last price, and keeps its limit. Any other order triggers. */
+    private void activate(CoreInstrument instrument, int number) {
+        ContingentOrder order = contingent.get(number);
+        OrderBook book = instrument.book;
+        book.budget().spend(1);
+        book.find(order.id, terms);
+        if (order.options.isTrailing()) {
+            long stopPrice = stopAt(instrument, order, book.lastPrice());
+            contingent.beginTrail(instrument, order);
+            settlement.incoming().changeByCore(terms, 0, stopPrice);
+            book.automatic().resumeStop(order.id, stopPrice);
+        } else {
+            long stopPrice = order.options.activationPrice();
+            contingent.triggered(instrument, number);
+            settlement.incoming().changeByCore(terms, 0, stopPrice);
+            book.automatic().trigger(order.id, stopPrice, terms.price);
+        }
+    }
+
+    private static boolean isDue(OrderBook book, DueQueue<?> queue, long key) {
         return queue.firstKey() <= key
                 && book.phase() == Phase.CONTINUOUS
                 && !book.budget().isSpent();
@@ -176,6 +207,9 @@ public final class ContingentStops {
 
     /** Returns the limit of the order in {@link #terms} after it has moved with the stop price, or 0 for none. */
     private long limitAt(CoreInstrument instrument, ContingentOrder order, long stopPrice) {
+        if (order.options.hasFixedLimit()) {
+            return terms.price;
+        }
         TickTable grid = instrument.book.grid();
         long shifted = Math.max(grid.lowest(), terms.price + (stopPrice - terms.stopPrice));
         long moved = terms.type == OrderType.STOP ? 0 : order.buy ? grid.ceil(shifted) : grid.floor(shifted);

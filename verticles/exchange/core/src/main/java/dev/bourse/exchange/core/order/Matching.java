@@ -77,6 +77,7 @@ public final class Matching {
                 }
                 // Trailing stops come last, so that a cascade moves each of them once.
                 stops.moveTrailingStops(instrument, low, high);
+                stops.activate(instrument, low, high);
                 low = Long.MAX_VALUE;
                 high = Long.MIN_VALUE;
             }

@@ -195,7 +195,7 @@ public final class Settlement implements MatchListener {
         outputs.accepted(intent, incoming.clientOrderId(), order.orderId(), incoming.held());
         if (intent.hasOptions) {
             contingent.accepted(instrument(), number, intent);
-            optionOutputs.optionsSet(order.orderId(), intent.options, intent.suspended);
+            optionOutputs.optionsSet(order.orderId(), intent.options, contingent.isReportedSuspended(number));
         }
         changedPosition(number);
     }
@@ -288,7 +288,7 @@ public final class Settlement implements MatchListener {
         money.change(instrument(), number, price, incoming.remainingBefore(), remaining);
         keyRisk.replaced(number, remaining, incoming.isAutomatic());
         changedPosition(number);
-        outputs.replaced(number, price, remaining, keptPriority, contingent.isSuspended(number), incoming);
+        outputs.replaced(number, price, remaining, keptPriority, contingent.isReportedSuspended(number), incoming);
         if (keptPriority && version.since(3)) {
             reportFunding(instrument(), number);
         }

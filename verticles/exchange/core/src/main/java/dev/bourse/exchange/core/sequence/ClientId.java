@@ -27,6 +27,8 @@ public final class ClientId {
     public long last;
     /** The fingerprint that {@code ClientIds.find} has calculated. */
     public long fingerprint;
+    /** The entry that {@code ClientIds.find} has returned. */
+    public int entry;
 
     /** Reads an id and the account number that follows it. */
     public void read(DirectBuffer buffer, int at) {

@@ -91,7 +91,8 @@ public final class ClientIds {
     /** Returns the entry of an id, or {@link #NONE}. */
     public int find(ClientId id) {
         id.fingerprint = id.fingerprint();
-        return index.find(id, hash(id.fingerprint, id.account()));
+        id.entry = index.find(id, hash(id.fingerprint, id.account()));
+        return id.entry;
     }
 
     /** Returns whether the account at this address may add an id now. The capacity is in ids per period. */
@@ -101,10 +102,10 @@ public final class ClientIds {
 
     /**
      * Adds the id of an open order and returns its entry. The caller must have looked for the id with {@link #find}
-     * just before.
+     * just before. The id of an order that has ended keeps its entry, and is remembered as long as a new one.
      */
     public int add(ClientId id, int order) {
-        int entry = add(id);
+        int entry = id.entry == NONE ? add(id) : renew(id.entry);
         set(entry, ORDER, order + 1L);
         open++;
         return entry;
@@ -125,6 +126,15 @@ public final class ClientIds {
         page[at + PERIOD_AND_SLOT] = pack(period, index.add(entry, hash(id.fingerprint, id.account())));
         if (width > HEADER) {
             id.copyTo(page, at + HEADER);
+        }
+        return entry;
+    }
+
+    private int renew(int entry) {
+        assert get(entry, ORDER) == CLOSED : "an id has one open order";
+        if (retention != null) {
+            set(entry, ACCOUNT_AND_SERIAL, pack(account(entry), retention.add(account(entry))));
+            set(entry, PERIOD_AND_SLOT, pack(retention.period(), (int) get(entry, PERIOD_AND_SLOT)));
         }
         return entry;
     }

@@ -10,6 +10,9 @@ public final class ContingentOrder extends DueQueue.Entry {
     /** Only has a meaning for a trailing stop. */
     public final Trail trail = new Trail();
 
+    /** Waits for the activation price, beside the order itself, which may wait for its stop leg. */
+    final DueQueue.Entry activation = new DueQueue.Entry();
+
     public int accountId;
     public boolean buy;
     /** The latest exit order of a bracket, which may have ended, or 0. */
@@ -47,6 +50,15 @@ public final class ContingentOrder extends DueQueue.Entry {
     /** Returns the best price that a trailing stop has seen, or {@link OrderBook#NO_PRICE}. */
     public long bestPrice() {
         return key == Long.MIN_VALUE ? OrderBook.NO_PRICE : Math.abs(key - 1);
+    }
+
+    boolean awaitsActivation() {
+        return options.activationPrice() != 0;
+    }
+
+    /** Returns whether the order is a trailing stop that has begun to follow the trades. */
+    boolean trails() {
+        return options.isTrailing() && !awaitsActivation();
     }
 
     boolean isShortBracket() {

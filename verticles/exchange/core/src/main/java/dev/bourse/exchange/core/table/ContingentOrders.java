@@ -51,6 +51,11 @@ public final class ContingentOrders {
         return records.hasOptions(number) && get(number).suspended;
     }
 
+    /** Returns whether an open order is reported as suspended: as an exit, or until its activation price. */
+    public boolean isReportedSuspended(int number) {
+        return isSuspended(number) || (records.hasOptions(number) && get(number).awaitsActivation());
+    }
+
     /** Returns whether an open order is an exit. */
     public boolean isExit(int number) {
         return records.hasOptions(number) && get(number).exits != null;
@@ -77,7 +82,7 @@ public final class ContingentOrders {
         if (options.isOco()) {
             instrument.triggers().awaitStop(order);
             instrument.triggers().repeatLastTrade(instrument.book);
-        } else if (options.isTrailing()) {
+        } else if (order.trails()) {
             order.beginTrail(instrument, instrument.book.lastPrice());
         }
     }
@@ -120,9 +125,10 @@ public final class ContingentOrders {
         ContingentOrder order = get(number);
         order.options.refine(factor);
         exits.converted(order);
+        instrument.triggers().awaitActivation(order);
         if (order.options.isOco()) {
             instrument.triggers().awaitStop(order);
-        } else if (order.options.isTrailing() && order.key != Long.MIN_VALUE && factor != 1) {
+        } else if (order.trails() && order.key != Long.MIN_VALUE && factor != 1) {
             order.beginTrail(instrument, order.bestPrice() * factor);
         }
     }
@@ -143,6 +149,12 @@ public final class ContingentOrders {
         } else if (order.options.isTrailing() && order.key != Long.MIN_VALUE) {
             order.beginTrail(instrument, prices.applyAsLong(order.bestPrice()));
         }
+    }
+
+    /** Lets a trailing stop whose activation price was reached follow the trades from the last price on. */
+    public void beginTrail(CoreInstrument instrument, ContingentOrder order) {
+        endActivation(instrument, order);
+        order.beginTrail(instrument, instrument.book.lastPrice());
     }
 
     /** Removes the options that only apply until the stop price is reached. */
@@ -200,10 +212,10 @@ public final class ContingentOrders {
             if (snapshot.since(3) && order.options.isExit()) {
                 order.suspended = snapshot.flag("suspended", order.suspended);
             }
-            if (snapshot.since(3) && order.options.isTrailing()) {
+            if (snapshot.since(3) && order.trails()) {
                 order.trail.transfer(snapshot);
             }
-            if (order.options.isOco() || order.options.isTrailing()) {
+            if (order.options.isOco() || order.trails()) {
                 long price = snapshot.number("awaited price", order.key);
                 if (snapshot.isLoading()) {
                     instrument.triggers().queueOf(order).put(order, price);
@@ -219,6 +231,7 @@ public final class ContingentOrders {
 
     /** Counts the newest order by its kind, and adds it to its position and its connection. */
     private void index(CoreInstrument instrument, ContingentOrder order) {
+        instrument.triggers().awaitActivation(order);
         instrument.triggers().shortBrackets += order.isShortBracket() ? 1 : 0;
         if (order.options.isExit()) {
             exits.add(instrument, order);
@@ -235,7 +248,13 @@ public final class ContingentOrders {
         }
     }
 
+    private static void endActivation(CoreInstrument instrument, ContingentOrder order) {
+        instrument.triggers().activationsOf(order).remove(order.activation);
+        order.options.set(OrderField.ACTIVATION_PRICE, 0);
+    }
+
     private static void endWaiting(CoreInstrument instrument, ContingentOrder order) {
+        endActivation(instrument, order);
         instrument.triggers().queueOf(order).remove(order);
         if (order.options.isTrailing()) {
             instrument.triggers().trailingStops.decrementAndGet(order.accountId);

@@ -22,6 +22,12 @@ public final class PriceTriggers {
     /** Trailing stop buys, which wait for a lower price. Keys are as in {@link #falling}. */
     public final DueQueue<ContingentOrder> trailingBuys = new DueQueue<>();
 
+    /** The ids of the orders that a higher price activates. Keys are as in {@link #rising}. */
+    public final DueQueue<DueQueue.Entry> activatedAbove = new DueQueue<>();
+
+    /** The ids of the orders that a lower price activates. Keys are as in {@link #falling}. */
+    public final DueQueue<DueQueue.Entry> activatedBelow = new DueQueue<>();
+
     /** By side: positions that wait for the stop price of a suspended exit, with keys like those of stop legs. */
     public final List<DueQueue<PositionExits.Watch>> suspendedStops = List.of(new DueQueue<>(), new DueQueue<>());
 
@@ -101,6 +107,19 @@ public final class PriceTriggers {
     void awaitStop(ContingentOrder order) {
         long stopPrice = order.options.ocoStopPrice();
         queueOf(order).put(order, order.buy ? stopPrice : -stopPrice);
+    }
+
+    /** Lets an order wait for its activation price, if it has one. */
+    void awaitActivation(ContingentOrder order) {
+        if (order.awaitsActivation()) {
+            long price = order.options.activationPrice();
+            order.activation.id = order.id;
+            activationsOf(order).put(order.activation, order.options.activatesUpwards(order.buy) ? price : -price);
+        }
+    }
+
+    DueQueue<DueQueue.Entry> activationsOf(ContingentOrder order) {
+        return order.options.activatesUpwards(order.buy) ? activatedAbove : activatedBelow;
     }
 
     /** Lets a trailing stop wait for a better price than this one, or with {@link OrderBook#NO_PRICE} for any. */

@@ -1,0 +1,16 @@
+package dev.bourse.gateway.call;
+
+import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.order.SpotFlags;
+import dev.bourse.gateway.order.Fields;
+
+/**
+ * What the API of another spot market adds to a call. Its orders never borrow.
+ *
+ * @param options those of a new order that no client of Bourse's own APIs can send, by {@link OrderField#wireName}
+ * @param lenient whether a new order is {@link SpotFlags#lenient lenient}
+ */
+public record SpotTerms(Fields options, boolean lenient) {
+    /** Adds nothing else. */
+    public static final SpotTerms PLAIN = new SpotTerms(Fields.ABSENT, false);
+}
