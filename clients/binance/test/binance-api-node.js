@@ -1,9 +1,9 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import Binance from 'binance-api-node';
-import { apiKey, apiSecret, drive, Events, url, whileTrading, wsUrl } from './sandbox.js';
+import { apiKey, apiSecret, drive, Events, whileTrading } from './sandbox.js';
 
-const client = Binance.default({ apiKey, apiSecret, httpBase: url, wsBase: `${wsUrl}/ws`, wsApi: `${wsUrl}/ws-api/v3` });
+const client = Binance.default({ apiKey, apiSecret });
 const symbol = 'ETHUSDT';
 const last = (await client.prices())[symbol];
 const at = (factor) => Math.round(last * factor);

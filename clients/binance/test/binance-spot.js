@@ -1,14 +1,14 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { Spot } from '@binance/spot';
-import { apiKey, apiSecret, drive, Events, url, whileTrading, wsUrl } from './sandbox.js';
+import { apiKey, apiSecret, drive, Events, whileTrading } from './sandbox.js';
 
 // The client waits only a second by default, which a busy build machine can exceed.
 const timeout = 60_000;
 const client = new Spot({
-  configurationRestAPI: { apiKey, apiSecret, basePath: url, timeout },
-  configurationWebsocketAPI: { apiKey, apiSecret, wsURL: `${wsUrl}/ws-api/v3`, timeout },
-  configurationWebsocketStreams: { wsURL: wsUrl },
+  configurationRestAPI: { apiKey, apiSecret, timeout },
+  configurationWebsocketAPI: { apiKey, apiSecret, timeout },
+  configurationWebsocketStreams: {},
 });
 const symbol = 'ETHUSDT';
 const rest = async (call, parameters) => (await client.restAPI[call]({ symbol, ...parameters })).data();
@@ -79,12 +79,12 @@ test('it trades over the WebSocket API, and sees its stop order and its OCO in t
   await events.find(({ e }) => e === 'outboundAccountPosition');
 });
 
-test('it signs with an Ed25519 key, and logs on with it', async () => {
+test('it signs with an Ed25519 key of the sandbox, and logs on with it', async () => {
   const headers = { Authorization: `Bearer ${process.env.BOURSE_TOKEN}` };
-  const [{ privateKey }] = (await (await fetch(`${url}/v1/sandbox`, { headers })).json()).traders;
+  const [{ key, privateKey }] = (await (await fetch(`${process.env.BOURSE_URL}/v1/sandbox`, { headers })).json()).traders;
   const { restAPI, websocketAPI } = new Spot({
-    configurationRestAPI: { apiKey, privateKey, basePath: url, timeout },
-    configurationWebsocketAPI: { apiKey, privateKey, wsURL: `${wsUrl}/ws-api/v3`, timeout },
+    configurationRestAPI: { apiKey: key, privateKey, timeout },
+    configurationWebsocketAPI: { apiKey: key, privateKey, timeout },
   });
   assert.equal((await (await restAPI.getAccount()).data()).canTrade, true);
   const api = await websocketAPI.connect();

@@ -1,22 +1,10 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import ccxt from 'ccxt';
-import { apiKey, apiSecret, drive, url, whileTrading, wsUrl } from './sandbox.js';
+import { apiKey, apiSecret, drive, whileTrading } from './sandbox.js';
 
 const SYMBOL = 'ETH/USDT';
-
-async function connect(secret) {
-  const client = new ccxt.pro.binance({ apiKey, secret });
-  client.urls.api = JSON.parse(
-    JSON.stringify(client.urls.api)
-      .replace(/https:\/\/[^/"]+/g, url)
-      .replace(/wss:\/\/[^/"]+/g, wsUrl),
-  );
-  await client.loadHttpProxyAgent();
-  return client;
-}
-
-const exchange = await connect(apiSecret);
+const exchange = new ccxt.pro.binance({ apiKey, secret: apiSecret });
 const { last } = await exchange.fetchTicker(SYMBOL);
 const at = (factor) => Math.round(last * factor);
 
@@ -31,6 +19,12 @@ test('it reads markets, candles, book, trades and fees', async () => {
   assert.equal((await exchange.fetchTickers([SYMBOL, 'BTC/USDT']))[SYMBOL].last, last);
   assert.equal((await exchange.fetchTradingFee(SYMBOL)).taker, 0.001);
   assert.equal((await exchange.fetchStatus()).status, 'ok');
+});
+
+test('it finds no markets of the other kinds', async () => {
+  const options = { fetchMarkets: { types: ['spot', 'linear', 'inverse', 'option', 'stock'] } };
+  const markets = await new ccxt.binance({ apiKey, secret: apiSecret, options }).loadMarkets();
+  assert.deepEqual(Object.keys(markets), Object.keys(exchange.markets));
 });
 
 test('it places, replaces and cancels a limit order', async () => {
@@ -58,7 +52,8 @@ test('it gets the exceptions that it knows', async () => {
   await assert.rejects(exchange.fetchOrder('999999999', SYMBOL), ccxt.OrderNotFound);
   await assert.rejects(exchange.publicGetDepth({ symbol: 'NONE' }), ccxt.BadSymbol);
   await assert.rejects(exchange.privateGetAccount({ timestamp: 1 }), ccxt.InvalidNonce);
-  await assert.rejects((await connect('wrong')).privateGetAccount(), ccxt.AuthenticationError);
+  const wrongSecret = new ccxt.binance({ apiKey: process.env.BOURSE_KEY, secret: apiSecret });
+  await assert.rejects(wrongSecret.privateGetAccount(), ccxt.AuthenticationError);
 });
 
 test('it watches the market, and its book equals the snapshot', async () => {

@@ -1,11 +1,12 @@
-// What the tests of the three clients share. BinanceClientsIT runs each against a paused sandbox.
+// What the tests of Node's clients share. BinanceClientsIT runs each in a sealed network, with a paused sandbox.
 import { setTimeout } from 'node:timers/promises';
 
-export const { BOURSE_URL: url, BOURSE_KEY: apiKey, BOURSE_SECRET: apiSecret } = process.env;
-export const wsUrl = url.replace('http', 'ws');
+// The sandbox does not know this key.
+export const apiKey = 'k'.repeat(64);
+export const apiSecret = 's'.repeat(64);
 
 export async function drive(call, body) {
-  const answer = await fetch(`${url}/v1/sandbox/${call}`, {
+  const answer = await fetch(`${process.env.BOURSE_URL}/v1/sandbox/${call}`, {
     method: 'POST',
     headers: { Authorization: `Bearer ${process.env.BOURSE_TOKEN}`, 'Content-Type': 'application/json' },
     body: JSON.stringify(body),
@@ -23,15 +24,15 @@ export async function whileTrading(...streams) {
 /** Keeps events, so that a test can wait for one that may have come already. */
 export class Events {
   all = [];
-  #wake = () => {};
+  #waiting = [];
 
   add = (event) => {
     this.all.push(event);
-    this.#wake();
+    for (const wake of this.#waiting.splice(0)) wake();
   };
 
   async find(wanted) {
-    while (!this.all.some(wanted)) await new Promise((resolve) => (this.#wake = resolve));
+    while (!this.all.some(wanted)) await new Promise((resolve) => this.#waiting.push(resolve));
     return this.all.find(wanted);
   }
 }

@@ -56,6 +56,12 @@ public final class Programs {
             .answering("", "-c", "import dateutil, urllib3; from pydantic import field_validator")
             .fromConda("pydantic", "urllib3", "python-dateutil");
 
+    /** A Python with the libraries of Binance's clients. Debian's certifi has no file of its own. */
+    public static final ExternalProgram CERTIFI = ExternalProgram.named(
+                    "certifi", "Python with certifi, requests and aiohttp", "python3")
+            .answering("certifi.cacert", "-c", "import aiohttp, certifi, requests; print(certifi.where())")
+            .fromConda("certifi", "requests", "aiohttp");
+
     /** The machine's C++ compiler, set up to find QuickFIX, the engine of the second FIX client of the tests. */
     public static final ExternalProgram QUICKFIX = ExternalProgram.named("quickfix", "g++ with QuickFIX", "g++")
             .answering("", "-fsyntax-only", "-include", "quickfix/FixFieldNumbers.h", "-x", "c++", "/dev/null")

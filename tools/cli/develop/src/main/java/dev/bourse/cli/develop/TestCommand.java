@@ -171,6 +171,7 @@ final class TestCommand implements Callable<Integer> {
         export(tree, "BOURSE_CHROMIUM", installer, Programs.CHROMIUM);
         export(tree, "PANDAS_PYTHON", installer, Programs.PANDAS);
         export(tree, "PYDANTIC_PYTHON", installer, Programs.PYDANTIC);
+        export(tree, "CERTIFI_PYTHON", installer, Programs.CERTIFI);
         List.of(
                         Programs.PROMTOOL,
                         Programs.QUICKFIX,
