@@ -29,8 +29,8 @@ public final class BinanceParameters {
     private static final long MIN_MICROS = 100_000_000_000_000L;
 
     /** Values that Binance has, and that Bourse does not take everywhere. */
-    private static final Set<String> PARTLY_SUPPORTED = Set.of(
-            "NONE", "DECREMENT", "TRANSFER", "ONLY_NEW", "CANCEL_ONLY", "IOC", "FOK", "TAKE_PROFIT", "TAKE_PROFIT_LIMIT");
+    private static final Set<String> PARTLY_SUPPORTED =
+            Set.of("NONE", "DECREMENT", "TRANSFER", "ONLY_NEW", "CANCEL_ONLY", "IOC", "FOK");
 
     private final Map<String, String> values;
     private final Set<String> unread;

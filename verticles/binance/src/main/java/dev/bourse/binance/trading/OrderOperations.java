@@ -142,7 +142,9 @@ public final class OrderOperations {
                                 : "The requested action would change no state; rejecting");
             }
             if (!newId.orElse(leg.clientId()).equals(leg.clientId())) {
-                throw BinanceError.invalid("newClientOrderId").because("The order keeps its id " + leg.clientId());
+                throw BinanceError.invalid("newClientOrderId")
+                        .because("The order keeps its id " + leg.clientId())
+                        .lacking("another newClientOrderId");
             }
             FilterChecks.checkAmend(filters, account, directory.legs(account).of(leg.order()), quantity);
             String total = instrument.lot().text(leg.order().quantity() - leg.quantity() + lots);

@@ -56,7 +56,8 @@ final class OrderTranslation {
 
     Translated order() {
         if (parameters.has("pegPriceType")) {
-            throw BinanceError.rejected("Pegged orders are not supported for this symbol.");
+            throw BinanceError.rejected("Pegged orders are not supported for this symbol.")
+                    .lacking("pegPriceType");
         }
         String type = parameters.text("type");
         body.put(
@@ -267,7 +268,8 @@ final class OrderTranslation {
                 : instrument.tick().times(instrument.lastPrice());
         if (start.signum() == 0) {
             throw BinanceError.of(-1014, "Unsupported order combination.")
-                    .because("A trailing stop needs a stopPrice, because the symbol has not traded yet");
+                    .because("A trailing stop needs a stopPrice, because the symbol has not traded yet")
+                    .lacking("trailingDelta before the first trade");
         }
         body.put("trailingBps", BigDecimal.valueOf(bps));
         return raised(start, buy ? bps : -bps);

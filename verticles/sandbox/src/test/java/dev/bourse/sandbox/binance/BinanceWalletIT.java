@@ -69,6 +69,7 @@ class BinanceWalletIT {
         alice.get("depth?symbol=ETHUSDT&speed=7");
         alice.get("depth?symbol=NONE");
         alice.signed("DELETE", "order", "symbol=ETHUSDT&orderId=2&cancelRestrictions=ONLY_NEW");
+        alice.signed("POST", "order", "symbol=ETHUSDT&side=BUY&type=LIMIT_MAKER&pegPriceType=PRIMARY_PEG");
         alice.connect("/ws-api/v3").call("sor.order.place", new JsonObject());
         alice.connect("/ws").call("SUBSCRIBE", List.of("ethusdt@trade", "ethusdt@markPrice"));
         assertThatThrownBy(() -> alice.connect("/ws/" + "k".repeat(60))).hasMessageContaining("Handshake");
@@ -81,11 +82,12 @@ class BinanceWalletIT {
                         "GET /papi/v1/balance (2 times)",
                         "GET /v1/wallets",
                         "GET /ws/*** with the stream ***",
+                        "POST /api/v3/order with pegPriceType",
                         "POST /api/v3/userDataStream, which Binance has removed",
                         "SUBSCRIBE with the stream ethusdt@markPrice",
                         "sor.order.place");
         IntStream.range(0, 100).forEach(number -> alice.get("call" + number));
-        assertThat(sandbox.unsupportedCalls()).hasSize(101).contains("further calls (8 times)");
+        assertThat(sandbox.unsupportedCalls()).hasSize(101).contains("further calls (9 times)");
     }
 
     private Response signed(String route, String query) {
