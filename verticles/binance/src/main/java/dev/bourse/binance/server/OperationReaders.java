@@ -47,7 +47,6 @@ public record OperationReaders(
             case CANCEL_LIST -> orders.cancelList(request);
             case ACCOUNT -> accounts.account(request);
             case COMMISSION -> accounts.commission(request);
-            case TRADE_FEES -> accounts.tradeFees(request);
             case ORDER -> accounts.order(request);
             case OPEN_ORDERS -> accounts.openOrders(request);
             case ALL_ORDERS -> accounts.allOrders(request);
@@ -56,6 +55,16 @@ public record OperationReaders(
             case ALL_LISTS -> accounts.allLists(request);
             case OWN_TRADES -> accounts.trades(request);
             case ORDER_COUNT -> Action.answering(admission.orderCounts(request));
+            case SUBSCRIBE, UNSUBSCRIBE, SUBSCRIPTIONS, SESSION, LOGON, LOGOUT, SUBSCRIBE_SESSION ->
+                throw new IllegalArgumentException(operation + " needs a connection");
+            default -> readBesideSpot(operation, request);
+        };
+    }
+
+    private Action readBesideSpot(BinanceOperation operation, BinanceRequest request) {
+        BinanceParameters parameters = request.parameters();
+        return switch (operation) {
+            case TRADE_FEES -> accounts.tradeFees(request);
             case WALLET_COINS -> wallet.coins(request);
             case ASSET_DETAILS -> wallet.assetDetails(request);
             case HELD_ASSETS -> wallet.heldAssets(request);
@@ -74,8 +83,7 @@ public record OperationReaders(
                         .put("optionContracts", List.of())
                         .put("optionAssets", List.of())
                         .put("optionSymbols", List.of()));
-            case SUBSCRIBE, UNSUBSCRIBE, SUBSCRIPTIONS, SESSION, LOGON, LOGOUT, SUBSCRIBE_SESSION ->
-                throw new IllegalArgumentException(operation + " needs a connection");
+            default -> throw new IllegalArgumentException(operation + " has no reader");
         };
     }
 
