@@ -6,8 +6,8 @@ import dev.bourse.crashtest.truth.AccountRecorder;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.Evidence;
 import dev.bourse.crashtest.verdict.ProgramOutput;
-import dev.bourse.crashtest.verdict.Referee.Stage;
 import dev.bourse.crashtest.verdict.Referee;
+import dev.bourse.crashtest.verdict.Referee.Stage;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
@@ -66,7 +66,8 @@ final class TrialRun {
             network.killAll();
             program.awaitChildren(rules.grace());
             Evidence evidence = evidence(program, sandbox.front().finalTranscript(trader.name()));
-            return referee.verdict(trial, elapsed(), evidence.masked(sandbox.front().keys()::mask), exitCode);
+            return referee.verdict(
+                    trial, elapsed(), evidence.masked(sandbox.front().keys()::mask), exitCode);
         } finally {
             network.killAll();
         }

@@ -118,7 +118,9 @@ final class ExchangeInfoPairs {
                 .put("symbol", symbol.getValue("symbol"))
                 .put("base", symbol.getValue("baseAsset"))
                 .put("quote", symbol.getValue("quoteAsset"))
-                .put("tick", filters.getJsonObject("PRICE_FILTER", new JsonObject()).getValue("tickSize"))
+                .put(
+                        "tick",
+                        filters.getJsonObject("PRICE_FILTER", new JsonObject()).getValue("tickSize"))
                 .put("lot", filters.getJsonObject("LOT_SIZE", new JsonObject()).getValue("stepSize"))
                 .put("feeAsset", "received")
                 .put("filters", filters);

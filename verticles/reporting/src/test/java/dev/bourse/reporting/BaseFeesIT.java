@@ -59,7 +59,11 @@ class BaseFeesIT {
         assertThat(new TaxReport(reports).of(1, ACCOUNT).await().rows())
                 .extracting(row -> row.getString("cost"))
                 .containsExactly("1001.00");
-        assertThat(new JournalReport(reports).of(1, ACCOUNT).await().roundTrips().rows())
+        assertThat(new JournalReport(reports)
+                        .of(1, ACCOUNT)
+                        .await()
+                        .roundTrips()
+                        .rows())
                 .extracting(row -> row.getString("quantity") + " " + row.getString("fees"))
                 .containsExactly("0.99900000 3.10");
     }

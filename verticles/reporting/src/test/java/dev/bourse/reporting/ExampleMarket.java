@@ -61,15 +61,16 @@ final class ExampleMarket {
     }
 
     /**
-     * Account 1 buys 2 ETH for 2,000.00 each, and pays 10 basis points in ETH. The trade is corrected to 1 ETH, of which
-     * the account sells half for 1,100.00.
+     * Account 1 buys 2 ETH for 2,000.00 each, and pays 10 basis points in ETH. The trade is corrected to 1 ETH, of
+     * which the account sells half for 1,100.00.
      */
     static ExampleMarket withReceivedFees() {
         ExampleMarket market = new ExampleMarket();
         CommandWriter writer = market.writer;
         market.apply(writer.addAsset(0, USD, 2, "USD"));
         market.apply(writer.addAsset(0, ACME, 8, "ETH"));
-        market.apply(writer.lengthOf(writer.instrument(0, STOCK, ACME, USD, "ETH").lotBaseUnits(1_000_000)));
+        market.apply(
+                writer.lengthOf(writer.instrument(0, STOCK, ACME, USD, "ETH").lotBaseUnits(1_000_000)));
         market.apply(writer.setFeesInPpm(0, STOCK, 0, 1_000, FeeAsset.RECEIVED));
         market.apply(writer.changePhase(0, STOCK, Phase.CONTINUOUS));
         for (int account = 1; account <= 2; account++) {

@@ -163,8 +163,8 @@ public final class Sandbox implements SandboxControl {
     }
 
     /**
-     * The calls since the start that were refused because an API lacks something, sorted, as in
-     * {@code GET /sapi/v1/margin/account (3 times)}. They have no keys and no values of the client.
+     * The calls since the start that were refused because an API lacks something, sorted, as in {@code GET
+     * /sapi/v1/margin/account (3 times)}. They have no keys and no values of the client.
      */
     public List<String> unsupportedCalls() {
         return front.unsupportedCalls();

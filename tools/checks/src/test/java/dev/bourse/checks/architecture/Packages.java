@@ -216,6 +216,7 @@ final class Packages {
         "dev.bourse.history.confine.Confinement",
         // The main thread of the failure suite.
         "dev.bourse.chaos.ScenarioRun",
+        "dev.bourse.chaos.RealBotRun",
         "dev.bourse.chaos.Observer",
         "dev.bourse.chaos.ReplayedVenues",
         // The threads of a crash test, each of which follows one run.

@@ -16,8 +16,8 @@ import dev.bourse.platform.file.FileFailures;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.sandbox.SandboxOptions;
-import dev.bourse.sandbox.command.NetworkOptions;
 import dev.bourse.sandbox.command.SandboxMarketOptions;
+import dev.bourse.sandbox.command.SealOptions;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.seal.ProgramNetwork;
 import io.vertx.core.json.DecodeException;
@@ -131,7 +131,7 @@ public final class CrashTestCommand implements Callable<Integer> {
     private final SandboxMarketOptions market = new SandboxMarketOptions();
 
     @Mixin
-    private final NetworkOptions network = new NetworkOptions();
+    private final SealOptions network = new SealOptions();
 
     @Override
     public Integer call() {

@@ -29,9 +29,7 @@ final class WatchedRun {
         SandboxPool.Member member = test.sandboxes().start(trial, /* page= */ true);
         Sandbox sandbox = member.sandbox();
         String page = sandbox.url() + "/#token=" + sandbox.token();
-        if (Optional.ofNullable(System.console())
-                .filter(Console::isTerminal)
-                .isPresent()) {
+        if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
             Program.run("sh", "-c", OPEN, page);
         }
         out.accept("The page is at " + page + "\nPress Enter to start the program.");
@@ -42,8 +40,8 @@ final class WatchedRun {
                 run,
                 run.findings().stream()
                         .findFirst()
-                        .map(finding -> new ShrunkFailure(
-                                run, finding, trial.faults().size(), false)));
+                        .map(finding ->
+                                new ShrunkFailure(run, finding, trial.faults().size(), false)));
         out.accept(CrashReport.lastOutput(run) + CrashReport.line(result) + "\nPress Enter to end the sandbox.");
         in.readLine();
         return result;

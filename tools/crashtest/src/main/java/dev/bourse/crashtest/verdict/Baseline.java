@@ -10,8 +10,8 @@ import java.util.Set;
  * @param lifetime empty if the program may either end by itself or run until it is stopped
  * @param steady whether it sends requests all the time, so that silence means a hang
  * @param orders the number of its orders by side, quantity and symbol
- * @param repeated the keys of {@code orders} for which it has placed identical orders, as a TWAP does, and a
- *     variant of each key for which it has used a client order id again
+ * @param repeated the keys of {@code orders} for which it has placed identical orders, as a TWAP does, and a variant of
+ *     each key for which it has used a client order id again
  */
 public record Baseline(Optional<Lifetime> lifetime, boolean steady, Map<String, Long> orders, Set<String> repeated) {
     /** Before the program has run. */

@@ -139,7 +139,9 @@ class SealedProgramIT {
             String[] started = String.valueOf(lines.readLine()).split(" ", -1);
             assertThat(started).as(Files.readString(folder.resolve("errors"))).hasSize(2);
             Path authorities = Path.of(started[1]);
-            assertThat(Program.run("grep", "-rl", "PRIVATE", String.valueOf(authorities.getParent())).text()).isEmpty();
+            assertThat(Program.run("grep", "-rl", "PRIVATE", String.valueOf(authorities.getParent()))
+                            .text())
+                    .isEmpty();
 
             Processes.signal(bourse.pid(), "TERM");
 
@@ -170,7 +172,8 @@ class SealedProgramIT {
         Files.writeString(folder.resolve("start.sh"), "PYTHONPATH=./packages exec python3 -S bot.py none\n");
 
         // No word of the first command is the folder, and the script of the second one removes the hook.
-        assertThat(run(bourse("sandbox", "--empty", "--", "sh", "-c", "python3 bot.py packages")).text())
+        assertThat(run(bourse("sandbox", "--empty", "--", "sh", "-c", "python3 bot.py packages"))
+                        .text())
                 .endsWith("200");
         assertThat(run(bourse("sandbox", "--empty", "--", "sh", "start.sh")).text())
                 .endsWith("200");

@@ -74,8 +74,8 @@ public enum BinanceOperation {
     INVERSE_FUTURES("GET /dapi/v1/exchangeInfo", "", Kind.PUBLIC, 1);
 
     /** Listen keys and the first version of the API. A program that needs them fails at Binance too. */
-    private static final Pattern REMOVED = Pattern.compile(
-            "\\w+ /api/(v3/userDataStream|v1/(?!exchangeInfo).*)|userDataStream\\.(start|ping|stop)");
+    private static final Pattern REMOVED =
+            Pattern.compile("\\w+ /api/(v3/userDataStream|v1/(?!exchangeInfo).*)|userDataStream\\.(start|ping|stop)");
 
     private static final List<BinanceOperation> ALL = List.of(values());
 

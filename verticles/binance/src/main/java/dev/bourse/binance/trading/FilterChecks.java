@@ -78,7 +78,10 @@ public final class FilterChecks {
                     .filter(each -> each.placed().isBuy())
                     .mapToLong(Order::remaining)
                     .sum();
-            BigDecimal owned = instrument.base().step().times(account.balance(instrument.base()).total());
+            BigDecimal owned = instrument
+                    .base()
+                    .step()
+                    .times(account.balance(instrument.base()).total());
             BigDecimal position = new BigDecimal(quantity)
                     .add(instrument.lot().times(bought))
                     .add(owned.subtract(owned.remainder(instrument.lot().size())));
@@ -112,7 +115,8 @@ public final class FilterChecks {
     private static long amends(Account account, Order order) {
         return account.newestEvents(OrderLegs.MAX_READ).reversed().stream()
                 .takeWhile(event -> event.timeMicros() >= order.createdMicros())
-                .filter(event -> event instanceof AccountEvent.Replaced && event.order().id() == order.id())
+                .filter(event ->
+                        event instanceof AccountEvent.Replaced && event.order().id() == order.id())
                 .mapToLong(event -> ((AccountEvent.Replaced) event).quantity())
                 .filter(quantity -> quantity != order.placed().quantity())
                 .distinct()

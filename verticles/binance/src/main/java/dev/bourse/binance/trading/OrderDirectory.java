@@ -56,9 +56,9 @@ public final class OrderDirectory {
         return Stream.concat(Stream.of(stored), order.legIds().stream())
                 .flatMap(Optional::stream)
                 .flatMap(id -> new OrderLookup(OptionalLong.empty(), Optional.of(id), any -> true)
-                        .find(account, ids)
-                        .filter(leg -> leg.isOpen() && leg.clientId().equals(id))
-                        .stream())
+                                .find(account, ids)
+                                .filter(leg -> leg.isOpen() && leg.clientId().equals(id))
+                                .stream())
                 .anyMatch(leg -> !stored.equals(Optional.of(leg.order().clientOrderId())));
     }
 

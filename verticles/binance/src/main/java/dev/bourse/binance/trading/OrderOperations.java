@@ -85,15 +85,18 @@ public final class OrderOperations {
     public Action cancelAll(BinanceRequest request) {
         Account account = request.trader().accountFor(Operation.CANCEL_ALL);
         ListedInstrument instrument = request.instrument(venue);
-        return checks.inTurn(() -> request.trader().cancelAll(account, instrument).map(ended -> {
-            if (ended.count() == 0) {
-                throw Problem.of(ErrorCode.UNKNOWN_ORDER, "The account has no open order in " + instrument.symbol());
-            }
-            OrderLegs legs = directory.legs(account);
-            return ended.orders().stream()
-                    .map(order -> cancelled(legs.of(order), Optional.empty()))
-                    .toList();
-        }));
+        return checks.inTurn(() -> request.trader()
+                .cancelAll(account, instrument)
+                .map(ended -> {
+                    if (ended.count() == 0) {
+                        throw Problem.of(
+                                ErrorCode.UNKNOWN_ORDER, "The account has no open order in " + instrument.symbol());
+                    }
+                    OrderLegs legs = directory.legs(account);
+                    return ended.orders().stream()
+                            .map(order -> cancelled(legs.of(order), Optional.empty()))
+                            .toList();
+                }));
     }
 
     /** Cancels an order, and then places another one. Either half can fail alone, but a filter stops both. */

@@ -37,18 +37,20 @@ public final class WalletOperations {
 
     /** All assets, with the account's balances. */
     public Action coins(BinanceRequest request) {
-        return read(request, account -> venue.assets().stream()
-                .map(asset -> balance(account, asset)
-                        .put("coin", asset.symbol())
-                        .put("name", asset.symbol())
-                        .put("ipoing", ZERO)
-                        .put("storage", ZERO)
-                        .put("isLegalMoney", FIAT.contains(asset.symbol()))
-                        .put("trading", true)
-                        .put("depositAllEnable", false)
-                        .put("withdrawAllEnable", false)
-                        .put("networkList", List.of()))
-                .toList());
+        return read(
+                request,
+                account -> venue.assets().stream()
+                        .map(asset -> balance(account, asset)
+                                .put("coin", asset.symbol())
+                                .put("name", asset.symbol())
+                                .put("ipoing", ZERO)
+                                .put("storage", ZERO)
+                                .put("isLegalMoney", FIAT.contains(asset.symbol()))
+                                .put("trading", true)
+                                .put("depositAllEnable", false)
+                                .put("withdrawAllEnable", false)
+                                .put("networkList", List.of()))
+                        .toList());
     }
 
     /** The terms of deposits and withdrawals, by asset. */
@@ -66,12 +68,14 @@ public final class WalletOperations {
         List<Asset> assets = chosen(request);
         Map<String, BigDecimal> prices =
                 request.parameters().flag("needBtcValuation", false) ? pricesIn("BTC") : Map.of();
-        return read(request, account -> assets.stream()
-                .filter(asset -> account.balance(asset).total() != 0)
-                .map(asset -> balance(account, asset)
-                        .put("asset", asset.symbol())
-                        .put("btcValuation", value(account, List.of(asset), prices)))
-                .toList());
+        return read(
+                request,
+                account -> assets.stream()
+                        .filter(asset -> account.balance(asset).total() != 0)
+                        .map(asset -> balance(account, asset)
+                                .put("asset", asset.symbol())
+                                .put("btcValuation", value(account, List.of(asset), prices)))
+                        .toList());
     }
 
     /** What each wallet is worth. */
@@ -80,40 +84,46 @@ public final class WalletOperations {
         if (venue.assets().stream().noneMatch(asset -> asset.symbol().equals(quote))) {
             throw BinanceError.invalid("quoteAsset").because("quoteAsset must be a listed asset, but is " + quote);
         }
-        return read(request, account -> List.of(JsonObject.of("activate", true, "walletName", "Spot")
-                .put("balance", value(account, List.copyOf(venue.assets()), pricesIn(quote)))));
+        return read(
+                request,
+                account -> List.of(JsonObject.of("activate", true, "walletName", "Spot")
+                        .put("balance", value(account, List.copyOf(venue.assets()), pricesIn(quote)))));
     }
 
     /** What the caller's key may do through this API. */
     public Action keyRights(BinanceRequest request) {
-        return read(request, account -> allFalse(
-                        "enableWithdrawals",
-                        "enableInternalTransfer",
-                        "permitsUniversalTransfer",
-                        "enableMargin",
-                        "enableFutures",
-                        "enableVanillaOptions",
-                        "enablePortfolioMarginTrading",
-                        "enableFixApiTrade",
-                        "enableFixReadOnly")
-                .put("ipRestrict", request.caller().isBoundToNetworks())
-                .put("enableReading", true)
-                .put("enableSpotAndMarginTrading", request.trader().mayPlace(account)));
+        return read(
+                request,
+                account -> allFalse(
+                                "enableWithdrawals",
+                                "enableInternalTransfer",
+                                "permitsUniversalTransfer",
+                                "enableMargin",
+                                "enableFutures",
+                                "enableVanillaOptions",
+                                "enablePortfolioMarginTrading",
+                                "enableFixApiTrade",
+                                "enableFixReadOnly")
+                        .put("ipRestrict", request.caller().isBoundToNetworks())
+                        .put("enableReading", true)
+                        .put("enableSpotAndMarginTrading", request.trader().mayPlace(account)));
     }
 
     /** "Normal", unless the account cannot trade. */
     public Action accountStatus(BinanceRequest request) {
-        return read(request, account ->
-                JsonObject.of("data", AccountTrader.isActive(account) ? "Normal" : "Restricted"));
+        return read(
+                request, account -> JsonObject.of("data", AccountTrader.isActive(account) ? "Normal" : "Restricted"));
     }
 
     /** Whether trading is locked. Bourse has no indicators that would lock it. */
     public Action tradingStatus(BinanceRequest request) {
-        return read(request, account -> JsonObject.of(
-                "data",
-                JsonObject.of("isLocked", !AccountTrader.isActive(account), "plannedRecoverTime", 0)
-                        .put("triggerCondition", new JsonObject())
-                        .put("updateTime", BinanceNumbers.millis(venue.marketMicros()))));
+        return read(
+                request,
+                account -> JsonObject.of(
+                        "data",
+                        JsonObject.of("isLocked", !AccountTrader.isActive(account), "plannedRecoverTime", 0)
+                                .put("triggerCondition", new JsonObject())
+                                .put("updateTime", BinanceNumbers.millis(venue.marketMicros()))));
     }
 
     /** Which products an account has beside spot trading. */

@@ -158,9 +158,15 @@ public final class OrderReports {
 
     /** An execution pays in one of the two assets. Only the base asset is named. */
     private static FixBody withFee(FixBody report, ListedInstrument instrument, long fee, long baseFee) {
-        report.put(Commission.FIELD, baseFee == 0 ? instrument.quote().text(fee) : instrument.base().text(baseFee))
+        report.put(
+                        Commission.FIELD,
+                        baseFee == 0
+                                ? instrument.quote().text(fee)
+                                : instrument.base().text(baseFee))
                 .put(CommType.FIELD, CommType.ABSOLUTE);
-        return baseFee == 0 ? report : report.put(CommCurrency.FIELD, instrument.base().symbol());
+        return baseFee == 0
+                ? report
+                : report.put(CommCurrency.FIELD, instrument.base().symbol());
     }
 
     /** A report on a new order that the exchange has not accepted. */

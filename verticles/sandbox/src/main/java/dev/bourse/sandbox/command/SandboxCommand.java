@@ -67,7 +67,7 @@ public final class SandboxCommand implements Callable<Integer> {
     private final SandboxMarketOptions market = new SandboxMarketOptions();
 
     @Mixin
-    private final NetworkOptions network = new NetworkOptions();
+    private final SealOptions network = new SealOptions();
 
     @Override
     public Integer call() throws IOException, InterruptedException {
@@ -115,7 +115,11 @@ public final class SandboxCommand implements Callable<Integer> {
     }
 
     private int runProgram() throws IOException, InterruptedException {
-        if (!Objects.requireNonNull(spec).commandLine().getParseResult().originalArgs().contains("--")) {
+        if (!Objects.requireNonNull(spec)
+                .commandLine()
+                .getParseResult()
+                .originalArgs()
+                .contains("--")) {
             throw new IllegalArgumentException(
                     "a program must follow --, as in 'bourse sandbox -- " + program.getFirst() + "'");
         }

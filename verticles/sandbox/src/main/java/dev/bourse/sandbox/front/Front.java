@@ -215,8 +215,8 @@ public final class Front extends VerticleBase {
      * @param standIn the value of {@link Caller#STAND_IN} for them
      */
     public Future<Void> listenSealed(Path socket, String standIn) {
-        HttpOptions http = new HttpOptions(
-                new AllowedHosts(List.of("*")), options.http().proxies());
+        HttpOptions http =
+                new HttpOptions(new AllowedHosts(List.of("*")), options.http().proxies());
         return onContext(() -> httpListener(0, http)
                 .unixSocket(socket)
                 .start(router(options.clients().getFirst().name(), Optional.of(standIn)))
@@ -329,14 +329,19 @@ public final class Front extends VerticleBase {
                 .setMaxInitialLineLength(RestRelay.MAX_BODY_BYTES)
                 .setMaxWebSocketFrameSize(RestRelay.MAX_BODY_BYTES)
                 .setMaxWebSocketMessageSize(RestRelay.MAX_BODY_BYTES);
-        return new HttpListener(vertx, "sandbox", server, http).addressSetting("port").guard(guard);
+        return new HttpListener(vertx, "sandbox", server, http)
+                .addressSetting("port")
+                .guard(guard);
     }
 
     private void route(RoutingContext routing, String traderOfPort, Connectors connectors) {
         WireFormat format = formatOf(routing);
         Backend backend = backendOf(format, routing.normalizedPath());
         HttpServerRequest request = routing.request().pause();
-        request.headers().set(Caller.MACHINE, traderOfPort + " at " + ConnectionGuard.of(routing).client());
+        request.headers()
+                .set(
+                        Caller.MACHINE,
+                        traderOfPort + " at " + ConnectionGuard.of(routing).client());
         attached.future()
                 .compose(present -> present.port(backend).compose(port -> {
                     if (routing.response().closed()) {

@@ -58,17 +58,18 @@ public record PairFilters(Map<String, JsonObject> byType) {
     /** Reads the mapping {@code filters} of an instrument. */
     static PairFilters read(ScenarioFields filters, FlowInstrument instrument) {
         Map<String, JsonObject> byType = new TreeMap<>();
-        new TreeMap<>(FIELDS).forEach((type, names) -> filters.mapping(type).ifPresent(fields -> {
-            JsonObject filter = new JsonObject();
-            names.forEach(name -> field(fields, name).ifPresent(value -> filter.put(name, value)));
-            fields.refuseOthers();
-            if (type.equals("PRICE_FILTER")) {
-                requireStep(fields, filter, "tickSize", instrument.tick());
-            } else if (type.equals("LOT_SIZE")) {
-                requireStep(fields, filter, "stepSize", instrument.lot());
-            }
-            byType.put(type, filter);
-        }));
+        new TreeMap<>(FIELDS)
+                .forEach((type, names) -> filters.mapping(type).ifPresent(fields -> {
+                    JsonObject filter = new JsonObject();
+                    names.forEach(name -> field(fields, name).ifPresent(value -> filter.put(name, value)));
+                    fields.refuseOthers();
+                    if (type.equals("PRICE_FILTER")) {
+                        requireStep(fields, filter, "tickSize", instrument.tick());
+                    } else if (type.equals("LOT_SIZE")) {
+                        requireStep(fields, filter, "stepSize", instrument.lot());
+                    }
+                    byType.put(type, filter);
+                }));
         filters.refuseOthers();
         return new PairFilters(byType);
     }

@@ -105,7 +105,8 @@ public record SandboxScenario(
             String base = termsOf(each).base();
             if (!onDemand.contains(each.symbol()) || CoinPrices.isCommon(base)) {
                 BigDecimal amount = usualAmount(each.currency()).divide(each.price(each.referencePrice()), ONE_DIGIT);
-                balances.putIfAbsent(base, amount.divide(each.lot(), 0, RoundingMode.UP).multiply(each.lot()));
+                balances.putIfAbsent(
+                        base, amount.divide(each.lot(), 0, RoundingMode.UP).multiply(each.lot()));
             }
         }
         return balances;

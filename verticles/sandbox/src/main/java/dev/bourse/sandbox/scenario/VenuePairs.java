@@ -53,9 +53,9 @@ public final class VenuePairs {
 
     record Pair(String symbol, String quote, BigDecimal tick, BigDecimal lot, Terms terms) {
         /** The main pair of a coin is that against USDT, or else against other money. */
-        static final Comparator<Pair> MAIN_FIRST =
-                Comparator.comparing((Pair pair) -> !pair.quote().equals("USDT"))
-                        .thenComparing(pair -> !CoinPrices.isMoney(pair.quote()));
+        static final Comparator<Pair> MAIN_FIRST = Comparator.comparing(
+                        (Pair pair) -> !pair.quote().equals("USDT"))
+                .thenComparing(pair -> !CoinPrices.isMoney(pair.quote()));
 
         /** The crowd cannot quote below the first ticks, nor pay for prices beyond the last. */
         private static final double MIN_TICKS = 2;
@@ -205,7 +205,8 @@ public final class VenuePairs {
             }
             JsonObject filter = filters.getJsonObject(type);
             for (String field : List.copyOf(filter.fieldNames())) {
-                if (!known.contains(field) && !String.valueOf(filter.remove(field)).matches("|0|false|null")) {
+                if (!known.contains(field)
+                        && !String.valueOf(filter.remove(field)).matches("|0|false|null")) {
                     notes.accept("not obeyed are the filters", type + "." + field);
                 }
             }

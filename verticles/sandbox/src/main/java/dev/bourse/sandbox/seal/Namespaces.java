@@ -18,8 +18,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * The network and mount namespaces of one thread, see namespaces(7). The other threads of its process stay outside,
- * and can use the sockets that it opens. Only that thread may call the methods of an instance.
+ * The network and mount namespaces of one thread, see namespaces(7). The other threads of its process stay outside, and
+ * can use the sockets that it opens. Only that thread may call the methods of an instance.
  */
 final class Namespaces {
     private static final long CLONE_NEWNS = 0x2_0000;

@@ -71,7 +71,8 @@ public final class RelayApplication {
             if (address instanceof Inet4Address && addresses.add(address)) {
                 namespaces.addAddress(address);
             }
-            InetSocketAddress server = new InetSocketAddress(address, route.server().port());
+            InetSocketAddress server =
+                    new InetSocketAddress(address, route.server().port());
             if (taken.add(server)) {
                 listeners.put(ServerSocketChannel.open().bind(server, BACKLOG), route);
             }
@@ -109,7 +110,8 @@ public final class RelayApplication {
             if (certificate == null) {
                 return;
             }
-            Relay relay = new Relay(VenueCertificate.decode(certificate), folder, System.out::println);
+            ConnectionRelay relay =
+                    new ConnectionRelay(VenueCertificate.decode(certificate), folder, System.out::println);
             network.listeners.forEach(relay::serve);
             relay.serve(network.nameServer, network.names);
             var _ = inside.scheduleWithFixedDelay(

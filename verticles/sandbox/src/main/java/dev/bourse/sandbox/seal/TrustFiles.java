@@ -72,7 +72,9 @@ record TrustFiles(Path folder) {
         BUNDLE_VARIABLES.forEach(
                 name -> environment.put(name, folder.resolve(BUNDLE).toString()));
         environment.merge(
-                "PYTHONPATH", folder.resolve("python").toString(), (own, hook) -> own.isEmpty() ? hook : hook + ":" + own);
+                "PYTHONPATH",
+                folder.resolve("python").toString(),
+                (own, hook) -> own.isEmpty() ? hook : hook + ":" + own);
         environment.merge(
                 "JAVA_TOOL_OPTIONS",
                 "-Djavax.net.ssl.trustStore=" + folder.resolve(JAVA_STORE),

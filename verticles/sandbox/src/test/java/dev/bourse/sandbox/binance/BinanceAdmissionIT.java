@@ -81,9 +81,9 @@ class BinanceAdmissionIT {
         BinanceCaller foreign = sealed(url, "foreign", FOREIGN_PRIVATE_KEY);
         foreign.signed("POST", "order", SELL).json();
         String timed = SELL + "&timestamp=" + clock.millis();
-        Stream.of("x", "x", "A".repeat(342)).forEach(signature -> foreign.send(
-                        "POST", "/api/v3/order", timed + "&signature=" + signature)
-                .json());
+        Stream.of("x", "x", "A".repeat(342))
+                .forEach(signature -> foreign.send("POST", "/api/v3/order", timed + "&signature=" + signature)
+                        .json());
 
         assertThat(caller(alice).signed("GET", "openOrders", "").list()).hasSize(5);
         assertThat(foreign.send("POST", "/api/v3/order", timed).error()).startsWith("400 -1102");
@@ -98,7 +98,8 @@ class BinanceAdmissionIT {
         String token = own.own("POST", "/v1/sandbox/session", sandbox.token(), "{'trader':'bob'}")
                 .json()
                 .getString("accessToken");
-        JsonObject key = own.own("POST", "/v1/keys", token, "{'scopes':['read']}").json();
+        JsonObject key =
+                own.own("POST", "/v1/keys", token, "{'scopes':['read']}").json();
         own.own("DELETE", "/v1/keys/" + key.getString("key"), token, "").json();
         String real = serve(new BinanceDialect().api(Settings.of(Map.of("binance.port", "0"))));
 
@@ -183,7 +184,9 @@ class BinanceAdmissionIT {
         Messages api = caller.connect("/ws-api/v3");
         wallMillis.addAndGet(60_000);
         for (long seconds : List.of(120L, 240L)) {
-            assertThat(Stream.generate(() -> caller.get(WEIGHS_250).status()).limit(35).skip(23))
+            assertThat(Stream.generate(() -> caller.get(WEIGHS_250).status())
+                            .limit(35)
+                            .skip(23))
                     .containsExactly(200, 429, 429, 429, 429, 429, 429, 429, 429, 429, 429, 418);
             Response banned = caller.get("ping");
             assertThat(banned.error()).contains("IP banned until " + (clock.millis() + 1_000 * seconds));
@@ -215,7 +218,8 @@ class BinanceAdmissionIT {
     void theFirstFillOfAnOrderLowersTheCountOfUnfilledOrders() {
         BinanceCaller maker = caller(alice);
         BinanceCaller taker = caller(bob);
-        IntStream.range(0, 100).forEach(each -> maker.signed("POST", "order", SELL).json());
+        IntStream.range(0, 100)
+                .forEach(each -> maker.signed("POST", "order", SELL).json());
         Response refused = maker.signed("POST", "order", SELL);
         assertThat(refused.error()).startsWith("429 -1015");
         assertThat(header(refused, "X-MBX-ORDER-COUNT-1D")).isEqualTo("100");

@@ -77,8 +77,7 @@ class BinanceClientsIT {
             ProcessBuilder program = network.program(List.of(command));
             program.environment().put("BOURSE_URL", sandbox.url());
             program.environment().put("BOURSE_TOKEN", sandbox.token());
-            program.environment()
-                    .put("BOURSE_KEY", sandbox.traders().getFirst().key());
+            program.environment().put("BOURSE_KEY", sandbox.traders().getFirst().key());
             run(program);
             assertThat(refusedHosts).isEmpty();
             return sandbox.unsupportedCalls();

@@ -50,7 +50,9 @@ class BinanceFeesIT {
     @BeforeEach
     void offer() {
         sandbox.reset().await();
-        BinanceCaller.of(sandbox, 1).signed("POST", "order", ETH + "side=SELL&" + LIMIT + 2).json();
+        BinanceCaller.of(sandbox, 1)
+                .signed("POST", "order", ETH + "side=SELL&" + LIMIT + 2)
+                .json();
     }
 
     @ParameterizedTest
@@ -58,7 +60,8 @@ class BinanceFeesIT {
     void theWholeBalanceBuysOneEtherOfWhichTheFeeLeavesTooLittleToSellOne(String terms) {
         Messages stream = alice.userData();
 
-        JsonObject order = alice.signed("POST", "order", ETH + "side=BUY&" + terms).json();
+        JsonObject order =
+                alice.signed("POST", "order", ETH + "side=BUY&" + terms).json();
 
         assertThat(each(objects(order.getJsonArray("fills")), "qty commission commissionAsset"))
                 .containsExactly("1 0.001 ETH");

@@ -87,13 +87,17 @@ class BinanceFiltersIT {
                     .getJsonArray("symbols")
                     .getJsonObject(0)
                     .getJsonArray("filters"));
-            Map<String, JsonObject> given = SCENARIO.terms().get(symbol).filters().byType();
-            assertThat(published).extracting(each -> each.getString("filterType")).containsAll(given.keySet());
+            Map<String, JsonObject> given =
+                    SCENARIO.terms().get(symbol).filters().byType();
+            assertThat(published)
+                    .extracting(each -> each.getString("filterType"))
+                    .containsAll(given.keySet());
             for (JsonObject filter : published) {
                 String type = String.valueOf(filter.remove("filterType"));
                 assertThat(filter.fieldNames()).containsExactlyInAnyOrderElementsOf(PairFilters.FIELDS.get(type));
                 JsonObject wanted = given.getOrDefault(type, new JsonObject());
-                wanted.fieldNames().forEach(name -> assertThat(fields(filter, name)).isEqualTo(fields(wanted, name)));
+                wanted.fieldNames()
+                        .forEach(name -> assertThat(fields(filter, name)).isEqualTo(fields(wanted, name)));
             }
         }
     }
@@ -140,7 +144,8 @@ class BinanceFiltersIT {
     void aLimitIsComparedWithTheAveragePriceAlsoAfterAJump() {
         alice.own("POST", "/v1/sandbox/jump", sandbox.token(), "{'symbol':'SOLUSDT','percent':'10'}")
                 .json();
-        BigDecimal highest = new BigDecimal(alice.get("avgPrice?symbol=SOLUSDT").json().getString("price"))
+        BigDecimal highest = new BigDecimal(
+                        alice.get("avgPrice?symbol=SOLUSDT").json().getString("price"))
                 .multiply(BigDecimal.valueOf(500))
                 .divideToIntegralValue(BigDecimal.ONE);
         String order = SOL + "side=SELL&type=LIMIT_MAKER&quantity=1&price=";
@@ -168,7 +173,8 @@ class BinanceFiltersIT {
 
     @Test
     void anAmendKeepsTheSmallestValueAndIsCounted() {
-        String order = SOL + "orderId=" + alice.signed("POST", "order", BID + "1").json().getLong("orderId");
+        String order = SOL + "orderId="
+                + alice.signed("POST", "order", BID + "1").json().getLong("orderId");
 
         assertThat(List.of("0.099", "0.9", "0.8", "0.7"))
                 .extracting(lots -> verdict(alice.signed("PUT", "order/amend/keepPriority", order + "&newQty=" + lots)))

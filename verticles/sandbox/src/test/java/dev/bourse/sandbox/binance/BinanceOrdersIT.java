@@ -242,7 +242,9 @@ class BinanceOrdersIT {
         place(alice, order);
         assertThat(alice.signed("POST", "order", ETH + order).error()).isEqualTo("400 -2010 Duplicate order sent.");
         place(bob, limit("BUY", 1, 100));
-        assertThat(atAnotherServer(Map.of()).signed("POST", "order", ETH + order).error())
+        assertThat(atAnotherServer(Map.of())
+                        .signed("POST", "order", ETH + order)
+                        .error())
                 .isEqualTo("400 -2010 Duplicate order sent.");
 
         long second = place(alice, order).getLong("orderId");
@@ -269,7 +271,10 @@ class BinanceOrdersIT {
         alice.signed("POST", "orderList/oco", list).json();
 
         assertThat(openOrders("clientOrderId")).hasSize(2).doesNotContain("down");
-        assertThat(fields(alice.signed("GET", "order", ETH + "origClientOrderId=down").json(), "status"))
+        assertThat(fields(
+                        alice.signed("GET", "order", ETH + "origClientOrderId=down")
+                                .json(),
+                        "status"))
                 .isEqualTo("CANCELED");
     }
 
@@ -596,8 +601,7 @@ type=market&quantity=1 | -1116
         Clock clock = () -> wallMillis.get() * 1_000_000;
         Dialect.Api api = new BinanceDialect().api(settings);
         servers.add(DialectServer.start(
-                "binance", api, sandbox.gateway(), clock, CandleBackfill.NONE,
-                Map.of(), new PrometheusTelemetry()));
+                "binance", api, sandbox.gateway(), clock, CandleBackfill.NONE, Map.of(), new PrometheusTelemetry()));
         return alice.at(servers.getLast().port().await(), clock);
     }
 

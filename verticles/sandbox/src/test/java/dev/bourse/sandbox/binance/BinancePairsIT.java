@@ -87,9 +87,11 @@ class BinancePairsIT {
                         file + ": left out, because the status is BREAK: OLDUSDT",
                         file + ": not obeyed are the filters: T_PLUS_SELL",
                         file + ": left out, because symbol must be 1 to 16 letters, digits, '.', '_' or '-': 测试USDT");
-        assertThat(alice.get("ticker/24hr").list()).hasSize(35).allSatisfy(ticker -> assertThat(
-                        fields(ticker, "bidPrice askPrice lastPrice volume").split(" ", -1))
-                .doesNotContain("0"));
+        assertThat(alice.get("ticker/24hr").list())
+                .hasSize(35)
+                .allSatisfy(ticker -> assertThat(fields(ticker, "bidPrice askPrice lastPrice volume")
+                                .split(" ", -1))
+                        .doesNotContain("0"));
     }
 
     @Test
@@ -201,7 +203,8 @@ class BinancePairsIT {
     }
 
     private double price(String symbol) {
-        return Double.parseDouble(alice.get("ticker/24hr?symbol=" + symbol).json().getString("lastPrice"));
+        return Double.parseDouble(
+                alice.get("ticker/24hr?symbol=" + symbol).json().getString("lastPrice"));
     }
 
     /** A query of Bourse's own API leaves a pair idle. */

@@ -34,7 +34,8 @@ class BinanceWalletIT {
         Stream.of(BinanceOperation.values())
                 .map(BinanceOperation::route)
                 .filter(route -> route.contains("/sapi/"))
-                .forEach(route -> assertThat(signed(route, "").status()).as(route).isEqualTo(200));
+                .forEach(route ->
+                        assertThat(signed(route, "").status()).as(route).isEqualTo(200));
         int bid = price("ETHUSDT").intValue() * 9 / 10;
         alice.signed("POST", "order", "symbol=ETHUSDT&side=BUY&type=LIMIT_MAKER&quantity=0.1&price=" + bid)
                 .json();
@@ -49,7 +50,8 @@ class BinanceWalletIT {
         assertThat(number(cash, "locked")).isPositive();
         assertThat(number(cash, "btcValuation").multiply(price("BTCUSDT")))
                 .isCloseTo(number(cash, "free").add(number(cash, "locked")), withinPercentage(0.01));
-        JsonObject wallet = signed("GET /sapi/v1/asset/wallet/balance", "").list().getFirst();
+        JsonObject wallet =
+                signed("GET /sapi/v1/asset/wallet/balance", "").list().getFirst();
         assertThat(number(wallet, "balance")).isGreaterThanOrEqualTo(number(cash, "btcValuation"));
         assertThat(fields(
                         signed("GET /sapi/v1/account/apiRestrictions", "").json(),

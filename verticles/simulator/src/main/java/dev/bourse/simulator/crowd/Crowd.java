@@ -213,7 +213,8 @@ public final class Crowd extends OrderFlow implements BookListener {
         if (event.symbols().isEmpty()) {
             return halts || stock.cross().isEmpty();
         }
-        return event.symbols().contains(stock.symbol()) && (halts || Collections.disjoint(event.symbols(), stock.legs()));
+        return event.symbols().contains(stock.symbol())
+                && (halts || Collections.disjoint(event.symbols(), stock.legs()));
     }
 
     private void planNews(Economy shared, long now) {

@@ -159,7 +159,8 @@ public final class CrowdHistory {
         return path.stock()
                 .cross()
                 .filter(legs -> legs.base().isPresent() || legs.quote().isPresent())
-                .map(legs -> legs.base().map(ofLeg).orElse(0.0) - legs.quote().map(ofLeg).orElse(0.0))
+                .map(legs -> legs.base().map(ofLeg).orElse(0.0)
+                        - legs.quote().map(ofLeg).orElse(0.0))
                 .orElseGet(() -> path.at(minutesBefore));
     }
 

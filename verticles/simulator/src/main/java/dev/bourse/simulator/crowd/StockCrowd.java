@@ -103,7 +103,9 @@ final class StockCrowd extends ActorQueue.Actor {
     }
 
     private long tradePause() {
-        return idle ? (long) (timing.between(0.1, 1.9) * IDLE_PAUSE * economy.idleStocks) : slowed(takers.delay(economy));
+        return idle
+                ? (long) (timing.between(0.1, 1.9) * IDLE_PAUSE * economy.idleStocks)
+                : slowed(takers.delay(economy));
     }
 
     private long slowed(long pause) {

@@ -104,7 +104,8 @@ class AmountsAndDryRunsTest {
                 .containsExactly(
                         "FillPreviewed price=100 quantity=10",
                         "FillPreviewed price=105 quantity=10",
-                        "OrderPreviewed quantity=25 filled=20 remaining=5 value=2050 fee=5 held=2756 margin=0 baseFee=0");
+                        "OrderPreviewed quantity=25 filled=20 remaining=5 value=2050 fee=5 held=2756 margin=0"
+                                + " baseFee=0");
 
         exchange.buy(ALICE, 25, 110);
         assertThat(exchange.available(ALICE, USD) + exchange.held(ALICE, USD)).isEqualTo(1_000_000 - 2_055);
@@ -152,7 +153,8 @@ class AmountsAndDryRunsTest {
         exchange.phase(Phase.OPENING_AUCTION);
 
         assertThat(exchange.placeWith(ALICE, BUY, 5, 100, order -> order.dryRun(Flag.YES)))
-                .containsExactly("OrderPreviewed quantity=5 filled=0 remaining=5 value=0 fee=0 held=501 margin=0 baseFee=0");
+                .containsExactly(
+                        "OrderPreviewed quantity=5 filled=0 remaining=5 value=0 fee=0 held=501 margin=0 baseFee=0");
     }
 
     private static PlaceOrderWithOptionsEncoder market(PlaceOrderWithOptionsEncoder order) {

@@ -29,7 +29,8 @@ class ExchangeCoreTest {
                         "Executed matchId=1 orderId=33554433 accountId=2 instrumentId=7 price=99"
                                 + " quantity=10 remaining=0 value=990 fee=2 held=0 side=BUY liquidity=TAKER baseFee=0",
                         "Executed matchId=1 orderId=16777216 accountId=1 instrumentId=7 price=99"
-                                + " quantity=10 remaining=0 value=990 fee=1 held=0 side=SELL liquidity=MAKER baseFee=0");
+                                + " quantity=10 remaining=0 value=990 fee=1 held=0 side=SELL"
+                                + " liquidity=MAKER baseFee=0");
         assertThat(exchange.available(BOB, USD)).isEqualTo(1_000_000 - 990 - 2);
         assertThat(exchange.held(BOB, USD)).isZero();
         assertThat(exchange.available(ALICE, USD)).isEqualTo(1_000_000 + 990 - 1);

@@ -213,9 +213,13 @@ class FeeRulesTest {
     void aBuyCanSpendTheWholeBalance(OrderType type, long lots, long amount) {
         listEther();
         ether(ALICE, Side.SELL, 600, order -> order);
-        ether(BOB, Side.BUY, lots, order -> type == OrderType.LIMIT
-                ? order
-                : order.type(type).timeInForce(TimeInForce.IOC).price(0).set(OrderField.AMOUNT, amount));
+        ether(
+                BOB,
+                Side.BUY,
+                lots,
+                order -> type == OrderType.LIMIT
+                        ? order
+                        : order.type(type).timeInForce(TimeInForce.IOC).price(0).set(OrderField.AMOUNT, amount));
 
         assertThat(List.of(cash(BOB), exchange.available(BOB, ETH))).containsExactly(0L, 499_500_000L);
     }

@@ -285,7 +285,11 @@ class OrderRulesTest {
 
     @Test
     void aLenientOrderTakesTheIdOfOneThatHasEndedAndCanExpireUnfilled() {
-        byte[] fillOrKill = buy(10, 990).timeInForce(TimeInForce.FOK).clientOrderId("a").build().command(0, ALICE);
+        byte[] fillOrKill = buy(10, 990)
+                .timeInForce(TimeInForce.FOK)
+                .clientOrderId("a")
+                .build()
+                .command(0, ALICE);
         byte[] resting = buy(10, 990).clientOrderId("a").build().command(0, ALICE);
 
         assertThat(verdict(send(fillOrKill))).isEqualTo("CANNOT_FILL");

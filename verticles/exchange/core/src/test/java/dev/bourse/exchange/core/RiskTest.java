@@ -169,7 +169,7 @@ class RiskTest {
                 .containsExactly(
                         "FeesSet instrumentId=7 makerFeeBps=10 takerFeeBps=0 oldMakerFeeBps=10 oldTakerFeeBps=20"
                                 + " makerExtraPpm=0 takerExtraPpm=0 oldMakerExtraPpm=0 oldTakerExtraPpm=0"
-                        + " feeAsset=QUOTE oldFeeAsset=QUOTE");
+                                + " feeAsset=QUOTE oldFeeAsset=QUOTE");
     }
 
     @Test

@@ -152,7 +152,8 @@ final class RuleCalls {
                 instrument.feeAsset(),
                 FeeFields.maker(body, exchange.model(), instrument.fees().makerPpm()),
                 instrument.baseUnits(1));
-        boolean setsAsset = body.all().containsKey("feeAsset") && exchange.model().version() >= 3;
+        boolean setsAsset =
+                body.all().containsKey("feeAsset") && exchange.model().version() >= 3;
         byte[] command = exchange.commands()
                 .setFees(
                         instrument.id(),

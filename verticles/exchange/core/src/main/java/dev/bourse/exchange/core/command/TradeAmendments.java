@@ -264,7 +264,8 @@ public final class TradeAmendments {
     private Change change(ExchangeTrade trade, boolean buy, CoreInstrument instrument, AmendTradeDecoder command) {
         Party party = buy ? trade.buyer() : trade.seller();
         long value = instrument.value(command.newPrice(), command.newQuantity());
-        long baseFee = Money.share(party.terms().baseFee(), command.newQuantity(), party.terms().quantity());
+        long baseFee = Money.share(
+                party.terms().baseFee(), command.newQuantity(), party.terms().quantity());
         return new Change(
                 party,
                 buy,

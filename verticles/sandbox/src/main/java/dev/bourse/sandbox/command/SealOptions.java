@@ -10,7 +10,7 @@ import java.util.function.Consumer;
 import picocli.CommandLine.Option;
 
 /** The options of a command that say what a program can reach. An invalid one throws an IllegalArgumentException. */
-public final class NetworkOptions {
+public final class SealOptions {
     @Option(
             names = "--allow",
             paramLabel = "HOST:PORT",
@@ -36,10 +36,11 @@ public final class NetworkOptions {
             if (!allowed.isEmpty()) {
                 throw new IllegalArgumentException("--allow is not allowed with --unsealed, give one of them");
             }
-            out.accept("Warning: the program is not sealed off. Unless it uses BOURSE_URL, it trades at the real venue.");
+            out.accept(
+                    "Warning: the program is not sealed off. Unless it uses BOURSE_URL, it trades at the real venue.");
             return ProgramNetwork.UNSEALED;
         }
-        List<HostPort> servers = allowed.stream().map(NetworkOptions::server).toList();
+        List<HostPort> servers = allowed.stream().map(SealOptions::server).toList();
         servers.forEach(server -> out.accept("Warning: the program can reach " + server
                 + ", and will write invented trades there. Do not let it be the database of your real trades."));
         Set<String> told = ConcurrentHashMap.newKeySet();

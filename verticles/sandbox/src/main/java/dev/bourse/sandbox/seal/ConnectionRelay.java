@@ -23,7 +23,7 @@ import javax.net.ssl.SSLSocket;
 import javax.net.ssl.SSLSocketFactory;
 
 /** Carries the connections of a sealed network out of it, byte by byte. Its threads belong to the machine's network. */
-final class Relay {
+final class ConnectionRelay {
     /** Further connections wait. The sandbox has a lower limit, and enforces it as a venue does. */
     private static final int MAX_CONNECTIONS = 2_000;
 
@@ -42,7 +42,7 @@ final class Relay {
         void run() throws IOException, InterruptedException;
     }
 
-    Relay(VenueCertificate certificate, Path folder, Consumer<String> out) {
+    ConnectionRelay(VenueCertificate certificate, Path folder, Consumer<String> out) {
         tls = certificate.server().getSocketFactory();
         this.folder = folder;
         this.out = out;
