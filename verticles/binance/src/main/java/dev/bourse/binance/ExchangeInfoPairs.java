@@ -39,22 +39,6 @@ final class ExchangeInfoPairs {
             SOL  BTC  0.0000001  0.001   1000    90000000    16055       0.0001
             """;
 
-    private static final String USUAL_SYMBOL = """
-            {"symbol": "%1$s%2$s", "baseAsset": "%1$s", "quoteAsset": "%2$s", "filters": [
-              {"filterType": "PRICE_FILTER", "minPrice": "%3$s", "maxPrice": "%5$s", "tickSize": "%3$s"},
-              {"filterType": "LOT_SIZE", "minQty": "%4$s", "maxQty": "%6$s", "stepSize": "%4$s"},
-              {"filterType": "ICEBERG_PARTS", "limit": 10},
-              {"filterType": "MARKET_LOT_SIZE", "minQty": "0", "maxQty": "%7$s", "stepSize": "0"},
-              {"filterType": "TRAILING_DELTA", "minTrailingAboveDelta": 10, "maxTrailingAboveDelta": 2000,
-               "minTrailingBelowDelta": 10, "maxTrailingBelowDelta": 2000},
-              {"filterType": "PERCENT_PRICE_BY_SIDE", "bidMultiplierUp": "5", "bidMultiplierDown": "0.2",
-               "askMultiplierUp": "5", "askMultiplierDown": "0.2", "avgPriceMins": 5},
-              {"filterType": "NOTIONAL", "minNotional": "%8$s", "applyMinToMarket": true, "maxNotional": "9000000",
-               "applyMaxToMarket": false, "avgPriceMins": 5},
-              {"filterType": "MAX_NUM_ORDERS", "maxNumOrders": 200},
-              {"filterType": "MAX_NUM_ALGO_ORDERS", "maxNumAlgoOrders": 5}]}
-            """;
-
     private static final int ORDER_TYPES = 7;
     private static final List<String> FEATURES = List.of(
             "icebergAllowed",
@@ -69,7 +53,7 @@ final class ExchangeInfoPairs {
     static List<JsonObject> usual() {
         return USUAL_PAIRS
                 .lines()
-                .map(row -> instrument(new JsonObject(USUAL_SYMBOL.formatted((Object[]) row.split(" +", -1)))))
+                .map(row -> instrument(new JsonObject(usualSymbol(row))))
                 .toList();
     }
 
@@ -134,5 +118,23 @@ final class ExchangeInfoPairs {
 
     private static String text(JsonObject owner, String name) {
         return String.valueOf(owner.getValue(name));
+    }
+
+    private static String usualSymbol(String row) {
+        return """
+            {"symbol": "%1$s%2$s", "baseAsset": "%1$s", "quoteAsset": "%2$s", "filters": [
+              {"filterType": "PRICE_FILTER", "minPrice": "%3$s", "maxPrice": "%5$s", "tickSize": "%3$s"},
+              {"filterType": "LOT_SIZE", "minQty": "%4$s", "maxQty": "%6$s", "stepSize": "%4$s"},
+              {"filterType": "ICEBERG_PARTS", "limit": 10},
+              {"filterType": "MARKET_LOT_SIZE", "minQty": "0", "maxQty": "%7$s", "stepSize": "0"},
+              {"filterType": "TRAILING_DELTA", "minTrailingAboveDelta": 10, "maxTrailingAboveDelta": 2000,
+               "minTrailingBelowDelta": 10, "maxTrailingBelowDelta": 2000},
+              {"filterType": "PERCENT_PRICE_BY_SIDE", "bidMultiplierUp": "5", "bidMultiplierDown": "0.2",
+               "askMultiplierUp": "5", "askMultiplierDown": "0.2", "avgPriceMins": 5},
+              {"filterType": "NOTIONAL", "minNotional": "%8$s", "applyMinToMarket": true, "maxNotional": "9000000",
+               "applyMaxToMarket": false, "avgPriceMins": 5},
+              {"filterType": "MAX_NUM_ORDERS", "maxNumOrders": 200},
+              {"filterType": "MAX_NUM_ALGO_ORDERS", "maxNumAlgoOrders": 5}]}
+            """.formatted((Object[]) row.split(" +", -1));
     }
 }

@@ -17,6 +17,8 @@ import dev.bourse.marketdata.trade.Trade;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -134,7 +136,10 @@ final class SymbolMarket {
         long length = KlineInterval.lengthOf(size);
         Period parts = length > TimeUnit.DAYS.toMicros(1) ? Period.HOUR : Period.MINUTE;
         long from = now - length - Math.floorMod(now, parts.seconds() * KlineInterval.SECOND);
-        return (length == TimeUnit.DAYS.toMicros(1) ? data.candlesOfLastDay() : data.candles(parts)).of(from, now + 1);
+        CandleSums candles = parts == Period.MINUTE
+                ? data.candlesOfWindow(Duration.of(length, ChronoUnit.MICROS))
+                : data.candles(parts);
+        return candles.of(from, now + 1);
     }
 
     Sum current(KlineInterval interval, long now) {

@@ -8,6 +8,7 @@ import dev.bourse.marketdata.market.BookSnapshot;
 import dev.bourse.marketdata.market.InstrumentMarket;
 import dev.bourse.marketdata.trade.Trade;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -93,10 +94,10 @@ public final class SymbolData {
         return new CandleSums(market.candles().ring(period), nextTradeId() - 1);
     }
 
-    /** The candles for a window of 24 hours, which clients ask of all symbols at once. */
-    public CandleSums candlesOfLastDay() {
-        return new CandleSums(
-                market.candlesOfLastDay(), market.candles().ring(Period.MINUTE).hasOverwritten(), nextTradeId() - 1);
+    /** The candles for a window of up to 24 hours that ends now. */
+    public CandleSums candlesOfWindow(Duration length) {
+        boolean overwritten = market.candles().ring(Period.MINUTE).hasOverwritten();
+        return new CandleSums(market.candlesOfWindow(length), overwritten, nextTradeId() - 1);
     }
 
     /** The candles of only those trades in which the buyer was the taker. Empty if there were none. */

@@ -2,6 +2,7 @@ package dev.bourse.marketdata.candle;
 
 import dev.bourse.market.bar.Period;
 import dev.bourse.market.candle.Candle;
+import java.time.Duration;
 import java.util.List;
 
 /** The candles that a simulated market invents for the time before its first trade. Safe for all threads. */
@@ -14,8 +15,11 @@ public interface CandleBackfill {
     /** All candles of an instrument, oldest first. They end before the first real one. */
     List<Candle> of(String symbol, Period period);
 
-    /** Candles for the statistics of 24 hours. They may be longer than a minute, and then cost far less. */
-    default List<Candle> ofLastDay(String symbol) {
+    /**
+     * Candles for the statistics of a window of up to 24 hours. They may be fewer than all minutes, or longer than a
+     * minute, and then cost far less.
+     */
+    default List<Candle> ofWindow(String symbol, Duration length) {
         return of(symbol, Period.MINUTE);
     }
 }

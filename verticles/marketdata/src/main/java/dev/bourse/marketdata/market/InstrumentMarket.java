@@ -28,6 +28,7 @@ import dev.bourse.marketdata.trade.DayStatistics;
 import dev.bourse.marketdata.trade.Trade.Aggressor;
 import dev.bourse.marketdata.trade.TradeRing;
 import dev.bourse.marketdata.trade.VolumeProfile;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.EnumMap;
@@ -114,10 +115,10 @@ public final class InstrumentMarket {
         return candles;
     }
 
-    /** The stored candles of a minute, after the invented ones that statistics of 24 hours need. */
-    public List<Candle> candlesOfLastDay() {
+    /** The stored candles of a minute, after the invented ones that the statistics of a window need. */
+    public List<Candle> candlesOfWindow(Duration length) {
         return candles.ring(Period.MINUTE)
-                .between(Long.MIN_VALUE, Long.MAX_VALUE, () -> past.ofLastDay(symbols.getFirst()));
+                .between(Long.MIN_VALUE, Long.MAX_VALUE, () -> past.ofWindow(symbols.getFirst(), length));
     }
 
     public TradeRing trades() {

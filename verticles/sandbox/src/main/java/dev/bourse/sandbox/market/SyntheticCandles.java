@@ -11,6 +11,7 @@ import dev.bourse.simulator.FlowInstrument;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,18 +44,25 @@ final class SyntheticCandles implements CandleBackfill {
 
     @Override
     public synchronized List<Candle> of(String symbol, Period period) {
+        return cached(symbol, period, CANDLES);
+    }
+
+    /** An order waits for the average price, and a day's minutes of a thousand pairs take a minute to invent. */
+    @Override
+    public synchronized List<Candle> ofWindow(String symbol, Duration length) {
+        if (length.compareTo(Duration.ofHours(1)) <= 0) {
+            return cached(symbol, Period.MINUTE, (int) length.toMinutes() + 1);
+        }
+        return onDemand.contains(symbol) && length.toDays() == 1
+                ? lastDays.computeIfAbsent(symbol, _ -> invent(symbol, Period.HOUR, HOURS))
+                : of(symbol, Period.MINUTE);
+    }
+
+    private List<Candle> cached(String symbol, Period period, int count) {
         if (series.size() > MAX_SERIES) {
             series.pollFirstEntry();
         }
-        return series.computeIfAbsent(symbol + " " + period, _ -> invent(symbol, period, CANDLES));
-    }
-
-    /** The minutes of a thousand pairs would take a minute to invent. */
-    @Override
-    public synchronized List<Candle> ofLastDay(String symbol) {
-        return onDemand.contains(symbol)
-                ? lastDays.computeIfAbsent(symbol, _ -> invent(symbol, Period.HOUR, HOURS))
-                : of(symbol, Period.MINUTE);
+        return series.computeIfAbsent(symbol + " " + period + " " + count, _ -> invent(symbol, period, count));
     }
 
     private List<Candle> invent(String symbol, Period period, int count) {

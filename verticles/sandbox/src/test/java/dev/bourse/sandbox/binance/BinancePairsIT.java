@@ -40,13 +40,6 @@ class BinancePairsIT {
             OLD USDT 0.01000000 1.00000000 BREAK MAX_NUM_ORDERS
             测试 USDT 0.01000000 1.00000000 TRADING MAX_NUM_ORDERS""";
 
-    private static final String SYMBOL = """
-            {"symbol": "%1$s%2$s", "status": "%5$s", "baseAsset": "%1$s", "quoteAsset": "%2$s", "filters": [
-              {"filterType": "PRICE_FILTER", "minPrice": "%3$s", "maxPrice": "1000000.00", "tickSize": "%3$s"},
-              {"filterType": "LOT_SIZE", "minQty": "%4$s", "maxQty": "92233720368.00", "stepSize": "%4$s"},
-              {"filterType": "NOTIONAL", "minNotional": "0.0001", "applyMinToMarket": true, "maxQty": ""},
-              {"filterType": "%6$s", "maxNumOrders": 200}]}""";
-
     @TempDir
     private static Path folder;
 
@@ -57,9 +50,10 @@ class BinancePairsIT {
 
     @BeforeAll
     static void start() throws IOException {
-        Stream<String> more = IntStream.range(0, 30).mapToObj("C%dX USDT 0.001 0.1 TRADING MAX_NUM_ORDERS"::formatted);
+        Stream<String> more =
+                IntStream.range(0, 30).mapToObj(each -> "C" + each + "X USDT 0.001 0.1 TRADING MAX_NUM_ORDERS");
         String symbols = Stream.concat(PAIRS.lines(), more)
-                .map(row -> SYMBOL.formatted((Object[]) row.split(" ", -1)))
+                .map(BinancePairsIT::symbol)
                 .collect(Collectors.joining(",", "{\"symbols\": [", "]}"));
         file = Files.writeString(folder.resolve("pairs.json"), symbols);
         SandboxScenario scenario = SandboxScenario.of(VenuePairs.read(file, List.of()));
@@ -211,5 +205,14 @@ class BinancePairsIT {
     private JsonObject ownBook(String symbol) {
         return alice.own("GET", "/v1/marketdata/orderBook/L2?depth=50&symbol=" + symbol, sandbox.token(), "")
                 .json();
+    }
+
+    private static String symbol(String row) {
+        return """
+            {"symbol": "%1$s%2$s", "status": "%5$s", "baseAsset": "%1$s", "quoteAsset": "%2$s", "filters": [
+              {"filterType": "PRICE_FILTER", "minPrice": "%3$s", "maxPrice": "1000000.00", "tickSize": "%3$s"},
+              {"filterType": "LOT_SIZE", "minQty": "%4$s", "maxQty": "92233720368.00", "stepSize": "%4$s"},
+              {"filterType": "NOTIONAL", "minNotional": "0.0001", "applyMinToMarket": true, "maxQty": ""},
+              {"filterType": "%6$s", "maxNumOrders": 200}]}""".formatted((Object[]) row.split(" +", -1));
     }
 }
