@@ -2,14 +2,18 @@ import info.bitrich.xchangestream.binance.BinanceStreamingExchange;
 import info.bitrich.xchangestream.binance.KlineSubscription;
 import info.bitrich.xchangestream.core.ProductSubscription;
 import info.bitrich.xchangestream.core.StreamingExchangeFactory;
+import io.reactivex.rxjava3.core.Observable;
 import org.knowm.xchange.ExchangeSpecification;
+import org.knowm.xchange.binance.BinanceAuthenticated;
 import org.knowm.xchange.binance.dto.BinanceException;
 import org.knowm.xchange.binance.dto.marketdata.KlineInterval;
 import org.knowm.xchange.binance.dto.trade.BinanceCancelOrderParams;
 import org.knowm.xchange.binance.dto.trade.BinanceQueryOrderParams;
 import org.knowm.xchange.binance.dto.trade.BinanceTradeHistoryParams;
+import org.knowm.xchange.client.ExchangeRestProxyBuilder;
 import org.knowm.xchange.currency.Currency;
 import org.knowm.xchange.currency.CurrencyPair;
+import org.knowm.xchange.dto.Order.OrderStatus;
 import org.knowm.xchange.dto.Order.OrderType;
 import org.knowm.xchange.dto.trade.LimitOrder;
 import org.knowm.xchange.dto.trade.MarketOrder;
@@ -19,11 +23,15 @@ import org.knowm.xchange.instrument.Instrument;
 final Instrument pair = new CurrencyPair("ETH", "USDT");
 final BigDecimal amount = new BigDecimal("0.1");
 
-void main() {
+void main(String[] arguments) {
     try {
-        trade(connect());
-        followTheMarket(connect());
-        askForAListenKey(connect());
+        if (arguments[0].equals("listenKeys")) {
+            tradeByStreams(connectWithEd25519());
+        } else {
+            trade(connect());
+            followTheMarket(connect());
+            askForAListenKey(connect());
+        }
         System.exit(0);
     } catch (Throwable failure) {
         // The library's threads would keep the program alive.
@@ -36,6 +44,15 @@ BinanceStreamingExchange connect() {
     ExchangeSpecification specification = new BinanceStreamingExchange().getDefaultExchangeSpecification();
     specification.setApiKey("k".repeat(64));
     specification.setSecretKey("s".repeat(64));
+    return (BinanceStreamingExchange) StreamingExchangeFactory.INSTANCE.createExchange(specification);
+}
+
+BinanceStreamingExchange connectWithEd25519() throws GeneralSecurityException {
+    byte[] privateKey = KeyPairGenerator.getInstance("Ed25519").generateKeyPair().getPrivate().getEncoded();
+    ExchangeSpecification specification = new BinanceStreamingExchange().getDefaultExchangeSpecification();
+    specification.setApiKey("k".repeat(64));
+    specification.setSecretKey(Base64.getEncoder().encodeToString(privateKey));
+    specification.setExchangeSpecificParametersItem("ed25519", true);
     return (BinanceStreamingExchange) StreamingExchangeFactory.INSTANCE.createExchange(specification);
 }
 
@@ -77,5 +94,41 @@ void askForAListenKey(BinanceStreamingExchange exchange) {
         throw new AssertionError("got a listen key");
     } catch (BinanceException refusal) {
         assert refusal.getHttpStatusCode() == 410 : refusal;
+        assert refusal.getMessage().contains("listenKeys: true") : refusal;
     }
+}
+
+/** Orders go over the WebSocket API, and their reports come by a listen key. */
+void tradeByStreams(BinanceStreamingExchange exchange) throws IOException {
+    exchange.connect(ProductSubscription.create().addTicker(pair).addOrders(pair).build()).blockingAwait();
+    // Only this tells that the logon was answered.
+    Observable.interval(20, TimeUnit.MILLISECONDS).filter(_ -> exchange.isAlive()).blockingFirst();
+    var trading = exchange.getStreamingTradeService();
+    var orders = trading.getOrderChanges(pair).replay().autoConnect(0);
+    var fills = trading.getUserTrades(pair).replay().autoConnect(0);
+    var cash = exchange.getStreamingAccountService().getBalanceChanges(Currency.USDT).replay().autoConnect(0);
+
+    assert trading.placeMarketOrder(new MarketOrder(OrderType.BID, amount, pair)).blockingGet() == 0;
+    String bought = first(orders, order -> order.getStatus() == OrderStatus.FILLED).getId();
+    var fill = first(fills, trade -> trade.getOrderId().equals(bought));
+    assert fill.getFeeCurrency().equals(Currency.ETH) : fill;
+
+    BigDecimal price = BigDecimal.valueOf(fill.getPrice().longValue() * 9 / 10);
+    var bid = new LimitOrder.Builder(OrderType.BID, pair).originalAmount(amount).limitPrice(price);
+    assert trading.placeLimitOrder(bid.userReference("bid").build()).blockingGet() == 0;
+    String id = first(orders, order -> order instanceof LimitOrder && order.getStatus() == OrderStatus.NEW).getId();
+    first(cash, balance -> balance.getFrozen().compareTo(price.multiply(amount)) == 0);
+    assert trading.cancelOrder(new BinanceCancelOrderParams(pair, id, "bid")).blockingGet() == 0;
+    assert first(orders, order -> order.getStatus() == OrderStatus.CANCELED).getId().equals(id);
+
+    // XChange does this each half hour.
+    var rest = ExchangeRestProxyBuilder.forInterface(BinanceAuthenticated.class, exchange.getExchangeSpecification())
+            .build();
+    String key = exchange.getExchangeSpecification().getApiKey();
+    rest.keepAliveUserDataStream(key, rest.startUserDataStream(key).getListenKey());
+    exchange.disconnect().blockingAwait();
+}
+
+<T> T first(Observable<T> events, Predicate<T> wanted) {
+    return events.filter(wanted::test).timeout(1, TimeUnit.MINUTES).blockingFirst();
 }

@@ -58,7 +58,7 @@ class SandboxBrowserIT {
                 usual.calendarSetting(),
                 usual.start(),
                 usual.token(),
-                /* rateLimits= */ true,
+                usual.dialectRules(),
                 usual.traders(),
                 /* hasMarket= */ true,
                 /* hasCrowd= */ true);

@@ -3,6 +3,7 @@ package dev.bourse.binance;
 import dev.bourse.binance.market.MarketOperations;
 import dev.bourse.binance.market.MarketStreams;
 import dev.bourse.binance.server.BinanceRoutes;
+import dev.bourse.binance.server.ListenKeys;
 import dev.bourse.binance.server.OperationReaders;
 import dev.bourse.binance.server.RequestAdmission;
 import dev.bourse.binance.trading.AccountOperations;
@@ -49,13 +50,14 @@ public final class BinanceDialect implements Dialect {
     @Override
     public Api api(Settings settings) {
         BinanceOptions options = BinanceOptions.from(settings);
-        return new Api(options.enabled(), false, options.address(), venue -> router(venue, options, 1));
+        return new Api(
+                options.enabled(), false, options.address(), venue -> router(venue, options, SandboxRules.STRICT));
     }
 
     @Override
-    public Api sandboxApi(boolean rateLimits) {
+    public Api sandboxApi(SandboxRules rules) {
         BinanceOptions options = BinanceOptions.LOOPBACK;
-        return new Api(true, true, options.address(), venue -> router(venue, options, rateLimits ? 1 : 1_000));
+        return new Api(true, true, options.address(), venue -> router(venue, options, rules));
     }
 
     @Override
@@ -89,7 +91,7 @@ public final class BinanceDialect implements Dialect {
         return new BinanceWireFormat(clock);
     }
 
-    private static Router router(TradingVenue venue, BinanceOptions options, int limitFactor) {
+    private static Router router(TradingVenue venue, BinanceOptions options, SandboxRules rules) {
         OrderDirectory directory = new OrderDirectory();
         MarketOperations market = new MarketOperations(venue, options.depth());
         OperationReaders readers = new OperationReaders(
@@ -97,7 +99,8 @@ public final class BinanceDialect implements Dialect {
                 new OrderOperations(venue, directory, new FilterChecks(market::averagePrices)),
                 new AccountOperations(venue, directory),
                 new WalletOperations(venue),
-                new RequestAdmission(venue, options.weightLimit(), options.orderLimit(), limitFactor),
+                new ListenKeys(directory, venue.clock()),
+                new RequestAdmission(venue, options.weightLimit(), options.orderLimit(), rules),
                 venue.clock());
         MarketBroadcast broadcast = venue.broadcast(name -> MarketStreams.of(name, venue, options.depth()));
         BinanceRoutes routes = new BinanceRoutes(readers, broadcast, directory, options.sockets(), venue.telemetry());

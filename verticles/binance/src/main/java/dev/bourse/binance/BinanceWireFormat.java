@@ -5,6 +5,7 @@ import static dev.bourse.dialect.WireFormat.object;
 import static dev.bourse.dialect.WireFormat.text;
 
 import dev.bourse.binance.protocol.BinanceError;
+import dev.bourse.binance.server.ListenKeys;
 import dev.bourse.dialect.WireFormat;
 import dev.bourse.dialect.wire.ClientProtocol;
 import dev.bourse.dialect.wire.ClientRequest;
@@ -37,6 +38,7 @@ final class BinanceWireFormat implements WireFormat {
     private static final ClientProtocol SOCKET =
             ClientProtocol.socket(BinanceDialect.NAME, ClientProtocol.Reports.UNNUMBERED);
     private static final ClientProtocol MARKET_STREAM = ClientProtocol.marketStream(BinanceDialect.NAME);
+    private static final String API_PATH = "/ws-api";
     private static final Pattern PATHS = Pattern.compile("/([a-z]?api|futures|ws|stream|ws-api)(/.*)?");
 
     /** For each action: the HTTP methods, the REST paths, and the methods of the WebSocket API. */
@@ -58,6 +60,9 @@ final class BinanceWireFormat implements WireFormat {
             Action.TIME, calls("GET", "time", "time"));
 
     private static final Set<String> CREDENTIALS = Set.of("apiKey", "timestamp", "recvWindow", "signature");
+
+    private static final Set<String> USER_EVENTS =
+            Set.of("executionReport", "listStatus", "outboundAccountPosition", "balanceUpdate", "listenKeyExpired");
 
     /** A timestamp can have milliseconds or microseconds. */
     private static final long MIN_MICROS = 100_000_000_000_000L;
@@ -86,8 +91,8 @@ final class BinanceWireFormat implements WireFormat {
     }
 
     @Override
-    public ClientProtocol socket(String path) {
-        return path.startsWith("/ws-api") ? SOCKET : MARKET_STREAM;
+    public ClientProtocol socket(String path, @Nullable String query) {
+        return path.startsWith(API_PATH) || !streamKey(path + "?" + query).isEmpty() ? SOCKET : MARKET_STREAM;
     }
 
     @Override
@@ -185,17 +190,32 @@ final class BinanceWireFormat implements WireFormat {
     }
 
     @Override
+    public Optional<String> issuedKey(VenueAnswer answer) {
+        return Optional.of(answer.text())
+                .filter(text -> text.startsWith("{\"listenKey\""))
+                .map(text -> text(WireFormat.parse(text), "listenKey"));
+    }
+
+    @Override
+    public String streamKey(String uri) {
+        Matcher key = ListenKeys.FORM.matcher(uri);
+        return key.find() ? key.group() : "";
+    }
+
+    @Override
     public String resultField() {
         return "result";
     }
 
     @Override
     public StreamMessage pushed(ClientProtocol protocol, JsonObject message, String text) {
-        if (protocol.equals(MARKET_STREAM)) {
-            JsonObject data = message.containsKey("stream") ? object(message, "data") : message;
-            return StreamMessage.ofMarket(text, text(data, "e").equals("depthUpdate"));
+        boolean ofApi = message.containsKey("event");
+        JsonObject event =
+                ofApi ? object(message, "event") : message.containsKey("stream") ? object(message, "data") : message;
+        // One connection can have both market streams and a listen key.
+        if (!ofApi && !USER_EVENTS.contains(text(event, "e"))) {
+            return StreamMessage.ofMarket(text, text(event, "e").equals("depthUpdate"));
         }
-        JsonObject event = object(message, "event");
         if (!text(event, "e").equals("executionReport")) {
             return StreamMessage.other(text);
         }
@@ -253,7 +273,7 @@ final class BinanceWireFormat implements WireFormat {
     @Override
     public Optional<JsonObject> shutdownNotice(String path) {
         JsonObject event = JsonObject.of("e", "serverShutdown", "E", clock.millis());
-        if (socket(path).equals(SOCKET)) {
+        if (path.startsWith(API_PATH)) {
             return Optional.of(JsonObject.of("event", event));
         }
         return Optional.of(

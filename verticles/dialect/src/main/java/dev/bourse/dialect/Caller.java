@@ -62,6 +62,12 @@ public final class Caller {
                 : new Caller(this, signatures().prove(key, proof, address, now()), false);
     }
 
+    /** The same without a proof, which only a sandbox may accept. A revoked key then looks like a foreign one. */
+    public Caller identify(String key) {
+        boolean known = !signatures().isForeign(key, _ -> false);
+        return authenticate(key, _ -> known && venue.isSandbox());
+    }
+
     /** Whether it has shown a foreign key, whose signature can be any text. */
     public boolean isForeign() {
         return foreign;

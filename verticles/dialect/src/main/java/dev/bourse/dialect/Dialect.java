@@ -25,18 +25,25 @@ public interface Dialect {
      */
     record Api(boolean enabled, boolean sandbox, HostPort address, Function<TradingVenue, Router> routes) {}
 
+    /**
+     * Where a sandbox may be more lenient than the real venue.
+     *
+     * @param rateLimits whether it has the venue's rate limits, or far higher ones
+     * @param listenKeys whether it still issues the listen keys that the venue has removed
+     */
+    record SandboxRules(boolean rateLimits, boolean listenKeys) {
+        /** As at the real venue. */
+        public static final SandboxRules STRICT = new SandboxRules(/* rateLimits= */ true, /* listenKeys= */ false);
+    }
+
     /** One word in lower case, with which its settings and metrics begin. */
     String name();
 
     /** Reads all its settings. An invalid value becomes a fault of the settings. */
     Api api(Settings settings);
 
-    /**
-     * The API as a sandbox offers it, on a free port of loopback.
-     *
-     * @param rateLimits whether it has the rate limits of the real venue, or far higher ones
-     */
-    Api sandboxApi(boolean rateLimits);
+    /** The API as a sandbox offers it, on a free port of loopback. */
+    Api sandboxApi(SandboxRules rules);
 
     /** The servers of the real venue, which speak TLS. In a sealed network, they all lead to the sandbox. */
     List<HostPort> hosts();

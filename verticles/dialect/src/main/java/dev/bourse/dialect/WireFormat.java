@@ -34,7 +34,7 @@ public interface WireFormat {
     ClientProtocol rest();
 
     /** The protocol of the WebSocket at a path. */
-    ClientProtocol socket(String path);
+    ClientProtocol socket(String path, @Nullable String query);
 
     /** The API key in the headers of a request, or empty. */
     String key(MultiMap headers);
@@ -61,6 +61,16 @@ public interface WireFormat {
     /** The key of the requests without one, if an answer tells it. It is the empty text after a logout. */
     default Optional<String> sessionKey(JsonObject answer) {
         return Optional.empty();
+    }
+
+    /** The key to a private stream that an answer issues. */
+    default Optional<String> issuedKey(VenueAnswer answer) {
+        return Optional.empty();
+    }
+
+    /** The {@linkplain #issuedKey issued key} in the address of a WebSocket, or empty. */
+    default String streamKey(String uri) {
+        return "";
     }
 
     /** The field that has the result in an answer on a WebSocket. */

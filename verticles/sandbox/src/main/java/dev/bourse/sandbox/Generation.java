@@ -134,7 +134,7 @@ final class Generation implements Backends {
     private Future<Integer> open(Dialect dialect) {
         DialectServer server = DialectServer.start(
                 dialect.name(),
-                dialect.sandboxApi(shared.blueprint().hasRateLimits()),
+                dialect.sandboxApi(shared.blueprint().dialectRules()),
                 gateway().services(),
                 Clock.SYSTEM,
                 market.limits().past(),

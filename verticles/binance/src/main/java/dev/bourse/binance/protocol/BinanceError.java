@@ -49,6 +49,11 @@ public final class BinanceError extends RuntimeException {
         return of(-1020, "This operation is not supported: " + call).lacking(call);
     }
 
+    /** A program that needs this call fails at Binance too. */
+    public static BinanceError removed(String call) {
+        return unknownCall(call).status(410);
+    }
+
     public static BinanceError missing(String name) {
         return of(-1102, "Mandatory parameter '" + name + "' was not sent, was empty/null, or malformed.");
     }

@@ -51,6 +51,11 @@ public enum BinanceOperation {
     LOGOUT("", "session.logout", Kind.PUBLIC, 2),
     SUBSCRIBE_SESSION("", "userDataStream.subscribe", Kind.PUBLIC, 2),
 
+    // Binance has removed these, so only a sandbox's scenario can bring them back.
+    START_LISTENING("POST /api/v3/userDataStream", "userDataStream.start", Kind.LISTEN_KEY, 2),
+    KEEP_LISTENING("PUT /api/v3/userDataStream", "userDataStream.ping", Kind.LISTEN_KEY, 2),
+    STOP_LISTENING("DELETE /api/v3/userDataStream", "userDataStream.stop", Kind.LISTEN_KEY, 2),
+
     // Clients call these beside the spot API, and some do not start if one of them fails.
     TRADE_FEES("GET /sapi/v1/asset/tradeFee", "", Kind.SIGNED, 1),
     WALLET_COINS("GET /sapi/v1/capital/config/getall", "", Kind.SIGNED, 1),
@@ -73,9 +78,8 @@ public enum BinanceOperation {
     LINEAR_FUTURES("GET /fapi/v1/exchangeInfo", "", Kind.PUBLIC, 1),
     INVERSE_FUTURES("GET /dapi/v1/exchangeInfo", "", Kind.PUBLIC, 1);
 
-    /** Listen keys and the first version of the API. A program that needs them fails at Binance too. */
-    private static final Pattern REMOVED =
-            Pattern.compile("\\w+ /api/(v3/userDataStream|v1/(?!exchangeInfo).*)|userDataStream\\.(start|ping|stop)");
+    /** The first version of the API. */
+    private static final Pattern REMOVED = Pattern.compile("\\w+ /api/v1/(?!exchangeInfo).*");
 
     private static final List<BinanceOperation> ALL = List.of(values());
 
@@ -86,6 +90,7 @@ public enum BinanceOperation {
 
     private enum Kind {
         PUBLIC,
+        LISTEN_KEY,
         SIGNED,
         ORDER,
         CANCEL
@@ -119,7 +124,12 @@ public enum BinanceOperation {
     }
 
     public boolean isSigned() {
-        return kind != Kind.PUBLIC;
+        return kind != Kind.PUBLIC && kind != Kind.LISTEN_KEY;
+    }
+
+    /** Such an operation needs an API key, but no signature. */
+    public boolean isOfListenKey() {
+        return kind == Kind.LISTEN_KEY;
     }
 
     public boolean cancels() {
@@ -177,8 +187,7 @@ public enum BinanceOperation {
                 .filter(operation -> !name.isEmpty() && naming.apply(operation).equals(name))
                 .findFirst()
                 .orElseThrow(() -> REMOVED.matcher(name).matches()
-                        ? BinanceError.unknownCall(name + ", which Binance has removed")
-                                .status(410)
+                        ? BinanceError.removed(name + ", which Binance has removed")
                         : BinanceError.unknownCall(name).status(status));
     }
 }

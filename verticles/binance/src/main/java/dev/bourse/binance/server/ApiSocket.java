@@ -23,6 +23,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A client of the WebSocket API: its requests, its logon, and its subscriptions to user data. */
@@ -208,7 +209,9 @@ final class ApiSocket extends BinanceSocket {
         if (subscriptions.size() == MAX_SUBSCRIPTIONS) {
             throw BinanceError.of(-2042, "Maximum subscription ID reached for this connection.");
         }
-        subscriptions.put(nextSubscription, new UserDataStream(directory, caller, connection, nextSubscription));
+        long id = nextSubscription;
+        Consumer<JsonObject> events = event -> connection.send(JsonObject.of("subscriptionId", id, "event", event));
+        subscriptions.put(id, new UserDataStream(directory, caller, connection, events));
         return JsonObject.of("subscriptionId", nextSubscription++);
     }
 
@@ -227,7 +230,8 @@ final class ApiSocket extends BinanceSocket {
 
     private void end(long id) {
         ofLogon.remove(id);
-        Optional.ofNullable(subscriptions.remove(id)).ifPresent(stream -> stream.end(clock.millis()));
+        Optional.ofNullable(subscriptions.remove(id))
+                .ifPresent(stream -> stream.end(JsonObject.of("e", "eventStreamTerminated", "E", clock.millis())));
     }
 
     private JsonObject refusal(Throwable failure) {

@@ -76,9 +76,10 @@ public final class BinanceRoutes {
         return router;
     }
 
-    /** Runs the periodic checks of all WebSockets. Call it each second. */
+    /** Runs the periodic checks of all WebSockets and listen keys. Call it each second. */
     public void check() {
         sockets.check();
+        readers.listenKeys().expire();
     }
 
     private void route(RoutingContext context) {
@@ -95,7 +96,8 @@ public final class BinanceRoutes {
                     .filter(name -> !name.isEmpty())
                     .toList();
             parameters.requireAllRead();
-            broadcast.check(names);
+            broadcast.check(ListenKeys.marketStreams(names));
+            readers.listenKeys().check(names);
             boolean combined = streams.group(1).equals("stream");
             sockets.accept(
                     context,
@@ -104,6 +106,7 @@ public final class BinanceRoutes {
                             connection,
                             admission.streamMessages(caller),
                             broadcast,
+                            readers.listenKeys(),
                             shares,
                             caller.machine(),
                             combined,

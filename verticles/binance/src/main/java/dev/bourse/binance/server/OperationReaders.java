@@ -18,6 +18,7 @@ public record OperationReaders(
         OrderOperations orders,
         AccountOperations accounts,
         WalletOperations wallet,
+        ListenKeys listenKeys,
         RequestAdmission admission,
         Clock clock) {
     Action read(BinanceOperation operation, BinanceRequest request) {
@@ -55,6 +56,9 @@ public record OperationReaders(
             case ALL_LISTS -> accounts.allLists(request);
             case OWN_TRADES -> accounts.trades(request);
             case ORDER_COUNT -> Action.answering(admission.orderCounts(request));
+            case START_LISTENING -> listenKeys.start(request.caller());
+            case KEEP_LISTENING -> listenKeys.keepAlive(request);
+            case STOP_LISTENING -> listenKeys.close(request);
             case SUBSCRIBE, UNSUBSCRIBE, SUBSCRIPTIONS, SESSION, LOGON, LOGOUT, SUBSCRIBE_SESSION ->
                 throw new IllegalArgumentException(operation + " needs a connection");
             default -> readBesideSpot(operation, request);

@@ -6,6 +6,7 @@ import dev.bourse.binance.protocol.BinanceParameters;
 import dev.bourse.binance.protocol.BinanceRequest;
 import dev.bourse.dialect.AccountTrader;
 import dev.bourse.dialect.Caller;
+import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.TradingVenue;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.platform.http.limit.Party;
@@ -37,6 +38,7 @@ public final class RequestAdmission {
 
     private final TradingVenue venue;
     private final int factor;
+    private final boolean listenKeys;
     private final WindowLimit weights;
     private final List<WindowLimit> orders;
     private final MachineLimits machines;
@@ -59,10 +61,10 @@ public final class RequestAdmission {
             String payload,
             Optional<Caller> loggedOn) {}
 
-    /** @param factor multiplies all limits */
-    public RequestAdmission(TradingVenue venue, int weightLimit, int orderLimit, int factor) {
+    public RequestAdmission(TradingVenue venue, int weightLimit, int orderLimit, Dialect.SandboxRules rules) {
         this.venue = venue;
-        this.factor = factor;
+        factor = rules.rateLimits() ? 1 : 1_000;
+        listenKeys = rules.listenKeys();
         weights = WindowLimit.ofWeight(factor * weightLimit);
         WindowLimit burst = WindowLimit.ofOrders(factor * orderLimit, 10, WindowLimit.Unit.SECOND);
         orders = venue.isSandbox()
@@ -133,6 +135,13 @@ public final class RequestAdmission {
         }
     }
 
+    private static String key(Received request) {
+        if (!KEY.matcher(request.key()).matches()) {
+            throw BinanceError.of(-2014, "API-key format invalid.").status(401);
+        }
+        return request.key();
+    }
+
     private static Counter count(Telemetry telemetry, String outcome) {
         return telemetry.counter("binance.requests", "requests of the API for Binance's clients", "outcome", outcome);
     }
@@ -198,6 +207,9 @@ public final class RequestAdmission {
             Optional<RequestSignature> signature;
             try {
                 request = venue.isSandbox() ? weighByMachine(parser) : parser.get();
+                if (request.operation().isOfListenKey()) {
+                    identify(request);
+                }
                 signature = request.operation().isSigned() ? authenticate(request) : Optional.empty();
             } catch (BinanceError | Problem invalid) {
                 caller.admit(false);
@@ -223,6 +235,15 @@ public final class RequestAdmission {
             return action;
         }
 
+        private void identify(Received request) {
+            BinanceOperation operation = request.operation();
+            if (!listenKeys) {
+                throw BinanceError.removed((overRest ? operation.route() : operation.method())
+                        + ", which Binance has removed (a sandbox offers it if its scenario has listenKeys: true)");
+            }
+            caller = request.loggedOn().orElseGet(() -> caller.identify(key(request)));
+        }
+
         /** Returns no signature for a request that relies on a logon. */
         private Optional<RequestSignature> authenticate(Received request) {
             if (request.loggedOn().isPresent()) {
@@ -230,9 +251,7 @@ public final class RequestAdmission {
                 caller = request.loggedOn().get();
                 return Optional.empty();
             }
-            if (!KEY.matcher(request.key()).matches()) {
-                throw BinanceError.of(-2014, "API-key format invalid.").status(401);
-            }
+            String key = key(request);
             RequestSignature signature = RequestSignature.read(request.parameters(), clock.millis());
             if (!signature.isHmac() && !venue.isSandbox()) {
                 throw BinanceError.badSignature()
@@ -241,7 +260,7 @@ public final class RequestAdmission {
             if (request.operation() == BinanceOperation.LOGON) {
                 signature.requireFitForLogon();
             }
-            caller = caller.authenticate(request.key(), secret -> signature.signs(request.payload(), secret));
+            caller = caller.authenticate(key, secret -> signature.signs(request.payload(), secret));
             return Optional.of(signature);
         }
 

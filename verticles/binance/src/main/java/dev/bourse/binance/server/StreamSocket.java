@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A client of the market streams, whose errors have codes of their own. */
+/** A client of the market streams and of listen keys, whose errors have codes of their own. */
 final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscriber {
     private static final int MAX_STREAMS = 1_024;
     private static final short TRY_AGAIN_LATER = 1013;
@@ -24,6 +24,7 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
 
     private final Runnable admitMessage;
     private final MarketBroadcast broadcast;
+    private final ListenKeys listenKeys;
     private final StreamShares shares;
     private final Party party;
     private final Set<String> streams = new LinkedHashSet<>();
@@ -38,6 +39,7 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
             WebSocketConnection connection,
             Runnable admitMessage,
             MarketBroadcast broadcast,
+            ListenKeys listenKeys,
             StreamShares shares,
             Party party,
             boolean combined,
@@ -45,6 +47,7 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
         super(connection);
         this.admitMessage = admitMessage;
         this.broadcast = broadcast;
+        this.listenKeys = listenKeys;
         this.combined = combined;
         this.shares = shares;
         this.party = party;
@@ -127,7 +130,8 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
             throw invalid("a connection can have " + MAX_STREAMS + " streams");
         }
         try {
-            broadcast.check(names);
+            broadcast.check(ListenKeys.marketStreams(names));
+            listenKeys.check(names);
         } catch (BinanceError | Problem unknown) {
             JsonObject cause = BinanceError.from(unknown).body();
             BinanceError error = invalid(cause.getString("detail", cause.getString("msg")));
@@ -147,7 +151,8 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
         boolean fits = shares.take(party, added.size());
         if (fits) {
             streams.addAll(added);
-            broadcast.subscribe(this, added);
+            broadcast.subscribe(this, ListenKeys.marketStreams(added));
+            added.forEach(name -> listenKeys.subscribe(this, name));
         }
         return fits;
     }
@@ -157,6 +162,7 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
         names.forEach(streams::remove);
         shares.release(party, before - streams.size());
         broadcast.unsubscribe(this, names);
+        names.forEach(name -> listenKeys.unsubscribe(this, name));
     }
 
     private static Map<String, @Nullable Object> parse(String text) {

@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 
 /**
  * Sends the events of an account as Binance's user data. A report has the order's totals, which the model only knows
@@ -28,26 +29,36 @@ public final class UserDataStream implements AccountTrader.Listener {
     private final Caller caller;
     private final Account account;
     private final WebSocketConnection connection;
-    private final long id;
+    private final Consumer<JsonObject> events;
     private final Runnable unsubscribe;
     /** The last total balance by asset, because the event of a deposit has only the new balance. */
     private final Map<Integer, Long> totals = new HashMap<>();
 
-    /** Subscribes to the caller's account, or fails if the caller may not read it. */
-    public UserDataStream(OrderDirectory directory, Caller caller, WebSocketConnection connection, long id) {
+    /**
+     * Subscribes to the caller's account, or fails if the caller may not read it.
+     *
+     * @param events sends an event on the connection
+     */
+    public UserDataStream(
+            OrderDirectory directory, Caller caller, WebSocketConnection connection, Consumer<JsonObject> events) {
         this.directory = directory;
         this.caller = caller;
         this.connection = connection;
-        this.id = id;
+        this.events = events;
         account = caller.trader().account();
         account.balances().forEach((asset, balance) -> totals.put(asset, balance.total()));
         unsubscribe = caller.trader().subscribe(this);
     }
 
     /** Ends the subscription, and tells the client if it is still there. */
-    public void end(long nowMillis) {
+    public void end(JsonObject notice) {
+        stop();
+        write(notice);
+    }
+
+    /** Ends the subscription without a notice. */
+    public void stop() {
         unsubscribe.run();
-        write(JsonObject.of("e", "eventStreamTerminated", "E", nowMillis));
     }
 
     public Caller caller() {
@@ -137,6 +148,6 @@ public final class UserDataStream implements AccountTrader.Listener {
     }
 
     private void write(JsonObject event) {
-        connection.send(JsonObject.of("subscriptionId", id, "event", event));
+        events.accept(event);
     }
 }

@@ -57,7 +57,7 @@ final class BourseWireFormat implements WireFormat {
     }
 
     @Override
-    public ClientProtocol socket(String path) {
+    public ClientProtocol socket(String path, @Nullable String query) {
         return Backend.ofPath(path).equals(Backend.MARKETDATA)
                 ? ClientProtocol.BOURSE_MARKET_STREAM
                 : ClientProtocol.BOURSE_SOCKET;

@@ -4,6 +4,7 @@ import dev.bourse.dialect.Caller;
 import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.Dialects;
 import dev.bourse.dialect.WireFormat;
+import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.StartFailure;
@@ -139,6 +140,11 @@ public final class Front extends VerticleBase {
                         .field("trader");
             }
             return trader;
+        }
+
+        FaultInjector sender(HttpServerRequest request, WireFormat format, String traderOfPort) {
+            String key = format.key(request.headers());
+            return byKey.getOrDefault(key.isEmpty() ? format.streamKey(request.uri()) : key, trader(traderOfPort));
         }
 
         Future<Void> during(Future<Void> handshake) {
@@ -348,8 +354,7 @@ public final class Front extends VerticleBase {
                         // The client has disconnected while it waited for this generation.
                         return Future.succeededFuture();
                     }
-                    FaultInjector trader =
-                            present.byKey.getOrDefault(format.key(request.headers()), present.trader(traderOfPort));
+                    FaultInjector trader = present.sender(request, format, traderOfPort);
                     if (!present.equals(attached.future().result())) {
                         // The sandbox was reset while the API was starting.
                         route(routing, traderOfPort, connectors);
@@ -358,7 +363,11 @@ public final class Front extends VerticleBase {
                                 .proxy()
                                 .forward(routing, backend.name(), new Origin("http://" + Backends.HOST + ":" + port));
                     } else if (!request.canUpgradeToWebSocket()) {
-                        new RestRelay(routing, format, connectors.calls(), port, unsupported).start(trader);
+                        Consumer<VenueAnswer> answered = answer -> {
+                            unsupported.note(format, RestRelay.call(routing), answer);
+                            format.issuedKey(answer).ifPresent(key -> present.byKey.put(key, trader));
+                        };
+                        new RestRelay(routing, format, connectors.calls(), port, answered).start(trader);
                     } else if (trader.outage().isPositive()) {
                         RestRelay.refuse(
                                 request.resume().response(), format.restError(VenueError.UNAVAILABLE), trader.outage());

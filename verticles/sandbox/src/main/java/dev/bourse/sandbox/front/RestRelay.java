@@ -18,6 +18,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
 /** One REST call of a trader. Request and answer are held whole, because a fault may replace either. */
@@ -34,17 +35,19 @@ final class RestRelay implements ClientCall {
     private final WireFormat format;
     private final HttpClient backends;
     private final int port;
-    private final UnsupportedCalls unsupported;
+    private final Consumer<VenueAnswer> answered;
     private final Buffer body = Buffer.buffer();
     private MultiMap answerHeaders = MultiMap.caseInsensitiveMultiMap();
     private int status;
 
-    RestRelay(RoutingContext context, WireFormat format, HttpClient backends, int port, UnsupportedCalls unsupported) {
+    /** @param answered sees the API's answer before any fault does */
+    RestRelay(
+            RoutingContext context, WireFormat format, HttpClient backends, int port, Consumer<VenueAnswer> answered) {
         this.context = context;
         this.format = format;
         this.backends = backends;
         this.port = port;
-        this.unsupported = unsupported;
+        this.answered = answered;
     }
 
     /** The headers of a request as they are forwarded to the API. */
@@ -122,7 +125,7 @@ final class RestRelay implements ClientCall {
                 .map(answer -> format.answer(status, answer.toString()))
                 .andThen((answer, failure) -> {
                     if (failure == null) {
-                        unsupported.note(format, call(context), answer);
+                        answered.accept(answer);
                     }
                 });
     }

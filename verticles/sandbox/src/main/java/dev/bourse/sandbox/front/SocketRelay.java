@@ -46,7 +46,7 @@ final class SocketRelay extends ClientStream {
             FaultInjector owner,
             Map<String, FaultInjector> byKey,
             UnsupportedCalls unsupported) {
-        super(format.socket(client.path()), owner);
+        super(format.socket(client.path(), client.query()), owner);
         this.format = format;
         this.client = client;
         this.connection = connection;
@@ -122,6 +122,7 @@ final class SocketRelay extends ClientStream {
             return;
         }
         sessionKey = format.sessionKey(message).orElse(sessionKey);
+        format.issuedKey(answer).ifPresent(key -> byKey.put(key, owner()));
         String id = WireFormat.text(message, "id");
         unanswered.stream()
                 .filter(call -> Objects.toString(call.id, "").equals(id))

@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.market;
 
+import dev.bourse.dialect.Dialect;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.order.Commands;
@@ -73,7 +74,7 @@ public final class MarketBlueprint {
     public MarketBlueprint(SandboxScenario scenario, Counterparties counterparties, Supplier<String> credentials) {
         if (counterparties instanceof Counterparties.Recorded && scenario.hasMarket()) {
             throw new StartFailure("a recording has its own market, so its scenario may have only start, token,"
-                    + " rateLimits and traders");
+                    + " rateLimits, listenKeys and traders");
         }
         if (counterparties instanceof Counterparties.Absent && scenario.hasCrowd()) {
             throw new StartFailure("an empty market has no crowd, so its scenario may have neither crowd nor events");
@@ -100,9 +101,9 @@ public final class MarketBlueprint {
         }
     }
 
-    /** Whether dialects have the rate limits of their venues. */
-    public boolean hasRateLimits() {
-        return scenario.rateLimits();
+    /** Where dialects are more lenient than their venues. */
+    public Dialect.SandboxRules dialectRules() {
+        return scenario.dialectRules();
     }
 
     private byte[] capacities() {

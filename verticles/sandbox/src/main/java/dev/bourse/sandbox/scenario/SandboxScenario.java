@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.scenario;
 
+import dev.bourse.dialect.Dialect;
 import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.sandbox.fault.FaultScript;
@@ -25,7 +26,7 @@ import java.util.TreeMap;
  * @param calendarSetting the same calendar as a value of the setting {@code calendar}
  * @param start the market's first time
  * @param token authenticates the calls that drive the sandbox
- * @param rateLimits whether dialects have the rate limits of their venues
+ * @param dialectRules where dialects are more lenient than their venues
  * @param hasMarket whether the file names instruments, crowd, events or calendar, which a recording brings itself
  * @param hasCrowd whether the file names a crowd or events
  */
@@ -36,7 +37,7 @@ public record SandboxScenario(
         String calendarSetting,
         Optional<Instant> start,
         Optional<String> token,
-        boolean rateLimits,
+        Dialect.SandboxRules dialectRules,
         List<TraderSpec> traders,
         boolean hasMarket,
         boolean hasCrowd) {

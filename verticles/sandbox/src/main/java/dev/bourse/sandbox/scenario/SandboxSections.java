@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.scenario;
 
+import dev.bourse.dialect.Dialect;
 import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.config.CalendarOptions;
@@ -66,7 +67,7 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
 
     @Override
     public List<String> sections() {
-        return List.of("calendar", "start", "token", "rateLimits", "traders");
+        return List.of("calendar", "start", "token", "rateLimits", "listenKeys", "traders");
     }
 
     @Override
@@ -141,12 +142,16 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                 setting(calendar, file),
                 top.value("start", "a time from 1980 to 2099, such as 2025-01-06T15:00:00Z", SandboxSections::time),
                 credential(top, "token", SHORTEST_KEY),
-                top.text("rateLimits", "true|false", "true or false")
-                        .map(Boolean::valueOf)
-                        .orElse(true),
+                new Dialect.SandboxRules(
+                        flag(top, "rateLimits").orElse(true),
+                        flag(top, "listenKeys").orElse(false)),
                 traders,
                 hasCrowd || top.has("instruments") || top.has("calendar"),
                 hasCrowd);
+    }
+
+    private static Optional<Boolean> flag(ScenarioFields fields, String name) {
+        return fields.text(name, "true|false", "true or false").map(Boolean::valueOf);
     }
 
     /** The file of a calendar lies beside the scenario. */

@@ -17,6 +17,7 @@ import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.binance.BinanceCaller.Messages;
 import dev.bourse.sandbox.binance.BinanceCaller.Response;
+import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.sandbox.scenario.SandboxTrader;
@@ -36,12 +37,14 @@ import org.junit.jupiter.api.Test;
 class BinanceAdmissionIT {
     private static final String SCENARIO = """
             instruments: [{symbol: ETHUSDT, quote: USDT, price: 100, lot: 0.01}]
+            listenKeys: true
             traders:
               - {name: alice, balances: {ETH: 1000, USDT: 100000}}
               - {name: bob, balances: {ETH: 1000, USDT: 100000}}
             """;
     private static final String SELL = "symbol=ETHUSDT&side=SELL&type=LIMIT&timeInForce=GTC&quantity=1&price=100";
     private static final String BUY = "symbol=ETHUSDT&side=BUY&type=MARKET&quantity=";
+    private static final String USER_STREAM = "/api/v3/userDataStream";
     private static final String WEIGHS_250 = "depth?symbol=ETHUSDT&limit=5000";
     private static final String FOREIGN_SECRET = "f".repeat(64);
     private static final String FOREIGN_PRIVATE_KEY = SigningKey.pemOfApiSecret(FOREIGN_SECRET);
@@ -53,7 +56,7 @@ class BinanceAdmissionIT {
     private final AtomicLong wallMillis = new AtomicLong(1_800_057_600_000L);
     private final Clock clock = () -> wallMillis.get() * 1_000_000;
     private final List<DialectServer> servers = new ArrayList<>();
-    private final String url = serve(new BinanceDialect().sandboxApi(true));
+    private final String url = serve(new BinanceDialect().sandboxApi(Dialect.SandboxRules.STRICT));
 
     @BeforeAll
     static void start() {
@@ -158,6 +161,57 @@ class BinanceAdmissionIT {
     }
 
     @Test
+    void aListenKeyLastsAnHourFromItsLastKeepAlive() {
+        String former = serve(new BinanceDialect().sandboxApi(new Dialect.SandboxRules(true, true)));
+        BinanceCaller foreign = sealed(former, "foreign", FOREIGN_SECRET);
+        String key = listenKey(foreign);
+        String target = USER_STREAM + "?listenKey=" + key;
+        Messages stream = foreign.connect("/ws/" + key);
+        wallMillis.addAndGet(3_599_000);
+        foreign.send("PUT", target, "").json();
+        wallMillis.addAndGet(3_599_000);
+
+        assertThat(listenKey(sealed(former, alice.key(), ""))).isEqualTo(key);
+        assertThat(sealed(former, bob.key(), "").send("DELETE", target, "").error())
+                .startsWith("400 -1125");
+        assertThat(new BinanceCaller(former, "foreign", "", clock)
+                        .send("POST", USER_STREAM, "")
+                        .status())
+                .isEqualTo(400);
+        wallMillis.addAndGet(3_600_000);
+        assertThat(foreign.send("PUT", target, "").error()).startsWith("400 -1125");
+        assertThat(fields(stream.next(), "e listenKey")).isEqualTo("listenKeyExpired " + key);
+        assertThatThrownBy(() -> foreign.connect("/ws/" + key)).hasMessageContaining("Handshake");
+        assertThat(listenKey(foreign)).isNotEqualTo(key);
+    }
+
+    @Test
+    void theStreamOfAListenKeyHasTheFaultsOfItsTraderUntilItIsClosed() {
+        BinanceCaller caller = BinanceCaller.of(sandbox, 1);
+        FaultScript script = FaultScript.read(List.of(Map.of("fault", "missing-report", "on", "report")));
+        sandbox.front().inject("bob", script).await();
+        String key = listenKey(caller);
+        Messages stream = caller.connect("/stream?streams=ethusdt@trade/" + key);
+        stream.call("LIST_SUBSCRIPTIONS", List.of());
+
+        caller.signed("POST", "order", SELL + "&newClientOrderId=lost").json();
+        caller.signed("POST", "order", SELL + "&newClientOrderId=heard").json();
+        JsonObject report = stream.until(message -> message.getJsonObject("data").containsKey("c"))
+                .getLast();
+        caller.send("DELETE", USER_STREAM, "listenKey=" + key).json();
+        caller.signed("POST", "order", SELL).json();
+        stream.call("LIST_SUBSCRIPTIONS", List.of());
+
+        assertThat(report.getString("stream")).isEqualTo(key);
+        assertThat(report.getJsonObject("data").getString("c")).isEqualTo("heard");
+        assertThat(sandbox.front().transcript("bob").await().entries().stream()
+                        .filter(TranscriptEntry.Reported.class::isInstance)
+                        .map(TranscriptEntry.Reported.class::cast)
+                        .map(entry -> entry.protocol().wireName() + " " + entry.handling()))
+                .containsExactly("binance-socket WITHHELD", "binance-socket DELIVERED");
+    }
+
+    @Test
     void allCallsOfAnAddressAddUpAndOnlyFailedOrdersWeigh() {
         BinanceCaller caller = caller(alice);
         caller.connect("/ws-api/v3").call("time", Map.of());
@@ -257,6 +311,10 @@ class BinanceAdmissionIT {
     private BinanceCaller sealed(String address, String key, String secret) {
         return new BinanceCaller(address, key, secret, clock)
                 .withHeader(Caller.STAND_IN, alice.key() + ":" + alice.secret());
+    }
+
+    private static String listenKey(BinanceCaller caller) {
+        return caller.send("POST", USER_STREAM, "").json().getString("listenKey");
     }
 
     private static List<String> counts(BinanceCaller caller) {

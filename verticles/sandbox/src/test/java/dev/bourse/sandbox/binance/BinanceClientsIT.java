@@ -8,6 +8,7 @@ import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.Processes;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
+import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.sandbox.seal.SealedNetwork;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,21 +53,35 @@ class BinanceClientsIT {
     @Test
     @Tag("long")
     void xchangeTradesAndMissesOnlyWhatBinanceHasRemoved() throws Exception {
+        assertThat(xchange(RUNNING, "strict"))
+                .singleElement()
+                .asString()
+                .startsWith("POST /api/v3/userDataStream, which Binance has removed");
+    }
+
+    @Test
+    @Tag("long")
+    void xchangeTradesByItsStreamsIfTheScenarioHasListenKeys() throws Exception {
+        SandboxScenario scenario = SandboxScenario.parse("former", "listenKeys: true");
+
+        assertThat(xchange(RUNNING.withScenario(scenario), "listenKeys")).isEmpty();
+    }
+
+    private List<String> xchange(SandboxOptions options, String mode) throws Exception {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         Path jars = folder.resolve("classpath");
         run(new ProcessBuilder(
                 "mvn", "-B", "-q", "-f", "xchange", "dependency:build-classpath", "-Dmdep.outputFile=" + jars));
 
-        List<String> unsupported = trade(
-                RUNNING,
+        return trade(
+                options,
                 java,
                 "-ea",
                 "-XX:TieredStopAtLevel=1",
                 "-cp",
                 Files.readString(jars),
-                "xchange/XChangeTrader.java");
-
-        assertThat(unsupported).containsExactly("POST /api/v3/userDataStream, which Binance has removed");
+                "xchange/XChangeTrader.java",
+                mode);
     }
 
     /** Returns the calls that the sandbox did not support. */

@@ -65,7 +65,9 @@ class BinanceWalletIT {
     void whatIsNotSupportedIsRefusedAndListedWithoutKeysOrValues() {
         assertThat(signed("GET /papi/v1/balance", "asset=BTC").error())
                 .isEqualTo("404 -1020 This operation is not supported: GET /papi/v1/balance");
-        assertThat(alice.send("POST", "/api/v3/userDataStream", "").error()).startsWith("410 -1020");
+        assertThat(alice.send("POST", "/api/v3/userDataStream", "").error())
+                .startsWith("410 -1020")
+                .contains("listenKeys: true");
         sandbox.reset().await();
         signed("GET /papi/v1/balance", "");
         alice.get("depth?symbol=ETHUSDT&speed=7");
@@ -85,7 +87,8 @@ class BinanceWalletIT {
                         "GET /v1/wallets",
                         "GET /ws/*** with the stream ***",
                         "POST /api/v3/order with pegPriceType",
-                        "POST /api/v3/userDataStream, which Binance has removed",
+                        "POST /api/v3/userDataStream, which Binance has removed"
+                                + " (a sandbox offers it if its scenario has listenKeys: true)",
                         "SUBSCRIBE with the stream ethusdt@markPrice",
                         "sor.order.place");
         IntStream.range(0, 100).forEach(number -> alice.get("call" + number));
