@@ -110,7 +110,9 @@ type Preview = Schema<'OrderPreview'>;
 /** What an order would do now. Hidden quantity is not counted. */
 export type OrderPreview =
   | (With<Preview, 'problem'> & { readonly accepted: false })
-  | (With<Preview, Exclude<keyof Preview, 'problem' | 'averagePrice' | 'margin'>> & { readonly accepted: true });
+  | (With<Preview, Exclude<keyof Preview, 'problem' | 'averagePrice' | 'margin' | 'baseFee'>> & {
+      readonly accepted: true;
+    });
 
 type Event = Schema<'AccountEvent'>;
 type EventWith<Kind extends Event['event'], Present extends keyof Event> = With<
@@ -127,11 +129,14 @@ export type AccountEvent =
   | EventWith<'accepted', 'orderType' | 'timeInForce' | 'postOnly' | 'quantity'>
   | EventWith<
       'executed',
-      Exclude<keyof Execution, 'id' | 'clientOrderId' | 'sellShort' | 'liquidation' | 'account' | 'amendment'>
+      Exclude<
+        keyof Execution,
+        'id' | 'clientOrderId' | 'sellShort' | 'liquidation' | 'account' | 'amendment' | 'baseFee'
+      >
     >
   | EventWith<'replaced', 'quantity' | 'remainingQuantity'>
   | EventWith<'trade-cancelled', Amended>
-  | EventWith<'trade-corrected', Amended | keyof Schema<'TradeTerms'>>
+  | EventWith<'trade-corrected', Amended | Exclude<keyof Schema<'TradeTerms'>, 'baseFee'>>
   | EventWith<'triggered', never>
   | EventWith<'cancelled', 'quantity' | 'reason'>;
 

@@ -18,13 +18,12 @@ final class MachineLimits {
 
     private static final long FIRST_BAN_MILLIS = Duration.ofMinutes(2).toMillis();
     private static final long LONGEST_BAN_MILLIS = Duration.ofDays(3).toMillis();
-    private static final BinanceError TOO_MANY = BinanceError.of(-1003, "Too many requests queued.");
 
     private final WindowLimit weights;
     private final WindowLimit rawRequests;
     private final WindowLimit apiConnections;
     private final WindowLimit streamConnections;
-    private final WindowLimit refusals = new WindowLimit("REFUSALS", 1, Unit.MINUTE, REFUSALS_BEFORE_BAN, TOO_MANY);
+    private final WindowLimit refusals = new WindowLimit("REFUSALS", 1, Unit.MINUTE, REFUSALS_BEFORE_BAN, tooMany());
     private final Map<Party, Ban> latestBans = new HashMap<>();
 
     private record Ban(long untilMillis, long lengthMillis) {
@@ -41,7 +40,7 @@ final class MachineLimits {
     /** @param factor multiplies Binance's numbers */
     MachineLimits(WindowLimit weights, int factor) {
         this.weights = weights;
-        rawRequests = new WindowLimit("RAW_REQUESTS", 5, Unit.MINUTE, factor * MAX_RAW_REQUESTS, TOO_MANY);
+        rawRequests = new WindowLimit("RAW_REQUESTS", 5, Unit.MINUTE, factor * MAX_RAW_REQUESTS, tooMany());
         apiConnections = connections(factor * MAX_CONNECTIONS);
         streamConnections = connections(factor * MAX_CONNECTIONS);
     }
@@ -87,6 +86,10 @@ final class MachineLimits {
     private static void take(WindowLimit limit, Party machine, long nowMillis) {
         limit.require(machine, 1, nowMillis);
         limit.add(machine, 1, nowMillis);
+    }
+
+    private static BinanceError tooMany() {
+        return BinanceError.of(-1003, "Too many requests queued.");
     }
 
     private static WindowLimit connections(int limit) {

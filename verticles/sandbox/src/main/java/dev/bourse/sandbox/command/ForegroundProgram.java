@@ -2,6 +2,7 @@ package dev.bourse.sandbox.command;
 
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.Processes;
+import java.io.Console;
 import java.io.IOException;
 import java.lang.invoke.MethodHandleProxies;
 import java.lang.invoke.MethodHandles;
@@ -12,6 +13,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -55,7 +57,9 @@ final class ForegroundProgram {
             String[] fields = status.substring(status.lastIndexOf(')') + 2).split(" ", -1);
             return fields[GROUP].equals(fields[FOREGROUND_GROUP]);
         } catch (IOException notLinux) {
-            return System.console() != null;
+            return Optional.ofNullable(System.console())
+                    .filter(Console::isTerminal)
+                    .isPresent();
         }
     }
 
