@@ -88,7 +88,9 @@ public final class ListenKeys {
 
     /** Fails unless all listen keys among these names of streams exist. */
     void check(List<String> names) {
-        if (names.stream().filter(FORM.asMatchPredicate()).anyMatch(key -> find(key).isEmpty())) {
+        if (names.stream()
+                .filter(FORM.asMatchPredicate())
+                .anyMatch(key -> find(key).isEmpty())) {
             throw unknown();
         }
     }
@@ -99,10 +101,14 @@ public final class ListenKeys {
 
     /** Does nothing unless the name is a listen key. */
     void subscribe(StreamSocket socket, String name) {
-        find(name).ifPresent(lease -> lease.streams.put(
-                socket,
-                new UserDataStream(
-                        directory, lease.caller, socket.connection, event -> socket.send(name, event.encode()))));
+        find(name)
+                .ifPresent(lease -> lease.streams.put(
+                        socket,
+                        new UserDataStream(
+                                directory,
+                                lease.caller,
+                                socket.connection,
+                                event -> socket.send(name, event.encode()))));
     }
 
     void unsubscribe(StreamSocket socket, String name) {

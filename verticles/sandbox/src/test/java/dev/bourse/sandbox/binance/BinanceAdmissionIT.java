@@ -196,7 +196,8 @@ class BinanceAdmissionIT {
 
         caller.signed("POST", "order", SELL + "&newClientOrderId=lost").json();
         caller.signed("POST", "order", SELL + "&newClientOrderId=heard").json();
-        JsonObject report = stream.until(message -> message.getJsonObject("data").containsKey("c"))
+        JsonObject report = stream.until(
+                        message -> message.getJsonObject("data").containsKey("c"))
                 .getLast();
         caller.send("DELETE", USER_STREAM, "listenKey=" + key).json();
         caller.signed("POST", "order", SELL).json();
