@@ -89,12 +89,12 @@ final class RealBotRun {
                     bot.name() + " has bought and sold",
                     () -> !running.isAlive() || hasBoughtAndSold(),
                     () -> "see " + logs);
-            boolean traded = Processes.signal(running.pid(), "TERM");
+            boolean traded = running.isAlive() && Processes.signal(running.pid(), "TERM");
             context.await(bot.name() + " has stopped", sandbox.logged()::isDone, () -> "see " + logs);
             if (traded) {
                 report("has bought and sold in the sandbox");
             } else {
-                faults.add("it ended before it had bought and sold: " + printed.getLast());
+                faults.add("it ended before it had bought and sold, see " + logs.resolve("sandbox.log"));
             }
             return traded;
         } finally {
