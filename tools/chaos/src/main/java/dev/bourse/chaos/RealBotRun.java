@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -28,6 +29,7 @@ final class RealBotRun {
 
     private static final Pattern ANNOUNCEMENT = Pattern.compile("trades as (\\S+) .* at (\\S+)/#token=(\\S+)");
     private static final Pattern PLACED_ORDERS = Pattern.compile("^It placed [1-9]");
+    private static final Pattern ORDER_ID = Pattern.compile("\"orderId\":[^,}]+");
     private static final int TIMEOUT_MILLIS = 30_000;
     private static final long POLL_MILLIS = 1_000;
 
@@ -86,15 +88,15 @@ final class RealBotRun {
         Process running = sandbox.process();
         try {
             context.await(
-                    bot.name() + " has bought and sold",
-                    () -> !running.isAlive() || hasBoughtAndSold(),
+                    bot.name() + " has traded",
+                    () -> !running.isAlive() || hasTraded(),
                     () -> "see " + logs);
             boolean traded = running.isAlive() && Processes.signal(running.pid(), "TERM");
             context.await(bot.name() + " has stopped", sandbox.logged()::isDone, () -> "see " + logs);
             if (traded) {
-                report("has bought and sold in the sandbox");
+                report("has traded in the sandbox");
             } else {
-                faults.add("it ended before it had bought and sold, see " + logs.resolve("sandbox.log"));
+                faults.add("it ended before it had traded, see " + logs.resolve("sandbox.log"));
             }
             return traded;
         } finally {
@@ -102,14 +104,19 @@ final class RealBotRun {
         }
     }
 
-    /** Asks the exchange, since each bot has its own way to tell. */
-    private boolean hasBoughtAndSold() {
+    /** Whether two of its orders have traded. A market maker can wait for minutes until both sides have. */
+    private boolean hasTraded() {
         new Await().sleep(POLL_MILLIS);
         return printed.stream()
                 .map(ANNOUNCEMENT::matcher)
                 .filter(Matcher::find)
                 .flatMap(found -> executions(found.group(2), found.group(3), found.group(1)).stream())
-                .anyMatch(all -> all.contains("\"buy\"") && all.contains("\"sell\""));
+                .anyMatch(all -> ORDER_ID.matcher(all)
+                                .results()
+                                .map(MatchResult::group)
+                                .distinct()
+                                .count()
+                        > 1);
     }
 
     private static Optional<String> executions(String url, String token, String trader) {
