@@ -20,7 +20,7 @@ import { formatDecimal } from '../../format/number.ts';
 import { readTicks, tickText } from '../../format/tick-sizes.ts';
 import { REOPENING } from '../day/halt.ts';
 import { standingOf } from '../overview/figures.ts';
-import { listingButtons, MATCHING_POLICY } from './listing-dialog.ts';
+import { FEE_ASSET, listingButtons, MATCHING_POLICY } from './listing-dialog.ts';
 import { LIMIT_LABELS } from './listing.ts';
 
 type Listing = With<Instrument, 'tickSize' | 'phase'>;
@@ -208,6 +208,13 @@ function tradingForms(listing: Listing, path: `/v1/instruments/${string}`): read
         const immediately = values.phase === 'continuous' && values.reopening === 'immediately';
         return change('PUT', `${path}/phase`, { phase: values.phase, ...(immediately && { immediately }) });
       },
+    },
+    {
+      title: `Fee asset of ${symbol}`,
+      text: 'With received, a buy pays its fee from what it gets. Open orders keep the asset that they have.',
+      inputs: [{ ...FEE_ASSET, value: listing.feeAsset ?? 'quote' }],
+      action: 'Change fee asset',
+      submit: ({ feeAsset }) => change('PUT', `${path}/fees`, { feeAsset }),
     },
     {
       title: `Matching policy of ${symbol}`,

@@ -15,6 +15,13 @@ export const MATCHING_POLICY: Input = {
   value: 'price-time',
 };
 
+export const FEE_ASSET: Input = {
+  name: 'feeAsset',
+  label: 'Fee asset',
+  options: ['quote', 'received'],
+  value: 'quote',
+};
+
 /** The form values of an unfinished listing. They survive closing the dialog or the browser. */
 const unfinished = preference<Values>('listing', {});
 
@@ -134,6 +141,7 @@ function inputsOf(currencies: readonly string[], isOpen: boolean): Record<'ofIns
       { name: 'lotSize', label: 'Lot', value: '1', type: 'number' },
       { name: 'makerFeeBps', label: 'Maker fee in bps', value: '0', type: 'number' },
       { name: 'takerFeeBps', label: 'Taker fee in bps', value: '0', type: 'number' },
+      FEE_ASSET,
       MATCHING_POLICY,
     ],
     others: [

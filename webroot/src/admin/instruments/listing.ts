@@ -27,7 +27,7 @@ export interface Step {
 
 export function stepsOf(values: Values, { assets, instrument, limits = {} }: Listed): readonly Step[] {
   const { symbol = '', quote = '', quoteDecimals, lotSize = '1', phase } = values;
-  const { tickSize, referencePrice, matchingPolicy, makerFeeBps, takerFeeBps } = values;
+  const { tickSize, referencePrice, matchingPolicy, makerFeeBps, takerFeeBps, feeAsset } = values;
   const base = values.base || symbol;
   const asset = (name: string, decimals: number): Step => ({
     kind: 'asset',
@@ -36,10 +36,13 @@ export function stepsOf(values: Values, { assets, instrument, limits = {} }: Lis
     isDone: assets.includes(name),
   });
   const wanted = Object.keys(LIMIT_LABELS).map((name) => [name, values[name] || null] as const);
-  const terms = { symbol, base, quote, tickSize, lotSize, referencePrice, matchingPolicy, makerFeeBps, takerFeeBps };
+  const fees = { makerFeeBps, takerFeeBps, feeAsset };
+  const terms = { symbol, base, quote, tickSize, lotSize, referencePrice, matchingPolicy, ...fees };
+  // A fee in the traded asset is a fraction of a lot.
+  const finer = feeAsset === 'received' ? 4 : 0;
   return [
     ...(quoteDecimals === undefined ? [] : [asset(quote, Number(quoteDecimals))]),
-    asset(base, trimmed(decimal(lotSize), 0).decimals),
+    asset(base, trimmed(decimal(lotSize), 0).decimals + finer),
     { kind: 'instrument', title: `List ${symbol}`, body: filled(terms), isDone: instrument !== undefined },
     {
       kind: 'limits',

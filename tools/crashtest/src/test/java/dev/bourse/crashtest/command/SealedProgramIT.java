@@ -147,7 +147,8 @@ class SealedProgramIT {
 
             assertThat(lines.readLine()).isEqualTo("200");
             assertThat(bourse.waitFor()).isEqualTo(3);
-            assertThat(Path.of("/proc", started[0], "cwd")).doesNotExist();
+            // A process that has been killed has no folder, even before its parent has noticed.
+            assertThat(Files.exists(Path.of("/proc", started[0], "cwd"))).isFalse();
             assertThat(authorities.getParent()).doesNotExist();
         } finally {
             Processes.killTree(bourse);

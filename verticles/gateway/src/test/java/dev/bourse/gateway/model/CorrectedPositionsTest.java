@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
+import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.OrderType;
@@ -12,6 +13,8 @@ import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
+import dev.bourse.exchange.schema.CoreSchema;
+import dev.bourse.exchange.session.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
@@ -176,7 +179,13 @@ class CorrectedPositionsTest {
         private void onOutput(DirectBuffer from, int offset, int size) {
             UnsafeBuffer output = new UnsafeBuffer(new byte[size]);
             output.putBytes(0, from, offset, size);
-            new MessageHeaderEncoder().wrap(output, 0).version(version);
+
+            MessageHeaderEncoder header =
+                    new MessageHeaderEncoder().wrap(output, 0).version(version);
+            if (Messages.templateId(output, 0) == ExecutedDecoder.TEMPLATE_ID) {
+                header.blockLength(
+                        CoreSchema.CORE.lengths(/* commands= */ false, version)[ExecutedDecoder.TEMPLATE_ID]);
+            }
             model.onOutput(output, 0, size);
         }
     }

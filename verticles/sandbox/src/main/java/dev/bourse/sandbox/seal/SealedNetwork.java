@@ -5,6 +5,7 @@ import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.platform.process.Program;
 import dev.bourse.sandbox.Sandbox;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
@@ -97,7 +98,7 @@ public final class SealedNetwork implements ProgramNetwork {
                     .toCompletionStage()
                     .toCompletableFuture()
                     .join();
-            return new SealedNetwork(start(folder, routes(sandbox, allowed)), certificate, trust, notices);
+            return new SealedNetwork(start(folder, routes(sandbox, allowed)), certificate, trust, notices).tried();
         } catch (IOException | RuntimeException failure) {
             RelayApplication.delete(folder);
             throw failure;
@@ -155,6 +156,16 @@ public final class SealedNetwork implements ProgramNetwork {
             errors.add(line);
         }
         throw cannotSeal(String.join(" ", errors));
+    }
+
+    /** Otherwise a missing or old util-linux would look like a fault of the program. */
+    private SealedNetwork tried() throws IOException {
+        Program.Result result = Program.run(program(List.of("true")));
+        if (result.code() != 0) {
+            close();
+            throw cannotSeal(result.text());
+        }
+        return this;
     }
 
     private static StartFailure cannotSeal(String reason) {

@@ -18,7 +18,7 @@ import org.agrona.concurrent.UnsafeBuffer;
  */
 final class CommandWindow {
     /** Maximum length of a command in bytes. */
-    static final int MAX_LENGTH = 256;
+    static final int MAX_LENGTH = 512;
     /** Maximum number of unanswered commands. The sequencer stores as many answers for each client. */
     static final int MAX_SIZE = 8_192;
     /** Maximum number of commands that stay together in one batch. */

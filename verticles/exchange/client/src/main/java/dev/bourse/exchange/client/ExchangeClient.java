@@ -90,7 +90,7 @@ public final class ExchangeClient implements AutoCloseable {
      * Thread-safe.
      *
      * @return false if the queue is full and the command was not queued
-     * @throws IllegalArgumentException if the command is longer than 256 bytes
+     * @throws IllegalArgumentException if the command is longer than 512 bytes
      */
     public boolean send(DirectBuffer command, int offset, int length) {
         checkLength(length);
@@ -102,7 +102,7 @@ public final class ExchangeClient implements AutoCloseable {
      * other command in between. Each has its own answer. Thread-safe.
      *
      * @return false if the queue is full and no command was queued
-     * @throws IllegalArgumentException if there are too many commands, or if one is longer than 256 bytes
+     * @throws IllegalArgumentException if there are too many commands, or if one is longer than 512 bytes
      */
     public boolean sendTogether(List<byte[]> commands) {
         if (commands.size() > maxTogether) {

@@ -71,7 +71,7 @@ public final class SequencerSession implements AutoCloseable {
      * Queues a command, an SBE message of the core with its header. The answer has the same correlation id.
      *
      * @return a positive number, or {@link #BACK_PRESSURE} if too many commands are unanswered
-     * @throws IllegalArgumentException if the bytes are not one message of at most 256 bytes
+     * @throws IllegalArgumentException if the bytes are not one message of at most 512 bytes
      */
     public long send(DirectBuffer command, int offset, int length) {
         return window.isFull() ? BACK_PRESSURE : window.add(command, offset, length, deadline());

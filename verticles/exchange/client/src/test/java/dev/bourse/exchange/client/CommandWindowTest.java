@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.exchange.envelope.CommandBatchDecoder;
 import dev.bourse.exchange.envelope.MessageHeaderDecoder;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.schema.CoreSchema;
 import dev.bourse.exchange.session.Messages;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -13,6 +14,7 @@ import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.DisplayName;
@@ -131,6 +133,14 @@ class CommandWindowTest {
         assertThat(window.answered(1)).isFalse();
         assertThat(window.expire(200)).isEqualTo(2);
         assertThat(window.open()).isZero();
+    }
+
+    @Test
+    void everyCommandOfTheCoreFits() {
+        assertThat(IntStream.of(CoreSchema.CORE.lengths(/* commands= */ true, Integer.MAX_VALUE))
+                        .max()
+                        .orElseThrow())
+                .isLessThanOrEqualTo(CommandWindow.MAX_LENGTH - MessageHeaderDecoder.ENCODED_LENGTH);
     }
 
     @Test

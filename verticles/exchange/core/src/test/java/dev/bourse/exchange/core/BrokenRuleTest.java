@@ -154,6 +154,8 @@ class BrokenRuleTest {
         PRICE=9900 > EXPIRE_TIME=9000000 | expireTime: An open order without an expire time cannot get one
         ORDER_TYPE=STOP_LIMIT PRICE=10200 STOP_PRICE=10100 > TRAILING_BPS=100 | \
             trailingBps: An open order cannot become a trailing stop
+        SIDE=SELL ORDER_TYPE=STOP_LIMIT PRICE=10400 STOP_PRICE=10500 ACTIVATION_PRICE=10500 IF_TOUCHED=1 > \
+            STOP_PRICE=10600 | stopPrice: The stop cannot change before a trade has reached the activation price, 105.00
         PRICE=9900 > STOP_LOSS_PRICE=9000 | stopLossPrice: An open order cannot get a bracket
         QUANTITY=0 PRICE=9900 AMOUNT=20000 > QUANTITY=3 | quantity: A buy for the amount 200.00 cannot grow to 3
         QUANTITY=0 PRICE=9900 AMOUNT=20000 > PRICE=10100 | \
