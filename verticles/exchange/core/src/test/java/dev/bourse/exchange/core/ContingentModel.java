@@ -22,6 +22,7 @@ import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.state.Adjustment;
 import java.math.BigInteger;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -38,6 +39,9 @@ final class ContingentModel implements OutputListener {
         long quantity;
         long stop;
         boolean waits;
+        /** Whether it still waits for its activation price. */
+        boolean inactive;
+
         long spent;
         /** The best price that a trailing stop must have followed, and the best that it may have followed. */
         long followed = Long.MIN_VALUE;
@@ -73,9 +77,10 @@ final class ContingentModel implements OutputListener {
     }
 
     private void checkWaiting(long id, Order order, long price) {
+        assertThat(activates(order, price)).as("%d was not activated", id).isFalse();
         if (order.options.isOco()) {
             assertThat(price).as("price above the stop of %d", id).isGreaterThan(order.stop);
-        } else if (trails(order) && price > order.followed) {
+        } else if (trails(order) && !order.inactive && price > order.followed) {
             assertThat(order.stop).as("trailing stop of %d", id).isGreaterThanOrEqualTo(trailed(order, price));
         }
         order.followed = Math.max(order.followed, price);
@@ -125,7 +130,8 @@ final class ContingentModel implements OutputListener {
     public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
         Order order = Objects.requireNonNull(orders.get(event.orderId()));
         order.options = order.options.with(event);
-        order.stop += order.sign * event.ocoStopPrice();
+        order.stop = event.ocoStopPrice() == 0 ? order.stop : order.sign * event.ocoStopPrice();
+        order.inactive = event.activationPrice() != 0;
         order.waits = order.stop != 0;
         if (event.parentId() != 0) {
             unprotected.merge(event.parentId(), -order.quantity, Long::sum);
@@ -182,6 +188,15 @@ final class ContingentModel implements OutputListener {
             assertThat(stop)
                     .as("the stop of an order that enters or leaves an auction")
                     .isZero();
+        } else if (order.inactive && stop != 0) {
+            assertThat(order.prices).anyMatch(price -> activates(order, price));
+            order.inactive = false;
+            // The trail begins at the last price, and may see the trades of a cascade that came just before.
+            order.seen = Collections.max(order.prices);
+            restartPrices(order);
+            order.followed = order.prices.getLast();
+            long activation = order.sign * order.options.activationPrice();
+            assertThat(stop).isEqualTo(trails(order) ? trailed(order, order.followed) : activation);
         } else if (order.options.isOco()) {
             assertThat(order.prices).anyMatch(price -> price <= order.stop);
         } else {
@@ -239,6 +254,11 @@ final class ContingentModel implements OutputListener {
     private static void see(Order order, long price) {
         order.prices.add(order.sign * price);
         order.seen = Math.max(order.seen, order.sign * price);
+    }
+
+    private static boolean activates(Order order, long price) {
+        long activation = order.sign * order.options.activationPrice();
+        return order.inactive && (order.options.isIfTouched() ? price >= activation : price <= activation);
     }
 
     private static boolean trails(Order order) {

@@ -25,7 +25,7 @@ class CorePropertiesTest {
     @Property(tries = 60)
     @Label("after every command, the balances equal those of an independent ledger and are not negative")
     void balancesEqualAnIndependentLedger(@ForAll long seed) {
-        RandomCommands commands = commands(seed).withReceivedFees();
+        RandomCommands commands = commands(seed).withReceivedFees().withSpotOrders();
         ExchangeCore core = new ExchangeCore(16);
         LedgerModel ledger = new LedgerModel();
         for (int i = 1; i <= RandomCommands.INSTRUMENTS; i++) {
@@ -50,7 +50,7 @@ class CorePropertiesTest {
     @Property(tries = 40)
     @Label("no command causes a trade outside the price band, except in an auction")
     void nothingTradesOutsideThePriceBand(@ForAll long seed) {
-        RandomCommands commands = commands(seed);
+        RandomCommands commands = commands(seed).withSpotOrders();
         ExchangeCore core = new ExchangeCore(16);
         PriceBandChecker checker = new PriceBandChecker();
         for (int i = 0; i < COMMANDS; i++) {
@@ -63,7 +63,7 @@ class CorePropertiesTest {
     @Property(tries = 40)
     @Label("a restored core continues with the same outputs, the same state and the same next snapshot")
     void aRestoredCoreContinuesIdentically(@ForAll long seed, @ForAll @IntRange(min = 0, max = COMMANDS) int at) {
-        RandomCommands commands = commands(seed).withReceivedFees();
+        RandomCommands commands = commands(seed).withReceivedFees().withSpotOrders();
         ExchangeCore original = new ExchangeCore(16);
         OutputLog originalOutputs = new OutputLog();
         for (int i = 0; i < at; i++) {
@@ -89,7 +89,10 @@ class CorePropertiesTest {
     @Property(tries = 30)
     @Label("Stop legs and trailing stops follow every trade, all bought lots get an exit, and amounts are kept")
     void contingentOrdersEqualANaiveModel(@ForAll long seed) {
-        RandomCommands commands = new RandomCommands(seed);
+        compareWithContingentModel(new RandomCommands(seed).withSpotOrders());
+    }
+
+    private static void compareWithContingentModel(RandomCommands commands) {
         ExchangeCore core = new ExchangeCore(16);
         ContingentModel model = new ContingentModel();
         OutputDecoder decoder = new OutputDecoder(model);
@@ -107,7 +110,7 @@ class CorePropertiesTest {
     @Example
     @Label("A split rounds the best price of a trailing stop to the grid, like the last price")
     void aSplitRoundsTheBestPriceToTheGrid() {
-        contingentOrdersEqualANaiveModel(3398);
+        compareWithContingentModel(new RandomCommands(3398));
     }
 
     @Example
@@ -118,11 +121,12 @@ class CorePropertiesTest {
         wanted.addAll(List.of("OrderRested", "OrderOptionsSet", "FillPreviewed", "OrderPreviewed", "CancelTimerSet"));
         wanted.addAll(List.of("INSUFFICIENT_FUNDS", "INSUFFICIENT_SHARES", "CANNOT_FILL", "WOULD_TRADE"));
         wanted.addAll(List.of("MAX_POSITION", "PRICE_COLLAR", "MAX_OPEN_ORDERS", "MALFORMED"));
+        wanted.addAll(List.of("MAX_INSTRUMENT_ORDERS", "MAX_STOP_ORDERS", "MAX_OCO_ORDERS", "MAX_ICEBERG_ORDERS"));
         wanted.addAll(List.of("UNKNOWN_TEMPLATE", "UNKNOWN_VERSION"));
         Set<String> seen = new TreeSet<>();
         MessageText text = new MessageText();
-        for (long seed = 0; seed < 60 && !seen.containsAll(wanted); seed++) {
-            RandomCommands commands = commands(seed);
+        for (long seed = -6; seed < 60 && !seen.containsAll(wanted); seed++) {
+            RandomCommands commands = seed < 0 ? commands(seed).withSpotOrders() : commands(seed);
             ExchangeCore core = new ExchangeCore(16);
             for (int i = 0; i < COMMANDS; i++) {
                 core.apply(commands.buffer, 0, commands.next(), commands.now, (buffer, offset, length) -> {

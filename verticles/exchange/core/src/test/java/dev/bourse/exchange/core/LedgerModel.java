@@ -40,6 +40,7 @@ final class LedgerModel implements OutputConsumer {
         long ocoStop;
 
         long ocoLimit;
+        long activation;
         boolean exit;
         boolean paysInBase;
         BigInteger held = BigInteger.ZERO;
@@ -90,6 +91,7 @@ final class LedgerModel implements OutputConsumer {
                         optionsSet.wrapAndApplyHeader(buffer, offset, header).orderId());
                 order.ocoStop = optionsSet.ocoStopPrice();
                 order.ocoLimit = optionsSet.ocoLimitPrice();
+                order.activation = optionsSet.activationPrice();
                 order.exit = optionsSet.parentId() != 0 || optionsSet.reduceOnly() == Flag.YES;
                 holdAccepted(order);
             }
@@ -231,7 +233,7 @@ final class LedgerModel implements OutputConsumer {
 
     private void replace(OrderReplacedDecoder event) {
         Order order = order(event.orderId());
-        boolean hasStopLeg = order.ocoLimit != 0 && event.stopPrice() != 0;
+        boolean hasStopLeg = order.ocoLimit != 0 && event.stopPrice() != 0 && event.stopPrice() != order.activation;
         order.ocoLimit = hasStopLeg ? order.ocoLimit + event.stopPrice() - order.ocoStop : 0;
         order.ocoStop = event.stopPrice();
         order.price = BigInteger.valueOf(event.price());

@@ -10,6 +10,7 @@ import dev.bourse.exchange.protocol.MatchingPolicy;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PlaceOrderEncoder;
+import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.Sides;
@@ -43,6 +44,7 @@ final class RandomCommands {
     private int setUp;
     private int unbounded;
     private boolean changesFeeAsset;
+    private boolean hasSpotOrders;
 
     RandomCommands(long seed) {
         random = new SplittableRandom(seed);
@@ -60,6 +62,12 @@ final class RandomCommands {
         return this;
     }
 
+    /** Adds the orders that only the API of another spot market sends, and bounds that count an account's orders. */
+    RandomCommands withSpotOrders() {
+        hasSpotOrders = true;
+        return this;
+    }
+
     /** Writes the next command and returns its length. The first commands set up the exchange. */
     int next() {
         correlationId++;
@@ -71,6 +79,9 @@ final class RandomCommands {
         if (length == 0 && changesFeeAsset && random.nextInt(50) == 0) {
             FeeAsset asset = random.nextInt(4) == 0 ? FeeAsset.QUOTE : FeeAsset.RECEIVED;
             return writer.setFeesInPpm(correlationId, 2, 100 * random.nextInt(40), 100 * random.nextInt(600), asset);
+        }
+        if (length == 0 && hasSpotOrders && random.nextInt(5) == 0) {
+            return random.nextInt(100) == 0 ? countBounds() : spotOrder();
         }
         return length > 0 ? length : any();
     }
@@ -307,6 +318,42 @@ final class RandomCommands {
                 .expireTime(tif == TimeInForce.GTD ? now + 1 + random.nextInt(50_000) : none())
                 .funds(tif == TimeInForce.FOK_BUDGET ? 1 + random.nextInt(20_000) : none());
         return CommandWriter.PLACE;
+    }
+
+    /** Writes a lenient order. Most are stops that take a profit, trail with a fixed limit, or do both. */
+    private int spotOrder() {
+        place();
+        PlaceOrderWithOptionsEncoder order = writer.options().lenient(Flag.YES);
+        int kind = random.nextInt(5);
+        if (kind == 0) {
+            return CommandWriter.PLACE_WITH_OPTIONS;
+        }
+        boolean buy = random.nextBoolean();
+        boolean limited = random.nextBoolean();
+        long activation = price();
+        long worse = (buy ? 1 : -1) * (1L + random.nextInt(8));
+        order.side(buy ? Side.BUY : Side.SELL)
+                .orderType(limited ? OrderType.STOP_LIMIT : OrderType.STOP)
+                .timeInForce(kind == 2 || random.nextBoolean() ? TimeInForce.GTC : TimeInForce.IOC)
+                .price(limited ? price() : buy ? activation + worse : none())
+                .stopPrice(kind < 3 ? activation : none())
+                .activationPrice(kind == 4 ? 0 : activation)
+                .ifTouched(kind < 3 ? 1 : random.nextInt(2));
+        if (kind == 2) {
+            order.ocoStopPrice(activation + worse).ocoLimitPrice(buy || limited ? activation + 2 * worse : 0);
+        } else if (kind > 2) {
+            order.trailingBps(100 * Math.abs(worse)).fixedLimit(limited ? 1 : 0);
+        }
+        return CommandWriter.PLACE_WITH_OPTIONS;
+    }
+
+    private int countBounds() {
+        return writer.lengthOf(writer.setBounds(correlationId)
+                .instrumentId(instrument())
+                .maxOpenOrders(some(12))
+                .maxStopOrders(some(3))
+                .maxOcoOrders(some(2))
+                .maxIcebergOrders(some(2)));
     }
 
     /** Writes a damaged or truncated command. */
