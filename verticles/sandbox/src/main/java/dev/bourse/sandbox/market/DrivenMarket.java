@@ -86,20 +86,24 @@ public final class DrivenMarket {
                         blueprint.listing(), blueprint.traders().size(), log::append));
         exchange.read(news);
         timers = new WallTimers(exchange, wall);
-        // Fees would drain the accounts that make the market, and filters would stop them.
-        boolean filtered = !blueprint.filters().isEmpty();
-        for (int account = house() - flow.accounts(); account <= house(); account++) {
+        int first = house() - flow.accounts();
+        // Filters would stop the accounts that make the market. All are exempt before execute() lets the first quote.
+        for (int account = first; account <= house() && !blueprint.filters().isEmpty(); account++) {
+            exchange.send(exempt(exchange.writer(), account));
+        }
+        // Fees would drain them.
+        for (int account = first; account <= house(); account++) {
             execute(writer.setFeeSchedule(0, account, FeeSchedule.FREE));
-            if (filtered) {
-                execute(writer.lengthOf(
-                        writer.setAccountLimits(0).accountId(account).exempt(Flag.YES)));
-            }
         }
         Interventions interventions = new Interventions(this);
         blueprint.traders().forEach(interventions::open);
         if (flow instanceof Crowd) {
             flow.instruments().forEach(interventions::tradeFirstLot);
         }
+    }
+
+    private static int exempt(CommandWriter to, int account) {
+        return to.lengthOf(to.setAccountLimits(0).accountId(account).exempt(Flag.YES));
     }
 
     /**

@@ -30,15 +30,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** A paused sandbox with the pairs of a saved answer of exchangeInfo. */
 class BinancePairsIT {
-    /** Base, quote, tick, step, status and one more filter. */
+    /** Base, quote, tick, step, status, one more filter, and the largest quantity. */
     private static final String PAIRS = """
-            BTC USDT 0.01000000 0.00001000 TRADING MAX_NUM_ORDERS
-            ETH USDT 0.01000000 0.00010000 TRADING MAX_NUM_ORDERS
-            ETH BTC 0.00001000 0.00010000 TRADING T_PLUS_SELL
-            TINY USDT 0.00000001 1.00 TRADING MAX_NUM_ORDERS
-            USDT TRY 0.01000000 1.00000000 TRADING MAX_NUM_ORDERS
-            OLD USDT 0.01000000 1.00000000 BREAK MAX_NUM_ORDERS
-            测试 USDT 0.01000000 1.00000000 TRADING MAX_NUM_ORDERS""";
+            BTC USDT 0.01000000 0.00001000 TRADING MAX_NUM_ORDERS 92233720368.00
+            ETH USDT 0.01000000 0.00010000 TRADING MAX_NUM_ORDERS 92233720368.00
+            ETH BTC 0.00001000 0.00010000 TRADING T_PLUS_SELL 92233720368.00
+            TINY USDT 0.00000001 1.00 TRADING MAX_NUM_ORDERS 92233720368.00
+            USDT TRY 0.01000000 1.00000000 TRADING MAX_NUM_ORDERS 92233720368.00
+            OLD USDT 0.01000000 1.00000000 BREAK MAX_NUM_ORDERS 92233720368.00
+            测试 USDT 0.01000000 1.00000000 TRADING MAX_NUM_ORDERS 92233720368.00""";
 
     @TempDir
     private static Path folder;
@@ -50,8 +50,9 @@ class BinancePairsIT {
 
     @BeforeAll
     static void start() throws IOException {
+        // The crowd's quotes are larger than these pairs allow.
         Stream<String> more =
-                IntStream.range(0, 30).mapToObj(each -> "C" + each + "X USDT 0.001 0.1 TRADING MAX_NUM_ORDERS");
+                IntStream.range(0, 30).mapToObj(each -> "C" + each + "X USDT 0.001 0.1 TRADING MAX_NUM_ORDERS 10");
         String symbols = Stream.concat(PAIRS.lines(), more)
                 .map(BinancePairsIT::symbol)
                 .collect(Collectors.joining(",", "{\"symbols\": [", "]}"));
@@ -211,7 +212,7 @@ class BinancePairsIT {
         return """
             {"symbol": "%1$s%2$s", "status": "%5$s", "baseAsset": "%1$s", "quoteAsset": "%2$s", "filters": [
               {"filterType": "PRICE_FILTER", "minPrice": "%3$s", "maxPrice": "1000000.00", "tickSize": "%3$s"},
-              {"filterType": "LOT_SIZE", "minQty": "%4$s", "maxQty": "92233720368.00", "stepSize": "%4$s"},
+              {"filterType": "LOT_SIZE", "minQty": "%4$s", "maxQty": "%7$s", "stepSize": "%4$s"},
               {"filterType": "NOTIONAL", "minNotional": "0.0001", "applyMinToMarket": true, "maxQty": ""},
               {"filterType": "%6$s", "maxNumOrders": 200}]}""".formatted((Object[]) row.split(" +", -1));
     }
