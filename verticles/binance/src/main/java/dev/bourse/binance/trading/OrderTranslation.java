@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /** Translates the parameters of a new order or list into the body of {@code POST /v1/order}. Use it once. */
@@ -226,6 +227,10 @@ final class OrderTranslation {
             if (peak.compareTo(quantity) > 0) {
                 throw BinanceError.rejected("IcebergQty exceeds QTY.");
             }
+            if (!body.getOrDefault("timeInForce", "gtc").equals("gtc")) {
+                throw BinanceError.rejected("Unsupported order combination")
+                        .because("With icebergQty, timeInForce must be GTC, but is " + parameters.text("timeInForce"));
+            }
             filters.checkParts(quantity, peak);
             filters.addValue(peak.multiply(price));
         }
@@ -298,6 +303,9 @@ final class OrderTranslation {
         List<Optional<String>> legIds = Stream.of(legs)
                 .map(leg -> BinanceIds.readNew(parameters, leg + "ClientOrderId"))
                 .toList();
+        if (legIds.stream().anyMatch(Optional::isPresent) && Set.copyOf(legIds).size() == 1) {
+            throw BinanceError.rejected("Duplicate order sent.").because("Each leg needs a client id of its own");
+        }
         BinanceIds.readNew(parameters, idName)
                 .or(() -> legIds.stream().flatMap(Optional::stream).findFirst())
                 .ifPresent(id -> body.put("clientOrderId", id));

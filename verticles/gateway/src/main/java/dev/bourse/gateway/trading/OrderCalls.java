@@ -154,7 +154,9 @@ final class OrderCalls {
 
     private Future<Reply> created(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
         CommandOutcome outcome = CommandOutcome.of(answer, 0);
-        throwIfRejected(outcome, instrument, order.isBuy());
+        // A take profit waits on the other side of the last price.
+        boolean mirrored = order.isIfTouched() && outcome.rejection().orElse(null) == RejectReason.STOP_WOULD_TRIGGER;
+        throwIfRejected(outcome, instrument, order.isBuy() != mirrored);
         return answer.complete()
                 ? Future.succeededFuture(Reply.created(OrderDocuments.order(outcome, instrument, answer.lastOutput())))
                 : fromModel(outcome.orderId(), answer).map(Reply::created);

@@ -192,6 +192,7 @@ class BinanceOrdersIT {
         String takeProfit = "side=SELL&type=TAKE_PROFIT_LIMIT&timeInForce=GTC&quantity=1&price=104&stopPrice=";
         assertThat(alice.signed("POST", "order", ETH + takeProfit + 100).error())
                 .isEqualTo("400 -2010 Order would trigger immediately.");
+        assertThat(alice.signed("POST", "order", ETH + takeProfit + 99).text()).contains("expected above 100");
         place(alice, takeProfit + 105);
         place(alice, takeProfit + "105&trailingDelta=100");
         place(alice, "side=BUY&type=TAKE_PROFIT&quantity=1&stopPrice=95");
@@ -262,6 +263,9 @@ class BinanceOrdersIT {
     @Test
     void theIdsOfLegsAreTakenWhileTheyAreOpenAndStayWithTheirList() {
         String list = OCO + "&listClientOrderId=exit";
+        assertThat(alice.signed("POST", "orderList/oco", list + "&aboveClientOrderId=one&belowClientOrderId=one")
+                        .error())
+                .isEqualTo("400 -2010 Duplicate order sent.");
         alice.signed("POST", "orderList/oco", list + "&belowClientOrderId=down").json();
         assertThat(alice.signed("POST", "order", ETH + limit("SELL", 1, 100) + "&newClientOrderId=down")
                         .error())
@@ -442,6 +446,8 @@ type=market&quantity=1 | -1116
                         alice.signed("POST", "order", ETH + "side=SELL&" + row[0])
                                 .error())
                 .startsWith("400 " + row[1]));
+        String iceberg = ETH + limit("SELL", 2, 100).replace("GTC", "IOC") + "&icebergQty=1";
+        assertThat(alice.signed("POST", "order/test", iceberg).error()).endsWith("Unsupported order combination");
         assertThat(alice.signed("POST", "orderList/oto", ETH).error()).startsWith("404 -1020");
         assertThat(alice.signed("POST", "order/test", ETH + limit("SELL", 1, 100))
                         .text())
