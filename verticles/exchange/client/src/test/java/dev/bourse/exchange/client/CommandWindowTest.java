@@ -151,7 +151,7 @@ class CommandWindowTest {
         List<String> unanswered = new ArrayList<>();
         long given = 0;
         long sentBelow = 1;
-        for (int round = 0; round < 3_000; round++) {
+        for (int round = 0; round < 6_000; round++) {
             while (!wide.isFull()) {
                 unanswered.add(addOf(wide, ++given, 16 + random.nextInt(CommandWindow.MAX_LENGTH - 15)));
             }
