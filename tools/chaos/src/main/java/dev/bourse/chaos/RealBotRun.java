@@ -87,10 +87,7 @@ final class RealBotRun {
         ChildProcess sandbox = start(List.of("sandbox"), program, _ -> {});
         Process running = sandbox.process();
         try {
-            context.await(
-                    bot.name() + " has traded",
-                    () -> !running.isAlive() || hasTraded(),
-                    () -> "see " + logs);
+            context.await(bot.name() + " has traded", () -> !running.isAlive() || hasTraded(), () -> "see " + logs);
             boolean traded = running.isAlive() && Processes.signal(running.pid(), "TERM");
             context.await(bot.name() + " has stopped", sandbox.logged()::isDone, () -> "see " + logs);
             if (traded) {
