@@ -185,8 +185,8 @@ public final class CrashTestCommand implements Callable<Integer> {
         print(report.summary());
         report.coverageLines().forEach(this::print);
         sandboxes.unsupportedCalls().forEach(call -> print("Not supported: " + call));
-        print("Reports: " + Files.writeString(folder.resolve("report.html"), report.html()) + " and "
-                + Files.writeString(folder.resolve("junit.xml"), report.junitXml()));
+        print("Reports: " + Files.writeString(folder.resolve("report.html"), sandboxes.mask(report.html())) + " and "
+                + Files.writeString(folder.resolve("junit.xml"), sandboxes.mask(report.junitXml())));
         return report.exitCode();
     }
 

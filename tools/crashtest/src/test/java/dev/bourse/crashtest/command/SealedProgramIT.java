@@ -125,7 +125,7 @@ class SealedProgramIT {
     void aProgramThatIsToldToStopCanStillCallTheSandboxAndLeavesNothingBehind() throws Exception {
         String script = """
                 import { spawn } from 'node:child_process';
-                const daemon = spawn('sleep', ['600'], { detached: true, stdio: 'ignore' });
+                const daemon = spawn('unshare', ['-Urn', 'sleep', '600'], { detached: true, stdio: 'ignore' });
                 process.on('SIGTERM', async () => {
                   console.log((await fetch('https://api.binance.com/api/v3/ping')).status);
                   process.exit(3);
@@ -183,6 +183,24 @@ class SealedProgramIT {
 
     @Test
     @Tag("long")
+    void aSocketThatWasBoundByARelativePathIsHidden() throws Exception {
+        Path deep = Files.createDirectories(folder.resolve("far/from/the/top"));
+        String listen = "net.createServer().listen('relative.sock', () => console.log('listens'))";
+        Process server = ChildProcess.withoutLog(new ProcessBuilder("node", "-e", listen).directory(deep.toFile()));
+        try (BufferedReader lines = server.inputReader(StandardCharsets.UTF_8)) {
+            assertThat(lines.readLine()).isEqualTo("listens");
+
+            Program.Result result = run(bourse("sandbox", "--empty", "--", "test", "-S", deep + "/relative.sock"));
+
+            assertThat(result.code()).isEqualTo(1);
+            assertThat(result.text()).contains("The program trades as");
+        } finally {
+            Processes.killTree(server);
+        }
+    }
+
+    @Test
+    @Tag("long")
     void aProgramEndsWhenTheSandboxIsKilled() throws Exception {
         Process bourse = ChildProcess.withoutLog(
                 new ProcessBuilder(bourse("sandbox", "--empty", "--", "sh", "-c", "echo $$; exec sleep 3600")));
@@ -203,7 +221,7 @@ class SealedProgramIT {
         String secret = "NhqPtmdSJYdKjVHj".repeat(4);
         String script = """
                 console.log('my key is', process.argv[1], 'with', process.argv[2]);
-                fetch('https://api.binance.com/api/v3/account', { headers: { 'X-MBX-APIKEY': process.argv[1] } })
+                fetch('https://api.binance.com/api/v3/' + process.argv[1], { headers: { 'X-MBX-APIKEY': process.argv[1] } })
                   .then(() => process.exit(5));
                 """;
 
@@ -240,6 +258,10 @@ class SealedProgramIT {
             value = {
                 "--allow=api.binance.com:443 -- true | must not lead to a real venue",
                 "--allow=FIX-OE.binance.com.:9000 -- true | must not lead to a real venue",
+                "--allow=api.binance.us:443 -- true | must not lead to a real venue",
+                "--allow=0.0.0.0:80 -- true | the IPv4 address of a server",
+                "--allow=999.1.1.1:80 -- true | the IPv4 address of a server",
+                "-- no-such-program | must be in the PATH",
                 "--allow=localhost -- true | --allow must be HOST:PORT",
                 "--allow=db:1 --unsealed -- true | give one of them",
                 "--unsealed | need a program",

@@ -1,6 +1,7 @@
 package dev.bourse.sandbox.command;
 
 import dev.bourse.platform.launch.Application;
+import dev.bourse.platform.process.Program;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.scenario.SandboxTrader;
@@ -126,6 +127,10 @@ public final class SandboxCommand implements Callable<Integer> {
         if (json || untilEof) {
             throw new IllegalArgumentException(
                     "--json and --until-eof are not allowed with a program, which has the input and the output");
+        }
+        if (Program.run("sh", "-c", "command -v -- \"$0\"", program.getFirst()).code() != 0) {
+            throw new IllegalArgumentException(
+                    "the program must be in the PATH or be an executable file, but is '" + program.getFirst() + "'");
         }
         ProgramNetwork.Opener opener = network.read(this::tell);
         try (market) {

@@ -24,7 +24,7 @@ import javax.net.ssl.SSLSocketFactory;
 
 /** Carries the connections of a sealed network out of it, byte by byte. Its threads belong to the machine's network. */
 final class ConnectionRelay {
-    /** Further connections wait. The sandbox has a lower limit, and enforces it as a venue does. */
+    /** For each route. Further connections wait. The sandbox has a lower limit, and enforces it as a venue does. */
     private static final int MAX_CONNECTIONS = 2_000;
 
     private static final int MAX_NOTICES = 200;
@@ -33,7 +33,7 @@ final class ConnectionRelay {
     private final SSLSocketFactory tls;
     private final Path folder;
     private final Consumer<String> out;
-    private final Semaphore room = new Semaphore(MAX_CONNECTIONS);
+
     private final Set<String> told = new HashSet<>();
     private volatile boolean trusted;
 
@@ -69,6 +69,7 @@ final class ConnectionRelay {
 
     /** Starts to accept the connections of a route. */
     void serve(ServerSocketChannel listener, Route route) {
+        Semaphore room = new Semaphore(MAX_CONNECTIONS);
         start(() -> {
             while (listener.isOpen()) {
                 room.acquire();

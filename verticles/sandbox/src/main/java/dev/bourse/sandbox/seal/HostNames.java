@@ -52,7 +52,7 @@ final class HostNames {
         return host.toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
     }
 
-    private static boolean isAddress(String host) {
+    static boolean isAddress(String host) {
         return host.matches("[\\d.]+|.*:.*");
     }
 

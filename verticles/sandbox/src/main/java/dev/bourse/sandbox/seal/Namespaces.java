@@ -15,6 +15,7 @@ import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 
 /**
@@ -88,24 +89,29 @@ final class Namespaces {
         }
     }
 
-    /** Kills all processes in the network whose {@link #folder} this is, also those that they start meanwhile. */
+    /**
+     * Kills all processes in one of the namespaces whose {@link #folder} this is, also those that they start meanwhile.
+     */
     static void killMembers(Path folder) throws IOException {
-        Path network = Files.readSymbolicLink(folder.resolve("net"));
+        List<Path> sealed = namesIn(folder);
         List<ProcessHandle> members;
         do {
             members = ProcessHandle.allProcesses()
-                    .filter(process -> isIn(network, process))
+                    .filter(process -> isIn(sealed, process))
                     .toList();
         } while (members.stream().filter(ProcessHandle::destroyForcibly).count() > 0);
     }
 
-    private static boolean isIn(Path network, ProcessHandle process) {
+    private static boolean isIn(List<Path> namespaces, ProcessHandle process) {
         try {
-            return Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/ns/net"))
-                    .equals(network);
+            return !Collections.disjoint(namespaces, namesIn(Path.of("/proc/" + process.pid() + "/ns")));
         } catch (IOException endedOrForeign) {
             return false;
         }
+    }
+
+    private static List<Path> namesIn(Path folder) throws IOException {
+        return List.of(Files.readSymbolicLink(folder.resolve("net")), Files.readSymbolicLink(folder.resolve("mnt")));
     }
 
     /** Calls a function of the C library that has up to five integers or pointers, and returns an int. */

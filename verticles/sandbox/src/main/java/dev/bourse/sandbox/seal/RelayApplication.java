@@ -17,6 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -30,9 +31,10 @@ import java.util.stream.Stream;
  * threads stay in the machine's network, from where they pass each connection on. It is a process of its own because
  * only a process without threads can enter a user namespace.
  *
- * <p>It prints {@link #READY}, and reads the certificate as a line. Each further line prepares the start of a program:
- * it lists the files that are to be covered by the trusted certificates, and is answered by {@link #DONE}. All else
- * that it prints is for the user. At the end of its input, it kills the programs and deletes its folder.
+ * <p>It prints {@link #READY}, and reads the certificate as a line. Two further lines prepare each start of a program:
+ * the files that are to be covered by the trusted certificates, and Unix sockets that it could not find itself. It
+ * answers {@link #DONE}. All else that it prints is for the user. At the end of its input, it kills the programs and
+ * deletes its folder.
  */
 public final class RelayApplication {
     /** Followed by the folder of the namespaces. */
@@ -117,7 +119,8 @@ public final class RelayApplication {
             var _ = inside.scheduleWithFixedDelay(
                     network::hideNewSockets, 0, LOOK_FOR_SOCKETS_MILLIS, TimeUnit.MILLISECONDS);
             for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-                inside.submit(network.preparing(List.of(line.split("\0", -1)))).get();
+                inside.submit(network.preparing(files(line), files(Objects.toString(requests.readLine(), ""))))
+                        .get();
                 System.out.println(DONE);
             }
         } finally {
@@ -125,12 +128,22 @@ public final class RelayApplication {
         }
     }
 
-    private Callable<Boolean> preparing(List<String> bundles) {
+    private static List<Path> files(String line) {
+        return Stream.of(line.split("\0", -1))
+                .filter(name -> !name.isEmpty())
+                .map(Path::of)
+                .toList();
+    }
+
+    private Callable<Boolean> preparing(List<Path> bundles, List<Path> moreSockets) {
         return () -> {
             sockets.hideInUsualFolders();
             sockets.hideBound();
-            for (String bundle : bundles) {
-                namespaces.cover(Path.of(bundle), folder.resolve(TrustFiles.BUNDLE));
+            for (Path socket : moreSockets) {
+                sockets.hide(socket);
+            }
+            for (Path bundle : bundles) {
+                namespaces.cover(bundle, folder.resolve(TrustFiles.BUNDLE));
             }
             return true;
         };

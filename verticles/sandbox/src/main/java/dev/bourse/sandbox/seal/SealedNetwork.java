@@ -52,6 +52,13 @@ public final class SealedNetwork implements ProgramNetwork {
     private static final List<HostPort> VENUES =
             Dialects.ALL.stream().flatMap(dialect -> dialect.hosts().stream()).toList();
 
+    /** As in {@code binance.us}, {@code binance.co.jp} and {@code binancefuture.com}. */
+    private static final String DOMAIN_ENDING = "[a-z]*(\\.[a-z]+){1,2}\\.?";
+
+    /** From 1.0.0.0 to 223.255.255.255. */
+    private static final String UNICAST =
+            "([1-9]\\d?|1\\d\\d|2[01]\\d|22[0-3])(\\.([1-9]?\\d|1\\d\\d|2[0-4]\\d|25[0-5])){3}";
+
     private static final String CURES = """
             A sealed network needs Linux with user namespaces, and unshare and nsenter of util-linux 2.36 or newer.
               On Ubuntu 24.04 and GitHub's runners:  sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
@@ -105,15 +112,17 @@ public final class SealedNetwork implements ProgramNetwork {
         }
     }
 
-    /** Refuses each host in the domain of a venue, since a program that reaches one could trade with real money. */
+    /** Refuses each host in a domain that is named after a venue, since a program could trade there with real money. */
     public static void requireAllowable(HostPort server) {
-        String host = "." + server.host().toLowerCase(Locale.ROOT).replaceFirst("\\.$", "");
-        if (VENUES.stream().anyMatch(venue -> host.endsWith(venue.host().replaceFirst(".*((\\.[^.]+){2})$", "$1")))) {
+        String host = server.host().toLowerCase(Locale.ROOT);
+        if (Dialects.ALL.stream().anyMatch(venue -> host.matches("(.*\\.)?" + venue.name() + DOMAIN_ENDING))) {
             throw new IllegalArgumentException("--allow must not lead to a real venue, but is '" + server + "'");
         }
-        if (server.port() == 0 || !server.host().matches("[\\w.-]+|::1")) {
-            throw new IllegalArgumentException(
-                    "--allow must be a name or an IPv4 address with a port above 0, but is '" + server + "'");
+        boolean isServer =
+                HostNames.isAddress(host) ? host.equals("::1") || host.matches(UNICAST) : host.matches("[\\w.-]+");
+        if (server.port() == 0 || !isServer) {
+            throw new IllegalArgumentException("--allow must be the name or the IPv4 address of a server, with a port"
+                    + " above 0, but is '" + server + "'");
         }
     }
 
@@ -190,6 +199,10 @@ public final class SealedNetwork implements ProgramNetwork {
         }
     }
 
+    private static String line(Stream<Path> files) {
+        return files.map(Path::toString).filter(name -> !name.contains("\n")).collect(Collectors.joining("\0"));
+    }
+
     private void send(String line) throws IOException {
         requests.write(line + "\n");
         requests.flush();
@@ -198,7 +211,8 @@ public final class SealedNetwork implements ProgramNetwork {
     @Override
     public synchronized ProcessBuilder program(List<String> command) throws IOException {
         if (!closed) {
-            send(TrustFiles.bundlesOf(command).map(Path::toString).collect(Collectors.joining("\0")));
+            send(line(TrustFiles.bundlesOf(command)));
+            send(line(UnixSockets.boundInWorkingFolders()));
             answers.acquireUninterruptibly();
         }
         if (closed) {
@@ -228,6 +242,8 @@ public final class SealedNetwork implements ProgramNetwork {
         try {
             requests.close();
             reader.join();
+            // A relay that was killed has left its files.
+            RelayApplication.delete(trust.folder());
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
         }

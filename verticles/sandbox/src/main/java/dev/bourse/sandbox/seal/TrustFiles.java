@@ -6,6 +6,7 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
@@ -97,10 +98,16 @@ record TrustFiles(Path folder) {
 
     /** The files that a word can stand for, here or in the {@code PATH}. */
     private static Stream<Path> files(String word) {
-        return Stream.of((":" + Objects.toString(System.getenv("PATH"), "")).split(":", -1))
-                .filter(_ -> word.matches("[ -~]+"))
-                .map(folder -> Path.of(folder).resolve(word).toAbsolutePath())
-                .filter(Files::exists);
+        try {
+            Path file = Path.of(word);
+            return Stream.of((":" + Objects.toString(System.getenv("PATH"), "")).split(":", -1))
+                    .map(folder -> Path.of(folder).resolve(file).toAbsolutePath())
+                    .filter(Files::exists)
+                    .toList()
+                    .stream();
+        } catch (InvalidPathException noFile) {
+            return Stream.empty();
+        }
     }
 
     private static Stream<Path> namedInScript(Path file) {

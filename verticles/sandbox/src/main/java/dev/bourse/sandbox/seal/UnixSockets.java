@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Hides the machine's Unix sockets, such as Docker's. A network namespace shuts out only the abstract ones, because the
@@ -21,9 +22,10 @@ final class UnixSockets {
     /** The process's first thread is outside of the sealed network, so this lists the machine's sockets. */
     private static final Path BOUND = Path.of("/proc/self/net/unix");
 
-    /** That list lacks what was mounted into a container, or bound by a relative path. With the depth of the search. */
+    /** That list lacks what was mounted into a container, or renamed. With the depth of the search. */
     private static final Map<String, Integer> USUAL_FOLDERS = Map.of("/run", 5, "/var/run", 3, "/tmp", 2, ".", 2);
 
+    private static final int PATH_FIELD = 7;
     private static final int TYPE_BITS = 0xF000;
     private static final int SOCKET_TYPE = 0xC000;
 
@@ -59,22 +61,53 @@ final class UnixSockets {
 
     /** Hides the sockets that the machine's processes have bound, unless they are hidden already. */
     void hideBound() throws IOException {
-        List<String> paths = new String(Files.readAllBytes(BOUND), StandardCharsets.UTF_8)
-                .lines()
-                .filter(line -> line.contains(" /"))
-                .map(line -> line.substring(line.indexOf(" /") + 1))
-                .distinct()
-                .toList();
-        for (String path : paths) {
-            try {
-                hide(Path.of(path));
-            } catch (InvalidPathException ignored) {
-                // Java cannot name this file in the machine's locale.
-            }
+        for (Path file : bound().filter(Path::isAbsolute).toList()) {
+            hide(file);
         }
     }
 
-    private void hide(Path file) throws IOException {
+    /**
+     * Where the sockets may be that were bound by a relative path. Call it outside of the relay, whose user namespace
+     * keeps it from seeing the working folders of other processes.
+     */
+    static Stream<Path> boundInWorkingFolders() throws IOException {
+        List<Path> names = bound().filter(name -> !name.isAbsolute()).toList();
+        return ProcessHandle.allProcesses()
+                .flatMap(UnixSockets::workingFolder)
+                .distinct()
+                .flatMap(folder -> names.stream().map(folder::resolve))
+                .filter(UnixSockets::isSocket);
+    }
+
+    private static Stream<Path> workingFolder(ProcessHandle process) {
+        try {
+            return Stream.of(Files.readSymbolicLink(Path.of("/proc/" + process.pid() + "/cwd")));
+        } catch (IOException endedOrForeign) {
+            return Stream.empty();
+        }
+    }
+
+    private static Stream<Path> bound() throws IOException {
+        return new String(Files.readAllBytes(BOUND), StandardCharsets.UTF_8)
+                .lines()
+                .skip(1)
+                .map(line -> line.split(" +", PATH_FIELD + 1))
+                .filter(fields -> fields.length > PATH_FIELD && !fields[PATH_FIELD].startsWith("@"))
+                .map(fields -> fields[PATH_FIELD])
+                .distinct()
+                .flatMap(UnixSockets::path);
+    }
+
+    private static Stream<Path> path(String name) {
+        try {
+            return Stream.of(Path.of(name));
+        } catch (InvalidPathException notInThisLocale) {
+            return Stream.empty();
+        }
+    }
+
+    /** Does nothing unless the file is a socket. */
+    void hide(Path file) throws IOException {
         try {
             if (isSocket(file)) {
                 namespaces.cover(file, Path.of("/dev/null"));
