@@ -206,7 +206,7 @@ public final class Front extends VerticleBase {
 
     /** What the APIs of all generations have lacked. */
     public List<String> unsupportedCalls() {
-        return unsupported.lines();
+        return unsupported.lines().stream().map(keys::mask).toList();
     }
 
     /** The keys that the clients of all generations have sent. */
