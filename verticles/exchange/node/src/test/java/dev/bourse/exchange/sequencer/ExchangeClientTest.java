@@ -85,8 +85,8 @@ class ExchangeClientTest {
                     TestClient.IDLE.idle();
                 }
                 assertThat(client.pushedBack()).isPositive();
-                assertThatThrownBy(() -> client.send(new UnsafeBuffer(new byte[300]), 0, 300))
-                        .hasMessageContaining("at most 256");
+                assertThatThrownBy(() -> client.send(new UnsafeBuffer(new byte[600]), 0, 600))
+                        .hasMessageContaining("at most 512");
             }
             assertThat(answers).hasSize(orders.size());
             assertThat(answers.values()).containsOnly(1);
