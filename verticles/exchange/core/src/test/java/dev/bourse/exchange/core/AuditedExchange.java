@@ -5,6 +5,7 @@ import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.AdjustmentCause;
 import dev.bourse.exchange.protocol.BalanceAdjustedDecoder;
+import dev.bourse.exchange.protocol.CreditLimitSetDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
@@ -82,6 +83,9 @@ final class AuditedExchange extends MarginMessages {
 
     /** By account: the fees and the losses of liquidations since the prices are calm. */
     private final double[] expenses = new double[WATCHER + 1];
+
+    /** By account: whether its currency is the euro, as for a cash account whose first debt was in euros. */
+    private final boolean[] reckonsInEuros = new boolean[WATCHER + 1];
 
     private ExchangeCore core = new ExchangeCore(16);
     private long now = SECOND;
@@ -253,10 +257,10 @@ final class AuditedExchange extends MarginMessages {
     }
 
     private void auditReport(int account) {
-        double[] prices = prices();
+        double[] prices = pricesFor(account);
         double equity = equity(account, prices);
         if (equity < -tolerance(prices)) {
-            boolean lasted = pricesHaveLasted();
+            boolean lasted = pricesHaveLasted() && (!reckonsInEuros[account] || hasLasted(acmeInEuros));
             reachedIf(true, lasted ? "a deficit" : "a loss at the last price");
             harmIf(
                     lasted ? !isReportedAsDeficit(account, equity, tolerance(prices)) : !isReported(account),
@@ -269,11 +273,23 @@ final class AuditedExchange extends MarginMessages {
         }
     }
 
+    /** The colluders' prices need not agree with each other, and an account in euros has its ACME valued in euros. */
+    private double[] pricesFor(int account) {
+        double[] prices = prices();
+        if (reckonsInEuros[account]) {
+            prices[ACME] = price(acmeInEuros, prices);
+        }
+        return prices;
+    }
+
+    private double price(Stock stock, double[] prices) {
+        return prices[stock.quote] * last(stock) * stock.tick / stock.lot / stock.divisor;
+    }
+
     private double[] prices() {
         double[] prices = {0, 1, 0, 0, 0};
         for (int asset = EUR; asset <= BOLT; asset++) {
-            Stock stock = pricing(asset);
-            prices[asset] = prices[stock.quote] * last(stock) * stock.tick / stock.lot / stock.divisor;
+            prices[asset] = price(pricing(asset), prices);
         }
         return prices;
     }
@@ -312,6 +328,11 @@ final class AuditedExchange extends MarginMessages {
     }
 
     @Override
+    public void onCreditLimitSet(CreditLimitSetDecoder event) {
+        reckonsInEuros[event.accountId()] = event.assetId() == EUR;
+    }
+
+    @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
         orders.add(new Order(event.accountId(), event.orderId(), stock(event.instrumentId())));
     }
@@ -330,7 +351,7 @@ final class AuditedExchange extends MarginMessages {
             withdrawals.put(key.id(), new Withdrawal(key, event.assetId(), event.amount(), state));
         }
         if (state == TransferState.SENT && before != null && before.state() != state && account != VENUE) {
-            double equity = equity(account, prices());
+            double equity = equity(account, pricesFor(account));
             reachedIf(Arrays.stream(balances[account]).anyMatch(units -> units < 0), "a debtor withdraws");
             harmIf(
                     equity < -tolerance(prices()),
