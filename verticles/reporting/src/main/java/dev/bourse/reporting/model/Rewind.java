@@ -82,7 +82,8 @@ public record Rewind(StoredState stored, long fork, ExchangeState state) {
                         .put(of.price())
                         .put(of.filled() + of.remaining())
                         .put(of.filled())
-                        .put(!of.waits())
+                        // A market order in an auction is in the book, but at no price.
+                        .put(!of.waits() && of.price() != 0)
                         .put(of.terms().triggerPrice());
             }
         });
