@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.checks.Repository;
+import dev.bourse.exchange.archive.ArchiveContents;
 import dev.bourse.platform.process.Program;
 import dev.bourse.platform.time.Polling;
 import dev.bourse.programs.Programs;
@@ -12,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -71,6 +73,9 @@ class PodsIT {
             awaitAnswer(api + "/marketdata/trades?symbol=TULIP", "16.4");
             awaitAnswer(api + "/analysis/states/TULIP", "16.4");
 
+            // A backup needs the archive, and a fast machine gets here before its first update.
+            Path archive = folder.resolve("bourse-archive/journal");
+            await().atMost(Duration.ofMinutes(5)).until(() -> ArchiveContents.exists(archive));
             Map<String, Object> backup = Manifests.named(documents, "CronJob", "bourse-backup");
             assertThat(cluster.run("backup", YamlValues.map(backup, "spec", "jobTemplate")))
                     .doesNotContain("lacks");
