@@ -22,7 +22,8 @@ public final class SealOptions {
             description = "Runs the program in the machine's network. It must take its address from BOURSE_URL.")
     private boolean unsealed;
 
-    boolean isGiven() {
+    /** Whether the program can reach anything outside. */
+    public boolean isGiven() {
         return unsealed || !allowed.isEmpty();
     }
 

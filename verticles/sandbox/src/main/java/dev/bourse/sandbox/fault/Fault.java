@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.fault;
 
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -14,9 +15,19 @@ import java.util.TreeMap;
  * @param duration how long it lasts on the wall clock
  * @param percent how much of the open quantity trades, or how far the price jumps
  * @param pieces the number of trades
+ * @param symbol the instrument in which the account has a past, or empty
+ * @param quantity how much of it the account has bought, bids for, or can pay for
  */
 public record Fault(
-        FaultKind kind, FaultTrigger on, int nth, Duration duration, int percent, int pieces, Ending ending) {
+        FaultKind kind,
+        FaultTrigger on,
+        int nth,
+        Duration duration,
+        int percent,
+        int pieces,
+        Ending ending,
+        String symbol,
+        BigDecimal quantity) {
     private static final int MAX_NTH = 1_000_000;
     private static final int MAX_PIECES = 100;
     private static final int MAX_JUMP_PERCENT = 50;
@@ -44,17 +55,26 @@ public record Fault(
         return new Fault(
                 kind,
                 item.choice("on", kind.triggers()),
-                item.whole("nth", 1, MAX_NTH),
+                item.whole("nth", 1, kind.triggers().contains(FaultTrigger.START) ? 1 : MAX_NTH),
                 item.has("duration") && ending != Ending.SILENCE ? item.duration("duration") : Duration.ZERO,
                 item.has("percent") ? percent(item, kind) : 0,
                 item.has("pieces") ? item.whole("pieces", 2, MAX_PIECES) : 0,
-                ending);
+                ending,
+                item.has("symbol") ? item.text("symbol", "[\\w.-]{1,32}", "a symbol, such as ETHUSDT") : "",
+                item.has("quantity") ? item.quantity("quantity") : BigDecimal.ZERO);
+    }
+
+    /** The same fault at another event. */
+    public Fault withNth(int other) {
+        return new Fault(kind, on, other, duration, percent, pieces, ending, symbol, quantity);
     }
 
     private static int percent(ScriptItem item, FaultKind kind) {
-        return kind == FaultKind.PRICE_JUMP
-                ? item.whole("percent", -MAX_JUMP_PERCENT, MAX_JUMP_PERCENT)
-                : item.whole("percent", 1, 100);
+        return switch (kind) {
+            case PRICE_JUMP -> item.whole("percent", -MAX_JUMP_PERCENT, MAX_JUMP_PERCENT);
+            case KILL, RESTART -> item.whole("percent", 0, 100);
+            default -> item.whole("percent", 1, 100);
+        };
     }
 
     /** The item of a script that reproduces this fault. */
@@ -65,6 +85,7 @@ public record Fault(
         item.put("nth", nth);
         Map<String, Object> further =
                 new TreeMap<>(Map.of("percent", percent, "pieces", pieces, "ending", ScriptItem.wireName(ending)));
+        further.putAll(Map.of("symbol", symbol, "quantity", quantity.toPlainString()));
         if (ending != Ending.SILENCE) {
             further.put("duration", duration.toMillis() + "ms");
         }
@@ -99,6 +120,24 @@ public record Fault(
             case HALT -> "trading was halted";
             case PRICE_JUMP -> "the price " + (percent < 0 ? "fell" : "rose") + " by " + Math.abs(percent) + " %";
             case FAILOVER -> "the venue failed over after it had executed " + subject;
+            case UNKNOWN_ORDER -> "the venue did not find an order that it had just accepted";
+            case LATE_EXECUTION -> "your order timed out and was executed later";
+            case OLD_POSITION -> "the account had bought " + quantity.toPlainString() + " " + symbol + " before";
+            case DUST -> "the account began with dust of " + symbol;
+            case FOREIGN_ORDERS -> "the account began with open orders that were not yours";
+            case LITTLE_MONEY -> "the account could pay for only " + quantity.toPlainString() + " " + symbol;
+            case MANUAL_TRADE -> "a person sold what the account held";
+            case MANUAL_CANCEL -> "a person cancelled your order";
+            case VENUE_CANCEL -> "the venue cancelled your order";
+            case STOP_FIRES -> "your stop fired";
+            case DELISTING -> "the instrument was delisted";
+            case SPLIT -> "the instrument was split";
+            case KILL -> "your program was killed before the answer to " + subject + " and started again";
+            case RESTART -> "your program was stopped after " + subject + " and started again";
+            case OUTAGE -> "the venue was out of reach for minutes";
+            case MIDNIGHT -> "midnight passed";
+            case CLOSE -> "the market closed until the next day";
+            case WEEKEND -> "a weekend passed";
         };
     }
 
@@ -109,6 +148,7 @@ public record Fault(
             case REPORT -> "a report of your order";
             case FILL -> "the report of a fill";
             case UPDATE, BOOK -> "an update of the market";
+            case START -> "your start";
         };
     }
 }

@@ -9,6 +9,7 @@ import static dev.bourse.sandbox.fault.FaultTrigger.QUERY;
 import static dev.bourse.sandbox.fault.FaultTrigger.REPLACE;
 import static dev.bourse.sandbox.fault.FaultTrigger.REPORT;
 import static dev.bourse.sandbox.fault.FaultTrigger.REQUEST;
+import static dev.bourse.sandbox.fault.FaultTrigger.START;
 import static dev.bourse.sandbox.fault.FaultTrigger.UPDATE;
 
 import java.util.List;
@@ -49,7 +50,50 @@ public enum FaultKind {
     HALT,
     PRICE_JUMP,
     /** A request is executed, all connections break before its answer, and the venue is unavailable for a while. */
-    FAILOVER;
+    FAILOVER,
+    /** For a while, the venue answers that an order which it has just accepted does not exist. */
+    UNKNOWN_ORDER,
+    /** An order times out, and is executed after the client has asked for it. */
+    LATE_EXECUTION,
+    /** The account has bought before the client's first request. */
+    OLD_POSITION,
+    /** The account has only a remainder of an asset, too small to be sold. */
+    DUST,
+    /** The account has open orders that the client has not placed. */
+    FOREIGN_ORDERS,
+    /** The account can pay only for a small quantity. */
+    LITTLE_MONEY,
+    /** A person sells what the account holds. */
+    MANUAL_TRADE,
+    /** A person cancels an order. */
+    MANUAL_CANCEL,
+    /** The venue cancels an order. */
+    VENUE_CANCEL,
+    /** The price moves through a stop order, which trades. */
+    STOP_FIRES,
+    DELISTING,
+    SPLIT,
+    /** A request is executed, and the program is killed before the answer. It is started again with its files. */
+    KILL,
+    /** The program is asked to stop, and is started again with its files. */
+    RESTART,
+    /** The venue cannot be reached for minutes, while its market goes on. */
+    OUTAGE,
+    MIDNIGHT,
+    /** The market closes, and opens on the next day. */
+    CLOSE,
+    /** The market closes on a Friday, and opens on Monday. */
+    WEEKEND;
+
+    /** Whether it acts on the program's process or on its clock, which only the crash test controls. */
+    public boolean needsCrashTest() {
+        return this == KILL || this == RESTART || movesClock();
+    }
+
+    /** Whether it moves the market's clock ahead, which the program's clock must follow. */
+    public boolean movesClock() {
+        return this == OUTAGE || this == MIDNIGHT || this == CLOSE || this == WEEKEND;
+    }
 
     /** The name in a script. */
     public String wireName() {
@@ -62,7 +106,7 @@ public enum FaultKind {
             case LOST_ANSWER, FAILOVER -> List.of(ORDER, CANCEL, REPLACE);
             case LOST_REQUEST, REFUSAL, RATE_LIMIT, WRONG_CLOCK, MAINTENANCE ->
                 List.of(ORDER, CANCEL, REPLACE, QUERY, MARKET_QUERY, REQUEST);
-            case FILL_BEFORE_ANSWER, FILL_IN_PIECES -> List.of(ORDER);
+            case FILL_BEFORE_ANSWER, FILL_IN_PIECES, UNKNOWN_ORDER, LATE_EXECUTION -> List.of(ORDER);
             case FILL_CROSSES_CANCEL -> List.of(CANCEL);
             case FILL_CROSSES_REPLACE -> List.of(REPLACE);
             case LATE_REPORT, DOUBLED_REPORT, MISSING_REPORT -> List.of(FILL, REPORT);
@@ -70,6 +114,10 @@ public enum FaultKind {
             case STREAM_SILENCE, STREAM_CLOSE -> List.of(REPORT, FILL, UPDATE, BOOK);
             case STALE_ANSWER -> List.of(QUERY, MARKET_QUERY);
             case HALT, PRICE_JUMP -> List.of(ORDER, CANCEL, REPLACE, MARKET_QUERY);
+            case OLD_POSITION, DUST, FOREIGN_ORDERS, LITTLE_MONEY -> List.of(START);
+            case MANUAL_TRADE, MANUAL_CANCEL, VENUE_CANCEL, STOP_FIRES, DELISTING, SPLIT ->
+                List.of(ORDER, CANCEL, REPLACE, QUERY, MARKET_QUERY);
+            case KILL, RESTART, OUTAGE, MIDNIGHT, CLOSE, WEEKEND -> List.of(ORDER, CANCEL, REPLACE, QUERY, MARKET_QUERY);
         };
     }
 
@@ -85,6 +133,16 @@ public enum FaultKind {
             case WRONG_CLOCK, MAINTENANCE, HALT, FAILOVER -> Map.of("duration", "300ms");
             case PRICE_JUMP -> Map.of("percent", -2);
             case REFUSAL, DOUBLED_REPORT, MISSING_REPORT, STREAM_CLOSE, STALE_ANSWER -> Map.of();
+            case UNKNOWN_ORDER, LATE_EXECUTION -> Map.of("duration", "2s");
+
+            case OLD_POSITION, FOREIGN_ORDERS, LITTLE_MONEY -> Map.of("symbol", "ETHUSDT", "quantity", "1");
+            case DUST -> Map.of("symbol", "ETHUSDT");
+            case MANUAL_TRADE, MANUAL_CANCEL, VENUE_CANCEL, STOP_FIRES, DELISTING, SPLIT -> Map.of();
+
+            case KILL, RESTART -> Map.of("percent", 100);
+
+            case OUTAGE, CLOSE, WEEKEND -> Map.of("duration", "2s");
+            case MIDNIGHT -> Map.of();
         };
     }
 }

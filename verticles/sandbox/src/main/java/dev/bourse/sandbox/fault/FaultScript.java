@@ -3,9 +3,11 @@ package dev.bourse.sandbox.fault;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 
 /** The faults for one client. They are independent of each other, so any subset of a script is also valid. */
@@ -16,6 +18,9 @@ public record FaultScript(List<Fault> faults) {
     private static final int MAX_FAULTS = 1_000;
     private static final int MIN_SEEDED = 3;
     private static final int MAX_SEEDED = 6;
+
+    /** The faults that pass within a moment, and leave account and program as they are. */
+    static final Set<FaultKind> SEEDED = EnumSet.range(FaultKind.LOST_ANSWER, FaultKind.FAILOVER);
 
     /** The most costly race conditions. A seed draws them twice as often as other faults. */
     private static final List<FaultKind> RACES = List.of(
@@ -91,7 +96,7 @@ public record FaultScript(List<Fault> faults) {
      */
     public static FaultScript ofSeed(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        List<FaultKind> kinds = new ArrayList<>(List.of(FaultKind.values()));
+        List<FaultKind> kinds = new ArrayList<>(SEEDED);
         kinds.addAll(RACES);
         List<Map<String, Object>> items = new ArrayList<>();
         for (int left = random.nextInt(MIN_SEEDED, MAX_SEEDED + 1); left > 0; left--) {

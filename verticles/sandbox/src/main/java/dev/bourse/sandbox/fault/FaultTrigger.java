@@ -25,7 +25,9 @@ public enum FaultTrigger {
     /** A message of a market stream. */
     UPDATE,
     /** An update that changes an order book. */
-    BOOK;
+    BOOK,
+    /** The moment at which the script is set. */
+    START;
 
     /** The name in a script. */
     public String wireName() {

@@ -3,6 +3,7 @@ package dev.bourse.sandbox.fault;
 import dev.bourse.market.calendar.Durations;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
@@ -53,14 +54,26 @@ record ScriptItem(String path, Map<?, ?> fields) {
                         allowed.stream().map(ScriptItem::wireName).collect(Collectors.joining(", ", "one of ", ""))));
     }
 
-    /** A number other than 0. */
+    /** A number in a range. A range with both signs does not include 0. */
     int whole(String name, int min, int max) {
-        String text = String.valueOf(fields.get(name));
-        int value = text.matches("-?\\d{1,9}") ? Integer.parseInt(text) : 0;
-        if (value == 0 || value < min || value > max) {
-            throw invalid(name, "a whole number from " + min + " to " + max + (min < 0 ? " other than 0" : ""));
+        String allowed = "a whole number from " + min + " to " + max + (min < 0 ? " other than 0" : "");
+        int value = Integer.parseInt(text(name, "-?\\d{1,9}", allowed));
+        if ((value == 0 && min < 0) || value < min || value > max) {
+            throw invalid(name, allowed);
         }
         return value;
+    }
+
+    BigDecimal quantity(String name) {
+        return new BigDecimal(text(name, "(?=.*[1-9])\\d{1,12}(\\.\\d{1,12})?", "a decimal above 0, such as 0.5"));
+    }
+
+    String text(String name, String form, String allowed) {
+        Object value = fields.get(name);
+        if (value == null || !value.toString().matches(form)) {
+            throw invalid(name, allowed);
+        }
+        return value.toString();
     }
 
     Duration duration(String name) {

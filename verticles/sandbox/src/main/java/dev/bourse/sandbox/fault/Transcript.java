@@ -4,7 +4,10 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /**
  * The messages between one client and the venue in both directions, without credentials and market streams.
@@ -12,14 +15,20 @@ import java.util.List;
  * @param entries the newest entries, in the order of their times
  * @param dropped the number of older ones
  * @param fired all faults of the present script that have fired
+ * @param streamed the number of messages that all streams have had, by what they count as
  */
-public record Transcript(List<TranscriptEntry> entries, long dropped, List<TranscriptEntry.Fired> fired) {
+public record Transcript(
+        List<TranscriptEntry> entries,
+        long dropped,
+        List<TranscriptEntry.Fired> fired,
+        Map<FaultTrigger, Long> streamed) {
     static final int MAX_ENTRIES = 30_000;
 
     /** Collects a transcript. Not thread-safe. */
     public static final class Recorder {
         private final Deque<TranscriptEntry> entries = new ArrayDeque<>();
         private final List<TranscriptEntry.Fired> fired = new ArrayList<>();
+        private final Map<FaultTrigger, Long> streamed = new EnumMap<>(FaultTrigger.class);
         private long dropped;
 
         /** Adds an entry, which may push the oldest one out. */
@@ -34,6 +43,11 @@ public record Transcript(List<TranscriptEntry> entries, long dropped, List<Trans
             }
         }
 
+        /** Counts a message of a stream. */
+        public void count(Set<FaultTrigger> message) {
+            message.forEach(trigger -> streamed.merge(trigger, 1L, Long::sum));
+        }
+
         /** Clears the list of fired faults. */
         public void beginScript() {
             fired.clear();
@@ -45,7 +59,8 @@ public record Transcript(List<TranscriptEntry> entries, long dropped, List<Trans
             return new Transcript(
                     entries.stream().sorted(byTime).toList(),
                     dropped,
-                    fired.stream().sorted(byTime).toList());
+                    fired.stream().sorted(byTime).toList(),
+                    Map.copyOf(streamed));
         }
     }
 }

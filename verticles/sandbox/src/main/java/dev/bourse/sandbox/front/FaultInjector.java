@@ -139,7 +139,9 @@ final class FaultInjector {
     /** Handles an unsolicited message from the venue. */
     void push(ClientStream stream, StreamMessage message) {
         message.report().ifPresent(report -> learn(report.clientOrderId(), report.orderId()));
-        FaultSchedule.Due due = schedule.count(FaultTrigger.of(message));
+        Set<FaultTrigger> event = FaultTrigger.of(message);
+        recorder.count(event);
+        FaultSchedule.Due due = schedule.count(event);
         fire(due, 0, FaultKind.STREAM_SILENCE).ifPresent(fault -> stream.holdUntil(after(fault.duration())));
         if (fire(due, 0, FaultKind.STREAM_CLOSE).isPresent()) {
             lose(stream, message);

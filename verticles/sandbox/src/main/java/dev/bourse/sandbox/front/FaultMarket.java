@@ -7,6 +7,9 @@ import java.util.List;
 
 /** The market's side of faults. Each future completes once the APIs show the effect. */
 public interface FaultMarket {
+    /** How the client order ids of a person begin, who trades on the same account as the program. */
+    String PERSON = "web_";
+
     /** An open order. Without an id, it is the account's first in the symbol, or in any symbol if that is empty too. */
     record Target(long account, String symbol, String orderId) {
         /** Whether an order of the core is meant. The id can be the core's or that of any dialect. */

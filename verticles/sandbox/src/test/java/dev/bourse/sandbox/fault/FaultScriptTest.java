@@ -30,7 +30,7 @@ class FaultScriptTest {
                 .filter(fault -> fault.nth() <= 3)
                 .collect(Collectors.groupingBy(Fault::kind, Collectors.counting()));
 
-        assertThat(early).containsOnlyKeys(FaultKind.values());
+        assertThat(early).containsOnlyKeys(FaultScript.SEEDED);
         assertThat(early.values()).allMatch(count -> count >= 5);
     }
 
