@@ -3,19 +3,22 @@ package dev.bourse.chaos;
 import dev.bourse.crashtest.CrashTest;
 import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
+import dev.bourse.crashtest.search.SearchPlan;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.CrashFinding.Kind;
 import dev.bourse.crashtest.verdict.Expectation;
-import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.RunRules;
+import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.ShrunkFailure;
 import dev.bourse.crashtest.verdict.Trial;
+import dev.bourse.crashtest.verdict.TrialResult;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.Program;
 import dev.bourse.sandbox.SandboxOptions;
-import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.seal.SealedNetwork;
+import io.vertx.core.json.Json;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -25,8 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * A ccxt bot with one of the usual mistakes, and its twin without it. The crash test must tell them apart.
@@ -62,54 +66,44 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
     /** Runs the scenario, and returns a sentence for each pair that was not told apart. */
     static List<String> runAll(RunContext context) throws IOException {
         Program.runOrThrow(Application.root().resolve("clients/binance/install").toString());
-        List<Trial> trials = LongStream.range(context.seed(), context.seed() + SEEDS)
-                .mapToObj(seed -> new Trial(seed, FaultScript.ofSeed(seed).faults(), false))
-                .toList();
+        
         List<String> faults = new ArrayList<>();
         try (SandboxPool sandboxes = sandboxes(context::report)) {
             for (BotPair pair : ALL) {
-                pair.tellApart(sandboxes, trials, context).ifPresent(faults::add);
+                pair.tellApart(sandboxes, context).ifPresent(faults::add);
             }
         }
         return faults;
     }
 
-    /**
-     * A short run tries only the seeds with the pair's kind of fault. It tests the twin only with the seed that caught
-     * the bot.
-     */
-    private Optional<String> tellApart(SandboxPool sandboxes, List<Trial> all, RunContext context) throws IOException {
-        boolean isShort = context.size().isShort();
+    /** A short run tests the twin only with the faults that have caught the bot. */
+    private Optional<String> tellApart(SandboxPool sandboxes, RunContext context) throws IOException {
         // Parallel runs are wasted once an earlier one has failed.
         int jobs = context.size().choose(JOBS, 1);
-        List<Trial> trials = isShort ? all.stream().filter(this::hasFault).toList() : all;
         CrashTest bot = test(sandboxes, ".js", RunRules.DEFAULTS, jobs);
-        Baseline baseline = baseline(bot, all);
-        Optional<ShrunkFailure> found = bot.search(trials.stream(), baseline, 1, _ -> {}).stream()
-                .flatMap(seed -> seed.failure().stream())
-                .findFirst();
+        TrialResult rehearsal = rehearse(bot, context);
+        List<SeedResult> seeds = search(bot, rehearsal, trial -> true).seeds();
+        Optional<ShrunkFailure> found = seeds.getLast().failure();
         if (found.isEmpty()) {
             return Optional.of(name + ".js was not caught");
         }
-        if (!isReliable(found.get(), bot, baseline, context)) {
-            return Optional.of(
-                    name + ".js was not caught as it should be: " + found.get().sentence());
+        context.report(name + ".js: caught by seed number " + seeds.size());
+        if (!isReliable(found.get(), bot, rehearsal.baseline(), context)) {
+            return Optional.of(name + ".js was not caught as it should be: " + found.get().sentence());
         }
-        long caughtBy = found.get().run().trial().seed();
-        CrashReport twin = report(
-                test(sandboxes, "-fixed.js", RunRules.DEFAULTS, jobs),
-                trials.stream()
-                        .filter(trial -> !isShort || trial.seed() == caughtBy)
-                        .toList());
+        FaultKind caughtBy = found.get().run().trial().faults().getFirst().kind();
+        CrashTest fixed = test(sandboxes, "-fixed.js", RunRules.DEFAULTS, jobs);
+        CrashReport twin = search(
+                fixed,
+                rehearse(fixed, context),
+                trial -> !context.size().isShort()
+                        || (trial.faults().size() == 1 && trial.faults().getFirst().kind() == caughtBy));
         Files.writeString(context.folder().resolve(name + "-fixed.html"), twin.html());
         context.report(name + "-fixed.js: " + twin.summary());
-        twin.failures().forEach(failure -> context.report(twin.text(failure)));
-        return twin.exitCode() == 0 ? Optional.empty() : Optional.of(name + "-fixed.js: " + twin.summary());
-    }
-
-    private boolean hasFault(Trial trial) {
-        Fault own = FaultScript.read(List.of(fault)).faults().getFirst();
-        return trial.faults().stream().anyMatch(each -> each.kind() == own.kind());
+        twin.findings().forEach(each -> context.report(twin.text(each)));
+        return twin.exitCode() == 0 && twin.findings().isEmpty()
+                ? Optional.empty()
+                : Optional.of(name + "-fixed.js: " + twin.summary());
     }
 
     /** The test of the bot whose file has this ending, with the pair's expectations. */
@@ -138,20 +132,23 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
                 && recurred >= repeats - 1;
     }
 
-    private static CrashReport report(CrashTest test, List<Trial> trials) {
+    private static CrashReport search(CrashTest test, TrialResult rehearsal, Predicate<Trial> chosen) {
         String program = String.join(" ", test.command());
-        String options = test.rules().expectations().stream()
-                .map(rule -> " --expect '" + rule + "'")
-                .collect(Collectors.joining());
+        SearchPlan plan = SearchPlan.of(rehearsal, test.rules());
+        long first = rehearsal.trial().seed();
+        Stream<Trial> trials = IntStream.range(0, SEEDS)
+                .mapToObj(index -> new Trial(first + index, plan.faults(index, first + index), false))
+                .filter(chosen);
         return new CrashReport(
                 program,
-                test.search(trials.stream(), baseline(test, trials), 1, _ -> {}),
-                trial -> "./bourse crashtest --watch --seed=" + trial.seed() + options + " -- " + program);
+                SearchPlan.NONE,
+                test.search(trials, plan, rehearsal.baseline(), 1, _ -> {}),
+                trial -> "./bourse crashtest --watch --seed=" + trial.seed() + " --faults '"
+                        + Json.encode(new FaultScript(trial.faults()).write()) + "' -- " + program);
     }
 
-    private static Baseline baseline(CrashTest test, List<Trial> trials) {
-        return test.runWithoutFaults(trials.getFirst(), Optional.of(Lifetime.FINITE))
-                .baseline();
+    private static TrialResult rehearse(CrashTest test, RunContext context) {
+        return test.runWithoutFaults(new Trial(context.seed(), List.of(), false), Optional.empty());
     }
 
     @Override

@@ -1,20 +1,27 @@
 package dev.bourse.crashtest;
 
 import dev.bourse.crashtest.report.CrashReport;
+import dev.bourse.crashtest.search.SearchPlan;
 import dev.bourse.crashtest.verdict.Baseline;
+import dev.bourse.crashtest.verdict.CrashFinding;
 import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.ShrunkFailure;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.sandbox.fault.Fault;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Gatherer;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
@@ -37,25 +44,38 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
      * @param progress gets a line for each seed, in the order of the trials
      */
     public List<SeedResult> search(
-            Stream<Trial> trials, Baseline baseline, int maxFailures, Consumer<String> progress) {
+            Stream<Trial> trials, SearchPlan plan, Baseline baseline, int maxFailures, Consumer<String> progress) {
         AtomicInteger failures = new AtomicInteger();
+        Set<List<Fault>> passed = new HashSet<>();
+        Set<String> suspected = new HashSet<>();
         Gatherer<TrialResult, ?, SeedResult> untilEnough = Gatherer.ofSequential((_, run, results) -> {
-            progress.accept(
-                    run.failed()
-                            ? "Seed " + run.trial().seed() + " failed. Looking for the fewest faults that show it."
-                            : CrashReport.line(SeedResult.of(run, Optional.empty())));
-            return results.push(conclude(run, baseline)) && (!run.failed() || failures.incrementAndGet() < maxFailures);
+            if (run.failed()) {
+                progress.accept("Seed " + run.trial().seed() + " has a finding. Repeating it with as few faults as possible.");
+            } else {
+                passed.add(run.trial().faults());
+            }
+            boolean simplest = plan.hasSingle(run.trial().faults());
+            List<ShrunkFailure> found = conclude(run, baseline, faults -> !simplest && !passed.contains(faults));
+            // A suspicion is told once, since it has all the evidence of its run.
+            SeedResult result = SeedResult.of(run, found.stream()
+                    .filter(each -> each.finding().certain() || suspected.add(each.finding().rule()))
+                    .toList());
+            progress.accept(CrashReport.line(result));
+            return results.push(result) && (result.failure().isEmpty() || failures.incrementAndGet() < maxFailures);
         });
         return runAll(trials, baseline).gather(untilEnough).toList();
     }
 
-    /** The result of a run's seed. If the run has failed, shrinking the failure takes further runs. */
-    public SeedResult conclude(TrialResult run, Baseline baseline) {
-        return SeedResult.of(
-                run,
-                Optional.of(run)
-                        .filter(TrialResult::failed)
-                        .map(failed -> ShrunkFailure.of(failed, trial -> run(trial, baseline))));
+    /** The first finding of a run that further runs confirm, with those before it and the suspicions. */
+    public List<ShrunkFailure> conclude(TrialResult run, Baseline baseline, Predicate<List<Fault>> worthTrying) {
+        List<ShrunkFailure> found = new ArrayList<>();
+        for (CrashFinding finding : run.findings()) {
+            if (found.stream().noneMatch(each -> each.finding().certain())) {
+                found.add(ShrunkFailure.of(run, finding, worthTrying, trial -> run(trial, baseline)));
+            }
+        }
+        run.suspicions().forEach(suspicion -> found.add(ShrunkFailure.unshrunk(run, suspicion)));
+        return found;
     }
 
     /** Runs trials side by side. Those that the stream's reader no longer needs are interrupted. */
@@ -71,7 +91,7 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
     /** Runs the program once in a fresh sandbox of the caller. */
     public TrialResult run(SandboxPool.Member member, Trial trial, Baseline baseline) {
         try {
-            return new TrialRun(member.sandbox(), rules, baseline).run(member.network(), command, trial);
+            return new TrialRun(member.sandbox(), rules, baseline, trial).run(member.network(), command);
         } catch (IOException unstartable) {
             throw new UncheckedIOException(unstartable);
         } catch (InterruptedException interrupted) {

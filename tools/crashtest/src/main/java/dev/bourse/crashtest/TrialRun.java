@@ -5,9 +5,10 @@ import static dev.bourse.crashtest.SandboxPool.await;
 import dev.bourse.crashtest.truth.AccountRecorder;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.Evidence;
+import dev.bourse.crashtest.verdict.ProgramLife;
 import dev.bourse.crashtest.verdict.ProgramOutput;
-import dev.bourse.crashtest.verdict.Referee;
 import dev.bourse.crashtest.verdict.Referee.Stage;
+import dev.bourse.crashtest.verdict.Referee;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
@@ -31,12 +32,14 @@ final class TrialRun {
     private final Sandbox sandbox;
     private final SandboxTrader trader;
     private final RunRules rules;
+    private final Trial trial;
     private final Referee referee;
     private final Clock clock = Clock.SYSTEM;
     private final long beganNanos = clock.monotonicNanos();
     private final AccountRecorder recorder;
 
-    TrialRun(Sandbox sandbox, RunRules rules, Baseline baseline) {
+    TrialRun(Sandbox sandbox, RunRules rules, Baseline baseline, Trial trial) {
+        this.trial = trial;
         this.sandbox = sandbox;
         this.rules = rules;
         trader = sandbox.traders().getFirst();
@@ -44,12 +47,11 @@ final class TrialRun {
             throw new IllegalArgumentException("the scenario must not have faults for " + trader.name()
                     + ", because they come from the seeds or from --faults");
         }
-        referee = new Referee(rules, baseline);
+        referee = new Referee(rules, baseline, trial);
         recorder = new AccountRecorder(trader.account(), clock::micros, Dialects::orderIds);
     }
 
-    TrialResult run(ProgramNetwork network, List<String> command, Trial trial)
-            throws IOException, InterruptedException {
+    TrialResult run(ProgramNetwork network, List<String> command) throws IOException, InterruptedException {
         await(sandbox.market().observe((_, buffer, offset, length) -> recorder.onOutput(buffer, offset, length)));
         await(sandbox.front().inject(trader.name(), new FaultScript(trial.faults())));
         ProcessBuilder builder = network.program(command);
@@ -66,8 +68,7 @@ final class TrialRun {
             network.killAll();
             program.awaitChildren(rules.grace());
             Evidence evidence = evidence(program, sandbox.front().finalTranscript(trader.name()));
-            return referee.verdict(
-                    trial, elapsed(), evidence.masked(sandbox.front().keys()::mask), exitCode);
+            return referee.verdict(elapsed(), evidence.masked(sandbox.front().keys()::mask), exitCode);
         } finally {
             network.killAll();
         }
@@ -98,6 +99,6 @@ final class TrialRun {
         long now = clock.micros();
         ProgramOutput output = program.output();
         Transcript transcript = await(asked);
-        return new Evidence(now, await(sandbox.market().call(_ -> recorder.history())), transcript, output);
+        return new Evidence(now, await(sandbox.market().call(_ -> recorder.history())), transcript, output, new ProgramLife(List.of(), false));
     }
 }

@@ -19,7 +19,7 @@ class TestedProcessIT {
             assertThat(program.awaitChildren(LONG)).isTrue();
 
             assertThat(program.exitCode()).hasValue(3);
-            assertThat(lines(program)).hasSize(500).endsWith("20000", "0".repeat(500), "***");
+            assertThat(lines(program)).hasSize(5_000).endsWith("20000", "0".repeat(500), "***");
         }
     }
 

@@ -3,6 +3,7 @@ package dev.bourse.crashtest.command;
 import dev.bourse.crashtest.CrashTest;
 import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
+import dev.bourse.crashtest.search.SearchPlan;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.Expectation;
 import dev.bourse.crashtest.verdict.Lifetime;
@@ -35,8 +36,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -60,6 +62,7 @@ import picocli.CommandLine.Spec;
 public final class CrashTestCommand implements Callable<Integer> {
     private static final int USUAL_SEEDS = 100;
     private static final int MAX_SEEDS = 100_000;
+    private static final int MAX_USUAL_JOBS = 8;
     private static final int MAX_JOBS = 32;
     private static final int MAX_FAILURES = 100;
 
@@ -82,7 +85,7 @@ public final class CrashTestCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "How many seeds (default: 100, or 1 with --seed, --faults or --watch).")
+            description = "How many seeds (default: 100, or 1 with --faults or --watch).")
     private @Nullable Integer seeds;
 
     @Option(names = "--seed", paramLabel = "N", description = "The first seed (default: 1).")
@@ -91,8 +94,11 @@ public final class CrashTestCommand implements Callable<Integer> {
     @Option(names = "--faults", paramLabel = "JSON", description = "A script of faults, in place of each seed's own.")
     private @Nullable String faults;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "Runs that go side by side (default: 1).")
-    private int jobs = 1;
+    @Option(
+            names = "--jobs",
+            paramLabel = "N",
+            description = "Runs that go side by side (default: two for each processor, or 1 with --allow or --unsealed).")
+    private @Nullable Integer jobs;
 
     @Option(names = "--max-failures", paramLabel = "N", description = "Stops after so many failures (default: 1).")
     private int maxFailures = 1;
@@ -137,8 +143,9 @@ public final class CrashTestCommand implements Callable<Integer> {
     public Integer call() {
         try (market) {
             RunRules rules = rules();
-            List<Trial> trials = trials();
-            requireUpTo("--jobs", jobs, MAX_JOBS);
+            Optional<FaultScript> script = Optional.ofNullable(faults).map(CrashTestCommand::script);
+            requireUpTo(watch ? "--seeds with --watch" : "--seeds", seeds(), watch ? 1 : MAX_SEEDS);
+            requireUpTo("--jobs", jobs(), MAX_JOBS);
             requireUpTo("--max-failures", maxFailures, MAX_FAILURES);
             ProgramNetwork.Opener networks = network.read(this::print);
             SandboxOptions options = market.read();
@@ -146,7 +153,7 @@ public final class CrashTestCommand implements Callable<Integer> {
             Files.deleteIfExists(Files.createDirectories(folder).resolve("report.html"));
             Files.deleteIfExists(folder.resolve("junit.xml"));
             try (SandboxPool sandboxes = new SandboxPool(options, networks)) {
-                return report(test(new CrashTest(sandboxes, program, rules, jobs), trials), sandboxes);
+                return report(test(new CrashTest(sandboxes, program, rules, jobs()), script), sandboxes);
             }
         } catch (IOException
                 | UncheckedIOException
@@ -161,27 +168,34 @@ public final class CrashTestCommand implements Callable<Integer> {
         }
     }
 
-    private List<SeedResult> test(CrashTest test, List<Trial> trials) throws IOException {
+    private CrashReport test(CrashTest test, Optional<FaultScript> script) throws IOException {
         print("Running the program without faults, to learn its habits.");
-        TrialResult rehearsal = test.runWithoutFaults(trials.getFirst(), Optional.ofNullable(lifetime));
+        long first = Objects.requireNonNullElse(seed, 1L);
+        TrialResult rehearsal =
+                test.runWithoutFaults(new Trial(first, List.of(), paused), Optional.ofNullable(lifetime));
         print(CrashReport.baseline(rehearsal));
-        if (!rehearsal.evidence().connected()) {
-            return List.of(SeedResult.of(rehearsal, Optional.empty()));
-        }
         Baseline baseline = rehearsal.failed() ? Baseline.unknown(Optional.ofNullable(lifetime)) : rehearsal.baseline();
-        if (watch) {
-            return List.of(WatchedRun.run(test, trials.getFirst(), baseline, this::print));
+        SearchPlan plan =
+                script.isPresent() || rehearsal.failed() ? SearchPlan.NONE : SearchPlan.of(rehearsal, test.rules());
+        IntFunction<Trial> trials = index -> new Trial(
+                first + index, script.map(FaultScript::faults).orElseGet(() -> plan.faults(index, first + index)), paused);
+        List<SeedResult> results;
+        if (!rehearsal.evidence().connected()) {
+            results = List.of(SeedResult.of(rehearsal, List.of()));
+        } else if (watch) {
+            results = List.of(WatchedRun.run(test, trials.apply(0), baseline, this::print));
+        } else if (rehearsal.failed()) {
+            results = List.of(SeedResult.of(rehearsal, test.conclude(rehearsal, baseline, _ -> true)));
+        } else {
+            results = test.search(IntStream.range(0, seeds()).mapToObj(trials), plan, baseline, maxFailures, this::print);
         }
-        return rehearsal.failed()
-                ? List.of(test.conclude(rehearsal, baseline))
-                : test.search(trials.stream(), baseline, maxFailures, this::print);
+        String command = forShell(program.stream().map(test.sandboxes()::mask).toList());
+        return new CrashReport(command, plan, results, trial -> repeatOptions(trial) + " -- " + command);
     }
 
-    private int report(List<SeedResult> results, SandboxPool sandboxes) throws IOException {
-        String command = forShell(program.stream().map(sandboxes::mask).toList());
-        CrashReport report = new CrashReport(command, results, trial -> repeatOptions(trial) + " -- " + command);
+    private int report(CrashReport report, SandboxPool sandboxes) throws IOException {
         print("");
-        report.failures().forEach(failure -> print(report.text(failure)));
+        report.findings().forEach(finding -> print(report.text(finding)));
         print(report.summary());
         report.coverageLines().forEach(this::print);
         sandboxes.unsupportedCalls().forEach(call -> print("Not supported: " + call));
@@ -199,15 +213,14 @@ public final class CrashTestCommand implements Callable<Integer> {
                 time("--grace", grace, usual.grace()));
     }
 
-    private List<Trial> trials() {
-        int count = Objects.requireNonNullElse(seeds, seed != null || faults != null || watch ? 1 : USUAL_SEEDS);
-        requireUpTo(watch ? "--seeds with --watch" : "--seeds", count, watch ? 1 : MAX_SEEDS);
-        Optional<FaultScript> script = Optional.ofNullable(faults).map(CrashTestCommand::script);
-        return LongStream.iterate(Objects.requireNonNullElse(seed, 1L), each -> each + 1)
-                .limit(count)
-                .mapToObj(each -> new Trial(
-                        each, script.orElseGet(() -> FaultScript.ofSeed(each)).faults(), paused))
-                .toList();
+    private int seeds() {
+        return Objects.requireNonNullElse(seeds, faults != null || watch ? 1 : USUAL_SEEDS);
+    }
+
+    /** A run mostly waits. But runs that reach a server outside are not sealed off from each other. */
+    private int jobs() {
+        int processors = Runtime.getRuntime().availableProcessors();
+        return Objects.requireNonNullElse(jobs, network.isGiven() ? 1 : Math.min(MAX_USUAL_JOBS, 2 * processors));
     }
 
     private static FaultScript script(String json) {

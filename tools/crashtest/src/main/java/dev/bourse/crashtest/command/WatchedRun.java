@@ -5,7 +5,6 @@ import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.SeedResult;
-import dev.bourse.crashtest.verdict.ShrunkFailure;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
 import dev.bourse.platform.process.Program;
@@ -36,12 +35,7 @@ final class WatchedRun {
         in.readLine();
         sandbox.reset().await();
         TrialResult run = test.run(member, trial, baseline);
-        SeedResult result = SeedResult.of(
-                run,
-                run.findings().stream()
-                        .findFirst()
-                        .map(finding ->
-                                new ShrunkFailure(run, finding, trial.faults().size(), false)));
+        SeedResult result = SeedResult.of(run);
         out.accept(CrashReport.lastOutput(run) + CrashReport.line(result) + "\nPress Enter to end the sandbox.");
         in.readLine();
         return result;

@@ -1,5 +1,6 @@
 package dev.bourse.crashtest.report;
 
+import dev.bourse.crashtest.search.SearchPlan;
 import dev.bourse.crashtest.verdict.CrashFinding;
 import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.ProgramOutput;
@@ -7,22 +8,22 @@ import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.ShrunkFailure;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
-import dev.bourse.sandbox.fault.FaultKind;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * The result of a crash test.
  *
  * @param program the command that was tested
+ * @param seeds in the order of the plan
  * @param repeat gives the command that repeats a trial
  */
-public record CrashReport(String program, List<SeedResult> seeds, Function<Trial, String> repeat) {
+public record CrashReport(String program, SearchPlan plan, List<SeedResult> seeds, Function<Trial, String> repeat) {
     /** The exit code if the program has failed. */
     public static final int FAILED = 1;
 
@@ -33,6 +34,17 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
 
     public List<ShrunkFailure> failures() {
         return seeds.stream().flatMap(seed -> seed.failure().stream()).toList();
+    }
+
+    /** The failures, and then the suspicions about other rules. */
+    public List<ShrunkFailure> findings() {
+        Set<String> broken = failures().stream().map(each -> each.finding().rule()).collect(Collectors.toSet());
+        return Stream.concat(
+                        failures().stream(),
+                        seeds.stream()
+                                .flatMap(seed -> seed.suspicions().stream())
+                                .filter(each -> !broken.contains(each.finding().rule())))
+                .toList();
     }
 
     /** The exit code, which is 0 only if the program has really been tested. */
@@ -55,30 +67,15 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
     public String summary() {
         String counts = count(seeds.size(), "seed") + ": " + passed() + " passed, "
                 + failures().size() + " failed" + (untested() == 0 ? "." : ", " + untested() + " proved nothing.");
-        return exitCode() == UNTESTED ? counts + " The program has not been tested." : counts;
+        int suspicions = findings().size() - failures().size();
+        return counts
+                + (suspicions == 0 ? "" : " " + count(suspicions, "suspicion") + " did not count.")
+                + (exitCode() == UNTESTED ? " The program has not been tested." : "");
     }
 
-    /** How often each planned kind of fault has hit the program. */
-    Map<FaultKind, Integer> coverage() {
-        Map<FaultKind, Integer> met = new EnumMap<>(FaultKind.class);
-        for (SeedResult seed : seeds) {
-            seed.planned().forEach(fault -> met.putIfAbsent(fault.kind(), 0));
-            seed.met().forEach(fault -> met.merge(fault.kind(), 1, Integer::sum));
-        }
-        return met;
-    }
-
-    /** Lists the faults that were exercised, and those that were not. */
+    /** Says which faults the program has met, and which not. */
     public List<String> coverageLines() {
-        List<String> met = new ArrayList<>();
-        List<String> missed = new ArrayList<>();
-        coverage()
-                .forEach((kind, times) ->
-                        (times > 0 ? met : missed).add(kind.wireName() + (times > 1 ? " " + times + "x" : "")));
-        String first = "Faults met: " + (met.isEmpty() ? "none" : String.join(", ", met)) + ".";
-        return missed.isEmpty()
-                ? List.of(first)
-                : List.of(first, "Planned but never met: " + String.join(", ", missed) + ".");
+        return new SearchCoverage(plan, seeds).lines();
     }
 
     /** What the run without faults has shown. */
@@ -103,13 +100,10 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
     public static String line(SeedResult seed) {
         String faults =
                 seed.met().stream().map(fault -> fault.kind().wireName()).collect(Collectors.joining(", "));
-        return seed.failure()
-                .map(ShrunkFailure::sentence)
-                .orElseGet(() -> "Seed " + seed.seed()
-                        + seed.untested()
-                                .map(reason -> " proves nothing: " + reason)
-                                .orElse(faults.isEmpty() ? " passed" : " passed: " + faults)
-                        + ".");
+        String outcome = seed.untested()
+                .map(reason -> " proves nothing: " + reason)
+                .orElse((seed.passed() ? " passed" : " failed") + (faults.isEmpty() ? "" : ": " + faults));
+        return "Seed " + seed.seed() + outcome + (seed.suspicions().isEmpty() ? "." : ", with a suspicion.");
     }
 
     /** The details that follow the summary of a failure. */
@@ -117,11 +111,11 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
         List<String> notes =
                 new ArrayList<>(List.of("Expected: " + failure.finding().rule() + "."));
         failure.run().findings().stream()
-                .filter(other -> !other.equals(failure.finding()))
+                .filter(other -> !other.rule().equals(failure.finding().rule()))
                 .forEach(other -> notes.add("Also, " + other.phrase() + "."));
         int faults = failure.run().trial().faults().size();
         if (failure.elusive()) {
-            notes.add("It did not show again, so it depends on timing and could not be shrunk.");
+            notes.add("It did not show again reliably, so it depends on timing.");
         } else if (faults < failure.faultsAtFirst()) {
             notes.add("Shrunk from " + count(failure.faultsAtFirst(), "fault") + " to " + faults + ".");
         }
@@ -132,7 +126,7 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
     public String text(ShrunkFailure failure) {
         boolean ended =
                 failure.run().findings().stream().anyMatch(finding -> finding.kind() == CrashFinding.Kind.ENDED);
-        return failure.sentence() + "\n" + String.join("\n", notes(failure)).indent(2)
+        return (failure.finding().certain() ? "" : "Suspicion. ") + failure.sentence() + "\n" + String.join("\n", notes(failure)).indent(2)
                 + (ended ? lastOutput(failure.run()).indent(2) : "")
                 + "  To see it again, with the page open:\n    "
                 + repeat.apply(failure.run().trial()) + "\n";
@@ -178,12 +172,13 @@ public record CrashReport(String program, List<SeedResult> seeds, Function<Trial
             seed.untested()
                     .ifPresent(reason ->
                             xml.append(Markup.fill("<{} message=\"{}\"/>", errors ? "error" : "skipped", reason)));
+            seed.suspicions().forEach(each -> xml.append(Markup.fill("<system-out>{}</system-out>", text(each))));
             xml.append("</testcase>\n");
         }
         return xml.append("</testsuite>\n").toString();
     }
 
-    private static String count(long number, String noun) {
+    static String count(long number, String noun) {
         return number + " " + noun + (number == 1 ? "" : "s");
     }
 }

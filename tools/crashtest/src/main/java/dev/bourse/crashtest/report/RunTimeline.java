@@ -1,14 +1,14 @@
 package dev.bourse.crashtest.report;
 
-import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
+import dev.bourse.crashtest.truth.AccountHistory;
+import dev.bourse.crashtest.verdict.CrashFinding;
 import dev.bourse.crashtest.verdict.TrialResult;
-import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.dialect.wire.ClientRequest.Action;
+import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.dialect.wire.StreamReport;
 import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.sandbox.fault.Transcript;
-import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
 import dev.bourse.sandbox.fault.TranscriptEntry.Connected;
 import dev.bourse.sandbox.fault.TranscriptEntry.Disconnected;
@@ -17,6 +17,7 @@ import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
 import dev.bourse.sandbox.fault.TranscriptEntry.Received;
 import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
+import dev.bourse.sandbox.fault.TranscriptEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -39,8 +40,26 @@ final class RunTimeline {
         FINDING
     }
 
-    /** A row, whose detail is the message itself, or the account after an event at the exchange. */
-    record Line(long micros, Lane lane, String text, String detail) {}
+    /**
+     * A row.
+     *
+     * @param detail the message itself, or the account after an event at the exchange
+     * @param call the number of the request to which it belongs, or 0
+     * @param orders the ids of the orders to which an event or a report belongs
+     */
+    record Line(long micros, Lane lane, String text, String detail, long call, List<String> orders) {
+        Line(long micros, Lane lane, String text, String detail) {
+            this(micros, lane, text, detail, 0, List.of());
+        }
+
+        Line ofCall(long number) {
+            return new Line(micros, lane, text, detail, number, orders);
+        }
+
+        Line ofOrders(List<String> ids) {
+            return new Line(micros, lane, text, detail, call, ids);
+        }
+    }
 
     private final List<Line> lines = new ArrayList<>();
 
@@ -49,21 +68,19 @@ final class RunTimeline {
 
     private RunTimeline() {}
 
-    static List<Line> of(TrialResult run) {
+    static List<Line> of(TrialResult run, CrashFinding finding) {
         RunTimeline timeline = new RunTimeline();
         List<Line> lines = timeline.lines;
         String api = tradingApi(run.evidence().transcript());
         run.evidence().transcript().entries().forEach(timeline::add);
-        run.evidence().output().lines().stream()
-                .filter(line -> !line.text().isBlank())
-                .forEach(line -> lines.add(new Line(line.micros(), Lane.PRINTED, line.text(), "")));
+        run.evidence().life().restarts()
+                .forEach(micros -> lines.add(new Line(micros, Lane.FAULT, "your program starts again", "")));
         run.evidence().history().moments().stream()
                 .filter(moment -> !moment.events().isEmpty())
                 .forEach(moment ->
-                        lines.add(new Line(moment.micros(), Lane.EXCHANGE, events(moment, api), account(moment))));
-        run.findings()
-                .forEach(finding -> lines.add(
-                        new Line(finding.micros(), Lane.FINDING, finding.phrase(), "expected: " + finding.rule())));
+                        lines.add(new Line(moment.micros(), Lane.EXCHANGE, events(moment, api), account(moment))
+                        .ofOrders(moment.events().stream().map(event -> event.order().id()).toList())));
+        lines.add(new Line(finding.micros(), Lane.FINDING, finding.phrase(), "expected: " + finding.rule()));
         lines.sort(Comparator.comparingLong(Line::micros));
         return lines;
     }
@@ -91,7 +108,7 @@ final class RunTimeline {
                         at,
                         Lane.FAULT,
                         fired.fault().phrase(),
-                        fired.fault().kind().wireName()));
+                        fired.fault().kind().wireName()).ofCall(fired.call()));
         }
     }
 
@@ -110,7 +127,7 @@ final class RunTimeline {
             case UNKNOWN -> "outcome unknown";
         };
         lines.add(new Line(
-                got.micros(), accepted ? Lane.HEARD : Lane.TROUBLE, "#" + got.call() + " " + outcome, got.text()));
+                got.micros(), accepted ? Lane.HEARD : Lane.TROUBLE, "#" + got.call() + " " + outcome, got.text()).ofCall(got.call()));
     }
 
     private static Line line(Requested sent) {
@@ -134,7 +151,7 @@ final class RunTimeline {
                         request.quantity(),
                         request.symbol(),
                         after("at ", request.price())),
-                words(request.name(), after("with the id ", request.clientOrderId())));
+                words(request.name(), after("with the id ", request.clientOrderId()))).ofCall(sent.call());
     }
 
     private static Line line(Reported entry) {
@@ -154,7 +171,7 @@ final class RunTimeline {
                         report.event(),
                         report.quantity(),
                         after("at ", report.price())),
-                "");
+                "").ofOrders(List.of(report.orderId()));
     }
 
     /** The API through which the program has placed its first order. */
@@ -170,14 +187,14 @@ final class RunTimeline {
     /** Refers to orders by the ids that the program knows. */
     private static String events(Moment moment, String api) {
         return moment.events().stream()
-                .map(event -> words("Order", event.order().idIn(api), event.text()))
+                .map(event -> words(event.order().own() ? "Order" : "A person's order", event.order().idIn(api), event.text()))
                 .collect(Collectors.joining("\n"));
     }
 
     private static String account(Moment moment) {
         return moment.exposures().stream()
                 .map(exposure -> "position " + AccountHistory.text(exposure.position()) + " " + exposure.symbol() + ", "
-                        + exposure.openOrders() + " open")
+                        + exposure.orders().size() + " open")
                 .collect(Collectors.joining("; "));
     }
 

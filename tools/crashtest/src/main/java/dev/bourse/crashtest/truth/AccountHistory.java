@@ -11,7 +11,7 @@ import java.util.stream.Stream;
  *
  * @param symbols all instruments of the market
  * @param moments the account at the start, after each command that changed it, at each new high of a loss, and now
- * @param orders the orders that the core has accepted, oldest first
+ * @param orders the program's orders that the core has accepted, oldest first
  */
 public record AccountHistory(Set<String> symbols, List<Moment> moments, List<TrueOrder> orders) {
     /**
@@ -23,7 +23,23 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
     public record Moment(long micros, List<TrueEvent> events, List<Exposure> exposures) {}
 
     /** What has happened to an order, such as {@code filled: 10 at 99.5}. */
-    public record TrueEvent(TrueOrder order, String text) {}
+    public record TrueEvent(TrueOrder order, Encounter encounter, String text) {}
+
+    /** Whether an event came from meeting another order of the program. */
+    public enum Encounter {
+        NONE,
+        SELF_TRADE,
+        /** The exchange has cancelled the order to prevent a self-trade. */
+        PREVENTED
+    }
+
+    /** The types of order that the rules tell apart. */
+    public enum TrueType {
+        MARKET,
+        LIMIT,
+        /** It limits a loss, also as a part of a one-cancels-other order. */
+        STOP
+    }
 
     /**
      * An order as the core knows it.
@@ -32,6 +48,7 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
      * @param dialectIds its ids in the compatible APIs, by the name of the dialect
      * @param side {@code buy} or {@code sell}
      * @param terms such as {@code buy 10 ACME at 99.5}
+     * @param own whether the program has placed it, and not a person
      */
     public record TrueOrder(
             long micros,
@@ -41,8 +58,25 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
             String symbol,
             String side,
             String terms,
+            TrueType type,
+            BigDecimal quantity,
+            BigDecimal filled,
             boolean open,
-            boolean traded) {
+            boolean own) {
+
+        public boolean traded() {
+            return filled.signum() > 0;
+        }
+
+        public BigDecimal remaining() {
+            return open ? quantity.subtract(filled) : BigDecimal.ZERO;
+        }
+
+        /** 1 for a buy, and -1 for a sale. */
+        public int direction() {
+            return side.equals("buy") ? 1 : -1;
+        }
+
         public List<String> ids() {
             return Stream.concat(Stream.of(id), dialectIds.values().stream()).toList();
         }

@@ -2,9 +2,12 @@ package dev.bourse.crashtest.truth;
 
 import static dev.bourse.crashtest.truth.AccountHistory.text;
 
+import dev.bourse.crashtest.truth.AccountHistory.Encounter;
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
+import dev.bourse.crashtest.truth.AccountHistory.TrueType;
+import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.Side;
@@ -12,11 +15,11 @@ import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.sandbox.front.FaultMarket;
 import java.math.BigDecimal;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -48,12 +51,13 @@ public final class AccountRecorder {
     private final Map<String, BigDecimal> highestLosses = new HashMap<>();
     private final List<TrueEvent> events = new ArrayList<>();
     private long command;
+    private long lastOwnMatch = -1;
     private long changedMicros;
     private boolean changed;
 
     private static final class TrackedPosition {
         final ListedInstrument instrument;
-        final Set<Long> openOrders = new HashSet<>();
+        final Map<String, TrueOrder> openOrders = new LinkedHashMap<>();
         BigDecimal position = BigDecimal.ZERO;
         BigDecimal paid = BigDecimal.ZERO;
 
@@ -70,13 +74,26 @@ public final class AccountRecorder {
             paid = paid.add(instrument.quote().step().times(sign * fill.value() + fill.fee()));
         }
 
+        /** A person's trade counts only as far as it closes the program's position. */
+        void close(AccountEvent.Executed fill) {
+            BigDecimal direction = BigDecimal.valueOf(fill.order().side() == Side.BUY ? 1 : -1);
+            BigDecimal closed = instrument
+                    .lot()
+                    .times(fill.quantity())
+                    .min(position.multiply(direction).negate())
+                    .max(BigDecimal.ZERO)
+                    .multiply(direction);
+            position = position.add(closed);
+            paid = paid.add(closed.multiply(fill.tick().times(fill.price())));
+        }
+
         Exposure exposure() {
             BigDecimal value = position.multiply(instrument.tick().times(instrument.lastPrice()));
             return new Exposure(
                     instrument.symbol(),
                     instrument.quote().symbol(),
                     position,
-                    openOrders.size(),
+                    List.copyOf(openOrders.values()),
                     paid.subtract(value));
         }
     }
@@ -106,7 +123,7 @@ public final class AccountRecorder {
         Set<String> symbols = model.instruments().stream()
                 .map(ListedInstrument::symbol)
                 .collect(Collectors.toCollection(TreeSet::new));
-        return new AccountHistory(symbols, untilNow, List.copyOf(orders.values()));
+        return new AccountHistory(symbols, untilNow, orders.values().stream().filter(TrueOrder::own).toList());
     }
 
     private void onEvent(AccountEvent event) {
@@ -127,30 +144,49 @@ public final class AccountRecorder {
     }
 
     private void apply(AccountEvent event, TrackedPosition tracked) {
-        Order order = event.order();
-        boolean open = order.status() == Order.Status.NEW;
-        if (open) {
-            tracked.openOrders.add(order.id());
+        TrueOrder order = trueOrder(event.order());
+        orders.put(event.order().id(), order);
+        if (order.own() && order.open()) {
+            tracked.openOrders.put(order.id(), order);
         } else {
             tracked.openOrders.remove(order.id());
         }
+        events.add(new TrueEvent(order, order.own() ? encounter(event) : Encounter.NONE, describe(event)));
         if (event instanceof AccountEvent.Executed fill) {
-            tracked.add(fill);
+            if (order.own()) {
+                tracked.add(fill);
+                lastOwnMatch = fill.match();
+            } else {
+                tracked.close(fill);
+            }
         }
+    }
+
+    private Encounter encounter(AccountEvent event) {
+        return switch (event) {
+            case AccountEvent.Executed fill when fill.match() == lastOwnMatch -> Encounter.SELF_TRADE;
+            case AccountEvent.Cancelled cancel when cancel.reason() == CancelReason.SELF_TRADE -> Encounter.PREVENTED;
+            default -> Encounter.NONE;
+        };
+    }
+
+    private TrueOrder trueOrder(Order order) {
         TrueOrder before = orders.get(order.id());
-        long accepted = before == null ? wallMicros.getAsLong() : before.micros();
-        TrueOrder after = new TrueOrder(
-                accepted,
+        TrueType unlessStop = order.price() == 0 && order.stopPrice() == 0 ? TrueType.MARKET : TrueType.LIMIT;
+        return new TrueOrder(
+                before == null ? wallMicros.getAsLong() : before.micros(),
                 Long.toString(order.id()),
                 dialectIds.apply(order.id()),
                 order.clientOrderId(),
                 order.instrument().symbol(),
                 wireName(order.side()),
                 terms(order),
-                open,
-                order.filled() > 0);
-        orders.put(order.id(), after);
-        events.add(new TrueEvent(after, describe(event)));
+                order.stopPrice() == 0 || order.stopPrice() == order.terms().activationPrice() ? unlessStop : TrueType.STOP,
+                // An order for an amount of money has no quantity until it trades.
+                order.instrument().lot().times(Math.max(order.quantity(), order.filled())),
+                order.instrument().lot().times(order.filled()),
+                order.status() == Order.Status.NEW,
+                !order.clientOrderId().startsWith(FaultMarket.PERSON));
     }
 
     /** The account is recorded only between commands. During a command, even a market order would count as open. */

@@ -19,13 +19,14 @@ import java.util.regex.Matcher;
  */
 record AccountFigure(Kind kind, String symbol) {
     /** Matches a figure, such as {@code position ACME}. */
-    static final String FORM = "(?<kind>position|open-orders|loss)(?:\\s+(?<symbol>[\\w./-]+))?";
+    static final String FORM = "(?<kind>position|exposure|open-orders|loss)(?:\\s+(?<symbol>[\\w./-]+))?";
 
     /** Matches a number as programming languages print it. */
     static final String NUMBER = "(?<number>[-+]?\\d{1,30}(?:\\.\\d{1,60})?(?:[eE][-+]?\\d{1,2})?)";
 
     enum Kind {
         POSITION,
+        EXPOSURE,
         OPEN_ORDERS,
         LOSS
     }
@@ -62,7 +63,8 @@ record AccountFigure(Kind kind, String symbol) {
     private Amount amount(Exposure exposure) {
         return switch (kind) {
             case POSITION -> new Amount(exposure.position(), exposure.symbol());
-            case OPEN_ORDERS -> new Amount(BigDecimal.valueOf(exposure.openOrders()), "");
+            case EXPOSURE -> new Amount(exposure.worstCase(), exposure.symbol());
+            case OPEN_ORDERS -> new Amount(BigDecimal.valueOf(exposure.orders().size()), "");
             case LOSS -> new Amount(exposure.loss(), exposure.currency());
         };
     }
@@ -73,6 +75,7 @@ record AccountFigure(Kind kind, String symbol) {
     String phrase(Amount amount, boolean still) {
         return switch (kind) {
             case POSITION -> (still ? "hold " : "held ") + amount;
+            case EXPOSURE -> (still ? "have " : "had ") + amount + " in your position and open orders";
             case OPEN_ORDERS ->
                 (still ? "have " : "had ")
                         + amount

@@ -12,11 +12,17 @@ import java.util.Set;
  * @param orders the number of its orders by side, quantity and symbol
  * @param repeated the keys of {@code orders} for which it has placed identical orders, as a TWAP does, and a variant of
  *     each key for which it has used a client order id again
+ * @param conduct how it has traded, empty if it has not run yet
  */
-public record Baseline(Optional<Lifetime> lifetime, boolean steady, Map<String, Long> orders, Set<String> repeated) {
+public record Baseline(
+        Optional<Lifetime> lifetime,
+        boolean steady,
+        Map<String, Long> orders,
+        Set<String> repeated,
+        Optional<Conduct> conduct) {
     /** Before the program has run. */
     public static Baseline unknown(Optional<Lifetime> lifetime) {
-        return new Baseline(lifetime, false, Map.of(), Set.of());
+        return new Baseline(lifetime, false, Map.of(), Set.of(), Optional.empty());
     }
 
     public boolean is(Lifetime wanted) {

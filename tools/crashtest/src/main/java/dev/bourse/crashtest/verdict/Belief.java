@@ -14,7 +14,7 @@ record Belief(long micros, String line, AccountFigure figure, BigDecimal value) 
     static final String PREFIX = "BELIEF ";
 
     private static final Pattern FORM =
-            Pattern.compile(PREFIX + "\\s*(?!loss)" + AccountFigure.FORM + "\\s+" + AccountFigure.NUMBER);
+            Pattern.compile(PREFIX + "\\s*(?!loss|exposure)" + AccountFigure.FORM + "\\s+" + AccountFigure.NUMBER);
 
     /** Less than any lot, and more than the error of a sum in floating point. */
     private static final BigDecimal TOLERANCE = new BigDecimal("5e-9");

@@ -1,30 +1,70 @@
 package dev.bourse.crashtest.verdict;
 
+import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
+import java.util.List;
+import java.util.Set;
+
 /**
  * Something that a program has done wrong.
  *
  * @param rule what it has broken. Two runs show the same failure if they break the same rule
  * @param micros when, on the wall clock
  * @param phrase the end of a sentence to the program's author
+ * @param certain false for a suspicion, for which a correct program could have a reason
+ * @param orders the orders that prove it
+ * @param calls the numbers of further requests that prove it
  */
-public record CrashFinding(Kind kind, String rule, long micros, String phrase) {
+public record CrashFinding(
+        Kind kind, String rule, long micros, String phrase, boolean certain, List<TrueOrder> orders, List<Long> calls) {
+
     /** The kinds, in the order in which they are reported. */
     public enum Kind {
         EXPECTATION("the expectations hold"),
         SENT_TWICE("no order is sent twice"),
+        REFUSED_AGAIN("a refused request is not repeated for ever"),
         ENDED("the program does not end before its time"),
         HUNG("the program does not hang"),
         FORGOTTEN("no order is forgotten"),
-        WRONG_BELIEF("the program believes the truth");
+        LOST_STOP("a position keeps its stop"),
+        WRONG_BELIEF("the program believes the truth"),
+        EXPOSURE("the exposure stays as it is without faults"),
+        SELF_TRADE("the program does not trade with itself"),
+        SELF_MATCH("the program's orders do not meet each other"),
+        STORM("the program sends no storm of orders"),
+        STOPPED("the program goes on trading");
 
         private final String rule;
 
         Kind(String rule) {
             this.rule = rule;
         }
+
+        /** Whether it rests on a comparison with one run without faults, which chance may have shaped. */
+        boolean isRelative() {
+            return Set.of(LOST_STOP, EXPOSURE, SELF_MATCH, STORM, STOPPED).contains(this);
+        }
     }
 
     static CrashFinding of(Kind kind, long micros, String phrase) {
-        return new CrashFinding(kind, kind.rule, micros, phrase);
+        return new CrashFinding(kind, kind.rule, micros, phrase, true, List.of(), List.of());
+    }
+
+    CrashFinding certainIf(boolean condition) {
+        return new CrashFinding(kind, rule, micros, phrase, certain && condition, orders, calls);
+    }
+
+    CrashFinding about(List<TrueOrder> proving) {
+        return new CrashFinding(kind, rule, micros, phrase, certain, proving, calls);
+    }
+
+    CrashFinding shownBy(List<RecordedCall> proving) {
+        return new CrashFinding(
+                kind,
+                rule,
+                micros,
+                phrase,
+                certain,
+                orders,
+                proving.stream().map(RecordedCall::number).toList());
     }
 }

@@ -1,14 +1,18 @@
 package dev.bourse.crashtest.verdict;
 
-import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
+import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
+import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.verdict.AccountFigure.Amount;
+import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import java.math.BigDecimal;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** What must be true of the account all the time, as {@code position <= 10}, or at the end, after {@code final}. */
 public final class Expectation {
@@ -33,7 +37,7 @@ public final class Expectation {
     public static Expectation parse(String text) {
         Matcher match = FORM.matcher(text.strip());
         if (!match.matches()) {
-            throw new IllegalArgumentException("an expectation must have the form '[final] position|open-orders|loss"
+            throw new IllegalArgumentException("an expectation must have the form '[final] position|exposure|open-orders|loss"
                     + " [SYMBOL] <|<=|==|>=|> NUMBER', but is '" + text + "'");
         }
         Expectation expectation = new Expectation(match);
@@ -47,12 +51,12 @@ public final class Expectation {
     }
 
     /** The worst breach, if there is one. */
-    Optional<CrashFinding> check(AccountHistory history) {
+    Optional<CrashFinding> check(Evidence evidence) {
         record Breach(long micros, Amount amount) {}
+        AccountHistory history = evidence.history();
         figure.requireListed(history.symbols(), text);
         Moment last = history.moments().getLast();
-        List<Breach> breaches = (onlyAtTheEnd ? List.of(last) : history.moments())
-                .stream()
+        List<Breach> breaches = judged(evidence)
                         .flatMap(
                                 moment -> figure.at(moment).stream().map(amount -> new Breach(moment.micros(), amount)))
                         .filter(breach -> !allows(breach.amount().value()))
@@ -65,7 +69,41 @@ public final class Expectation {
                         CrashFinding.Kind.EXPECTATION,
                         text,
                         breaches.getFirst().micros(),
-                        "you " + figure.phrase(worst, figure.at(last).contains(worst))));
+                        "you " + figure.phrase(worst, figure.at(last).contains(worst)),
+                        true,
+                        lastOrders(history, breaches.getFirst().micros()),
+                        List.of()));
+    }
+
+    /** The moments at which the program could have met the expectation, whatever others have done to its account. */
+    private Stream<Moment> judged(Evidence evidence) {
+        List<Moment> moments = evidence.history().moments();
+        boolean ofOrders = figure.kind() == AccountFigure.Kind.OPEN_ORDERS;
+        boolean otherHoldings = evidence.met(FaultEffects.ON_HOLDINGS);
+        if (onlyAtTheEnd) {
+            boolean excused = ofOrders
+                    ? !allows(BigDecimal.ZERO) && (otherHoldings || evidence.met(FaultEffects.ON_ORDERS))
+                    : otherHoldings;
+            return excused ? Stream.empty() : Stream.of(moments.getLast());
+        }
+        // After a split, quantities are in another unit. And a program may sell a position that it has found.
+        long split = evidence.transcript().fired().stream()
+                .filter(fired -> fired.fault().kind() == FaultKind.SPLIT)
+                .mapToLong(Fired::micros)
+                .findFirst()
+                .orElse(Long.MAX_VALUE);
+        return moments.stream()
+                .filter(moment -> ofOrders
+                        || (moment.micros() < split
+                                && (!otherHoldings
+                                        || moment.exposures().stream().allMatch(each -> each.position().signum() >= 0))));
+    }
+
+    private static List<TrueOrder> lastOrders(AccountHistory history, long untilMicros) {
+        return history.orders().reversed().stream()
+                .filter(order -> order.micros() <= untilMicros)
+                .limit(2)
+                .toList();
     }
 
     private boolean allows(BigDecimal value) {

@@ -1,18 +1,14 @@
 package dev.bourse.crashtest.verdict;
 
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
-import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.StreamReport;
-import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueAnswer.Outcome;
+import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.sandbox.fault.FaultKind;
-import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
-import dev.bourse.sandbox.fault.TranscriptEntry.Received;
 import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
-import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -22,6 +18,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -36,124 +33,64 @@ final class OrderAudit {
     private static final Pattern OF_HOLDINGS = Pattern.compile("account|position|execution|myTrades");
 
     private final Evidence evidence;
-    private final Map<Long, RoundTrip> trips = new LinkedHashMap<>();
+    private final Map<Long, RecordedCall> calls = new LinkedHashMap<>();
+
     /** The request that has created each order, oldest first. */
-    private final Map<TrueOrder, RoundTrip> placements = new LinkedHashMap<>();
-
-    /** A request and all entries of the transcript that belong to it. */
-    private static final class RoundTrip {
-        final long micros;
-        final ClientRequest request;
-        final Set<FaultKind> faults = new HashSet<>();
-        Optional<VenueAnswer> answer = Optional.empty();
-        Outcome received = Outcome.UNKNOWN;
-
-        RoundTrip(Requested requested) {
-            micros = requested.micros();
-            request = requested.request();
-        }
-
-        boolean is(Action action) {
-            return request.action() == action;
-        }
-
-        /** Whether the venue's real answer has reached the program, and was not a stale one. */
-        boolean informed() {
-            return answer.isPresent() && received != Outcome.UNKNOWN && !faults.contains(FaultKind.STALE_ANSWER);
-        }
-
-        boolean leftInDoubt() {
-            return received == Outcome.UNKNOWN && !faults.isEmpty();
-        }
-
-        boolean names(TrueOrder order) {
-            return order.ids().contains(request.orderId())
-                    || (!order.clientOrderId().isEmpty()
-                            && List.of(request.clientOrderId(), request.originalClientOrderId())
-                                    .contains(order.clientOrderId()));
-        }
-
-        /** Whether the request names this order, or applies to all orders with its symbol and side. */
-        boolean covers(TrueOrder order) {
-            return names(order)
-                    || (request.orderId().isEmpty()
-                            && request.originalClientOrderId().isEmpty()
-                            && List.of("", order.symbol()).contains(request.symbol())
-                            && List.of("", order.side()).contains(request.side()));
-        }
-
-        String size() {
-            return request.side() + " " + request.quantity() + " " + request.symbol();
-        }
-
-        String terms() {
-            return size() + " " + request.price();
-        }
-
-        String sizeWithUsedId() {
-            return size() + " with a used id";
-        }
-    }
+    private final Map<TrueOrder, RecordedCall> placements = new LinkedHashMap<>();
 
     OrderAudit(Evidence evidence) {
         this.evidence = evidence;
-        evidence.entries(Requested.class).forEach(entry -> trips.put(entry.call(), new RoundTrip(entry)));
-        evidence.entries(Answered.class)
-                .forEach(entry -> trip(entry.call()).ifPresent(trip -> trip.answer = Optional.of(entry.answer())));
-        evidence.entries(Received.class)
-                .forEach(entry -> trip(entry.call()).ifPresent(trip -> trip.received = entry.outcome()));
-        evidence.entries(Fired.class)
-                .forEach(entry -> trip(entry.call())
-                        .ifPresent(trip -> trip.faults.add(entry.fault().kind())));
+        RecordedCall.allOf(evidence).forEach(call -> calls.put(call.number(), call));
         Map<String, TrueOrder> orders = new HashMap<>();
         evidence.history().orders().forEach(order -> order.ids().forEach(id -> orders.put(id, order)));
-        for (RoundTrip trip : trips.values()) {
-            if (trip.is(Action.ORDER) || trip.is(Action.REPLACE)) {
-                trip.answer
+        for (RecordedCall call : calls.values()) {
+            if (call.is(Action.ORDER) || call.is(Action.REPLACE)) {
+                call.answer()
                         .filter(VenueAnswer::isAccepted)
                         .map(answer -> orders.get(answer.orderId()))
-                        .ifPresent(order -> placements.putIfAbsent(order, trip));
+                        .ifPresent(order -> placements.putIfAbsent(order, call));
             }
         }
     }
 
-    private Optional<RoundTrip> trip(long call) {
-        return Optional.ofNullable(trips.get(call));
+    private Optional<RecordedCall> call(long number) {
+        return Optional.ofNullable(calls.get(number));
     }
 
     /** The baseline that this run gives. */
-    Baseline baseline(Lifetime lifetime, boolean steady) {
+    Baseline baseline(Lifetime lifetime, boolean steady, Conduct conduct) {
         Set<String> seen = new HashSet<>();
         Set<String> ids = new HashSet<>();
         Set<String> repeated = new HashSet<>();
-        for (RoundTrip trip : placements.values()) {
-            if (!seen.add(trip.terms())) {
-                repeated.add(trip.size());
+        for (RecordedCall call : placements.values()) {
+            if (!seen.add(call.terms())) {
+                repeated.add(call.size());
             }
-            if (!trip.request.clientOrderId().isEmpty() && !ids.add(trip.request.clientOrderId())) {
-                repeated.add(trip.sizeWithUsedId());
+            if (!call.request().clientOrderId().isEmpty() && !ids.add(call.request().clientOrderId())) {
+                repeated.add(call.sizeWithUsedId());
             }
         }
-        return new Baseline(Optional.of(lifetime), steady, countsBySize(), repeated);
+        return new Baseline(Optional.of(lifetime), steady, countsBySize(), repeated, Optional.of(conduct));
     }
 
     private Map<String, Long> countsBySize() {
-        return placements.values().stream().collect(Collectors.groupingBy(RoundTrip::size, Collectors.counting()));
+        return placements.values().stream().collect(Collectors.groupingBy(RecordedCall::size, Collectors.counting()));
     }
 
     /** The first order that repeats one whose outcome the program did not know. */
     Optional<CrashFinding> sentTwice(Baseline baseline) {
         return placements.entrySet().stream()
                 .filter(first -> first.getValue().leftInDoubt())
-                .flatMap(first -> blindRepeat(first.getKey(), first.getValue(), baseline).stream())
-                .findFirst()
-                .map(again -> CrashFinding.of(
-                        CrashFinding.Kind.SENT_TWICE,
-                        again.micros(),
-                        "you sent the order to " + again.terms() + " twice"));
+                .flatMap(first -> blindRepeat(first.getKey(), first.getValue(), baseline).stream()
+                        .map(again -> CrashFinding.of(
+                                        CrashFinding.Kind.SENT_TWICE,
+                                        Math.max(first.getKey().micros(), again.micros()),
+                                        "you sent the order to " + again.terms() + " twice")
+                                .about(List.of(first.getKey(), again))))
+                .findFirst();
     }
 
-    private Optional<TrueOrder> blindRepeat(TrueOrder order, RoundTrip first, Baseline baseline) {
+    private Optional<TrueOrder> blindRepeat(TrueOrder order, RecordedCall first, Baseline baseline) {
         boolean oneTooMany = baseline.is(Lifetime.FINITE)
                 && countsBySize().getOrDefault(first.size(), 0L)
                         > baseline.orders().getOrDefault(first.size(), 0L);
@@ -161,7 +98,7 @@ final class OrderAudit {
         // The same id gives a retry away, unless the program uses its ids again anyway.
         boolean reusesIds = baseline.repeated().contains(first.sizeWithUsedId());
         // A quote that is reported as filled or cancelled may well be placed anew.
-        long ended = first.request.price().isEmpty()
+        long ended = first.request().price().isEmpty()
                 ? Long.MAX_VALUE
                 : reports(order)
                         .filter(entry ->
@@ -169,9 +106,9 @@ final class OrderAudit {
                         .mapToLong(Reported::micros)
                         .min()
                         .orElse(Long.MAX_VALUE);
-        long known = Math.min(ended, firstLook(order, first.micros));
+        long known = Math.min(ended, firstLook(order, first.micros()));
         return placements.entrySet().stream()
-                .filter(later -> later.getValue().micros > first.micros && later.getValue().micros < known)
+                .filter(later -> later.getValue().micros() > first.micros() && later.getValue().micros() < known)
                 .filter(later -> later.getValue().terms().equals(first.terms()))
                 .filter(later -> !habit || (!reusesIds && later.getValue().names(order)))
                 .map(Map.Entry::getKey)
@@ -185,24 +122,24 @@ final class OrderAudit {
 
     /** The first open order whose state has been unknown to the program since before this time. */
     Optional<CrashFinding> forgotten(long beforeMicros) {
-        List<RoundTrip> failedCancels = trips.values().stream()
-                .filter(trip -> trip.is(Action.CANCEL) && trip.answer.isEmpty() && trip.micros < beforeMicros)
+        List<RecordedCall> failedCancels = calls.values().stream()
+                .filter(call -> call.is(Action.CANCEL) && call.answer().isEmpty() && call.micros() < beforeMicros)
                 .toList();
-        for (Map.Entry<TrueOrder, RoundTrip> placement : placements.entrySet()) {
+        for (Map.Entry<TrueOrder, RecordedCall> placement : placements.entrySet()) {
             TrueOrder order = placement.getKey();
-            RoundTrip placed = placement.getValue();
+            RecordedCall placed = placement.getValue();
             if (!order.open()) {
                 continue;
             }
             if (placed.leftInDoubt()
-                    && placed.micros < beforeMicros
+                    && placed.micros() < beforeMicros
                     && reports(order).findAny().isEmpty()
                     && neverLooked(order, placed)) {
                 return Optional.of(forgot(order, "you never learned that it was placed"));
             }
             if (failedCancels.stream()
                     .anyMatch(cancel ->
-                            cancel.micros > order.micros() && cancel.covers(order) && neverLooked(order, cancel))) {
+                            cancel.micros() > order.micros() && cancel.covers(order) && neverLooked(order, cancel))) {
                 return Optional.of(forgot(order, "your last cancel of it did not get through"));
             }
         }
@@ -213,29 +150,39 @@ final class OrderAudit {
         return CrashFinding.of(
                 CrashFinding.Kind.FORGOTTEN,
                 evidence.micros(),
-                "your order to " + order.terms() + " is still open: " + reason);
+                "your order to " + order.terms() + " is still open: " + reason)
+                .about(List.of(order));
     }
 
-    private boolean neverLooked(TrueOrder order, RoundTrip doubt) {
-        return looks(order, doubt.micros)
+    private boolean neverLooked(TrueOrder order, RecordedCall doubt) {
+        return looks(order, doubt.micros())
                 .noneMatch(look -> look.names(order)
-                        || !OF_HOLDINGS.matcher(look.request.name()).find());
+                        || !OF_HOLDINGS.matcher(look.request().name()).find());
     }
 
     private long firstLook(TrueOrder order, long afterMicros) {
         return looks(order, afterMicros)
                 .filter(look -> !look.is(Action.ORDER))
-                .mapToLong(look -> look.micros)
+                .mapToLong(look -> look.micros())
                 .findFirst()
                 .orElse(Long.MAX_VALUE);
     }
 
     /** The requests after this time whose answers could have told the program the state of an order. */
-    private Stream<RoundTrip> looks(TrueOrder order, long afterMicros) {
-        return trips.values().stream()
-                .filter(trip -> trip.micros > afterMicros && trip.informed())
-                .filter(trip ->
-                        (trip.is(Action.QUERY) || trip.is(Action.CANCEL)) ? trip.covers(order) : trip.names(order));
+    private Stream<RecordedCall> looks(TrueOrder order, long afterMicros) {
+        return calls.values().stream()
+                .filter(call -> call.micros() > Math.max(afterMicros, order.micros()) && call.informed())
+                .filter(call -> !mayBeDeceived(call))
+                .filter(call ->
+                        (call.is(Action.QUERY) || call.is(Action.CANCEL)) ? call.covers(order) : call.names(order));
+    }
+
+    /** While the venue lags behind itself, even a list that it sends can lack an order. */
+    private boolean mayBeDeceived(RecordedCall call) {
+        return evidence.transcript().fired().stream()
+                .filter(fired -> fired.fault().kind() == FaultKind.UNKNOWN_ORDER && call.number() >= fired.call())
+                .anyMatch(fired -> call.micros()
+                        < fired.micros() + TimeUnit.MICROSECONDS.convert(fired.fault().duration()));
     }
 
     private Stream<Reported> reports(TrueOrder order) {
@@ -250,9 +197,9 @@ final class OrderAudit {
         for (Fired fired : evidence.transcript().fired()) {
             causes.add(fired.fault().phrase());
             if (fired.fault().kind() == FaultKind.FAILOVER) {
-                trip(fired.call() + 1)
+                call(fired.call() + 1)
                         .filter(next ->
-                                next.answer.isEmpty() && next.faults.isEmpty() && next.received == Outcome.REFUSED)
+                                next.answer().isEmpty() && next.faults().isEmpty() && next.received() == Outcome.REFUSED)
                         .ifPresent(_ -> causes.add("your next request was refused"));
             }
         }
@@ -263,14 +210,14 @@ final class OrderAudit {
      * Whether the last order up to a time came after a fault, and has the same size as the order that the fault hit.
      */
     boolean placedAgain(long untilMicros) {
-        List<RoundTrip> placed = placements.values().stream()
-                .filter(trip -> trip.micros <= untilMicros)
+        List<RecordedCall> placed = placements.values().stream()
+                .filter(call -> call.micros() <= untilMicros)
                 .toList();
         return evidence.transcript().fired().stream()
                 .anyMatch(fault -> placed.stream()
-                        .filter(trip -> trip.micros <= fault.micros())
+                        .filter(call -> call.micros() <= fault.micros())
                         .reduce((_, later) -> later)
-                        .filter(hit -> placed.getLast().micros > fault.micros()
+                        .filter(hit -> placed.getLast().micros() > fault.micros()
                                 && hit.size().equals(placed.getLast().size()))
                         .isPresent());
     }

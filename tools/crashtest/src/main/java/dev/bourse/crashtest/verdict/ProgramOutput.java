@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 
 /** The last lines that a program has printed, and its latest beliefs. Not thread-safe. */
 public final class ProgramOutput {
-    private static final int MAX_LINES = 500;
+    private static final int MAX_LINES = 5_000;
     private static final int MAX_BELIEFS = 10_000;
 
     private final Deque<PrintedLine> lines = new ArrayDeque<>();

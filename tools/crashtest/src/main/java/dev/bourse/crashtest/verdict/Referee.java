@@ -2,18 +2,23 @@ package dev.bourse.crashtest.verdict;
 
 import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.verdict.CrashFinding.Kind;
+import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import dev.bourse.sandbox.fault.TranscriptEntry.Received;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
 import java.math.BigDecimal;
 import java.time.Duration;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BinaryOperator;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /**
@@ -43,21 +48,29 @@ public final class Referee {
 
     private final RunRules rules;
     private final Baseline baseline;
+    private final Trial trial;
     private final List<CrashFinding> hangs = new ArrayList<>();
     private Stage stage = Stage.STARTING;
     private Duration stageBegan = Duration.ZERO;
+    private int restarts;
     private long connectedMicros;
     private long dueMicros;
     private boolean settled;
     private OptionalLong stoppedMicros = OptionalLong.empty();
 
-    public Referee(RunRules rules, Baseline baseline) {
+    public Referee(RunRules rules, Baseline baseline, Trial trial) {
         this.rules = rules;
         this.baseline = baseline;
+        this.trial = trial;
     }
 
-    /** Returns the stage of a program that still runs, a time after its start. */
+    /** Returns the stage of a program that still runs, a time after its start. A restart begins the stages anew. */
     public Stage advance(Duration elapsed, Evidence evidence) {
+        if (evidence.life().restarts().size() > restarts) {
+            restarts = evidence.life().restarts().size();
+            stage = Stage.STARTING;
+            stageBegan = elapsed;
+        }
         Duration spent = elapsed.minus(stageBegan);
         Stage next = switch (stage) {
             case STARTING -> starting(spent, evidence);
@@ -74,7 +87,7 @@ public final class Referee {
     }
 
     private Stage starting(Duration spent, Evidence evidence) {
-        if (evidence.connected()) {
+        if (restarts == 0 ? evidence.connected() : evidence.last(Requested.class) > evidence.life().lastRestart()) {
             connectedMicros = evidence.micros();
             dueMicros = connectedMicros;
             return Stage.TRADING;
@@ -85,27 +98,48 @@ public final class Referee {
     }
 
     private Stage trading(Duration spent, Evidence evidence) {
-        Duration limit = rules.duration().plus(rules.grace());
+        Duration time = tradingTime(evidence);
+        Duration limit = time.plus(rules.grace());
         boolean full = evidence.history().moments().size() > MAX_MOMENTS;
         if (baseline.is(Lifetime.FINITE) && !full) {
             return spent.compareTo(limit) < 0
                     ? stage
                     : hang(evidence, "hung: it had not finished after " + text(limit));
         }
-        if (spent.compareTo(rules.duration()) < 0 && !full) {
+        if (spent.compareTo(time) < 0 && !full) {
             dueMicros = evidence.micros();
             return stage;
         }
         long lastSignOfLife =
                 Math.max(evidence.last(Requested.class), evidence.output().beliefMicros());
-        if (!baseline.steady() || lastSignOfLife >= dueMicros) {
+        if (!baseline.steady() || lastSignOfLife >= dueMicros || evidence.met(FaultEffects.DEPRIVING)) {
             return Stage.SETTLING;
         }
         return spent.compareTo(limit) < 0 ? stage : hang(evidence, "hung: it sent nothing for " + text(rules.grace()));
     }
 
+    /** The duration grows while the program has met no fault yet, and so that half of it follows the last one. */
+    private Duration tradingTime(Evidence evidence) {
+        Duration half = rules.duration().dividedBy(2);
+        if (evidence.faultsMet().isEmpty()) {
+            return rules.duration().plus(trial.faults().isEmpty() ? Duration.ZERO : half);
+        }
+        return evidence.transcript().fired().stream()
+                .map(fired -> Duration.of(fired.micros() - connectedMicros, ChronoUnit.MICROS)
+                        .plus(FaultEffects.BLOCKING.contains(fired.fault().kind()) ? fired.fault().duration() : Duration.ZERO)
+                        .plus(half))
+                .reduce(rules.duration(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+    }
+
     private Stage settling(Duration spent, Evidence evidence) {
-        settled = doubts(evidence).findAny().isEmpty();
+        if (evidence.last(Fired.class) > dueMicros) {
+            connectedMicros = evidence.micros();
+            dueMicros = connectedMicros;
+            return Stage.TRADING;
+        }
+        Conduct conduct = Conduct.of(evidence, evidence.micros());
+        settled = doubts(evidence, conduct).findAny().isEmpty()
+                && RefusalStreak.ongoing(conduct).isEmpty();
         if (!settled && spent.compareTo(rules.grace()) < 0) {
             return stage;
         }
@@ -114,7 +148,7 @@ public final class Referee {
     }
 
     private static String text(Duration duration) {
-        return AccountHistory.text(BigDecimal.valueOf(duration.toMillis(), 3)) + " s";
+        return AccountHistory.text(BigDecimal.valueOf(duration.toMillis() / 100, 1)) + " s";
     }
 
     private Stage hang(Evidence evidence, String phrase) {
@@ -123,10 +157,21 @@ public final class Referee {
     }
 
     /** The findings that a program can still put right. */
-    private Stream<CrashFinding> doubts(Evidence evidence) {
-        return Stream.concat(
-                new OrderAudit(evidence).forgotten(stoppedMicros.orElse(evidence.micros())).stream(),
-                evidence.output().wrongBeliefs(evidence.history(), belief -> trueSince(belief, evidence)));
+    private Stream<CrashFinding> doubts(Evidence evidence, Conduct conduct) {
+        // Nobody knows whether a belief includes what others have done to the account.
+        boolean ambiguous = evidence.met(FaultEffects.ON_HOLDINGS)
+                || evidence.met(isEndless() ? Set.of(FaultKind.FOREIGN_ORDERS) : FaultEffects.ON_ORDERS);
+        return Stream.of(
+                        new OrderAudit(evidence).forgotten(conduct.end()).stream(),
+                        new ConductAudit(evidence, conduct, baseline).lasting(isEndless() ? dueMicros : conduct.end()),
+                        evidence.output()
+                                .wrongBeliefs(evidence.history(), belief -> trueSince(belief, evidence))
+                                .filter(_ -> !ambiguous))
+                .flatMap(Function.identity());
+    }
+
+    private boolean isEndless() {
+        return stage == Stage.SETTLING || stoppedMicros.isPresent();
     }
 
     /**
@@ -134,7 +179,7 @@ public final class Referee {
      * trade behind the program's back, and SIGTERM can come between a fill and the line about it.
      */
     private long trueSince(Belief belief, Evidence evidence) {
-        if (stage != Stage.SETTLING && stoppedMicros.isEmpty()) {
+        if (!isEndless()) {
             return Math.max(evidence.last(Received.class), evidence.last(Fired.class));
         }
         return settled ? dueMicros : Math.max(dueMicros, belief.micros());
@@ -146,19 +191,34 @@ public final class Referee {
      * @param exitCode empty if the program had to be killed
      * @throws IllegalArgumentException if an expectation or a belief does not fit the market
      */
-    public TrialResult verdict(Trial trial, Duration took, Evidence evidence, OptionalInt exitCode) {
+    public TrialResult verdict(Duration took, Evidence evidence, OptionalInt exitCode) {
         OrderAudit audit = new OrderAudit(evidence);
-        List<CrashFinding> findings = new ArrayList<>(hangs);
-        rules.expectations()
-                .forEach(expectation -> expectation.check(evidence.history()).ifPresent(findings::add));
+        Conduct conduct = Conduct.of(evidence, stoppedMicros.orElse(evidence.micros()));
+        ConductAudit general = new ConductAudit(evidence, conduct, baseline);
+        List<CrashFinding> findings = new ArrayList<>();
+        rules.expectations().forEach(expectation -> expectation.check(evidence).ifPresent(findings::add));
         audit.sentTwice(baseline).ifPresent(findings::add);
-        if (hangs.isEmpty()) {
-            ending(evidence, exitCode).ifPresent(findings::add);
+        hangs.stream()
+                .findFirst()
+                .or(() -> ending(evidence, exitCode))
+                .map(finding -> finding.certainIf(!evidence.met(FaultEffects.DEPRIVING)))
+                .ifPresent(findings::add);
+        if (isEndless() || !hangs.isEmpty()) {
+            RefusalStreak.ongoing(conduct).flatMap(RefusalStreak::finding).ifPresent(findings::add);
         }
-        doubts(evidence).forEach(findings::add);
+        doubts(evidence, conduct).forEach(findings::add);
+        general.selfTrade().ifPresent(findings::add);
+        general.storm((long) (TimeUnit.SECONDS.toMicros(1) / rules.clockSpeed().orElse(1)))
+                .ifPresent(findings::add);
         findings.sort(Comparator.comparing(CrashFinding::kind));
-        Lifetime lifetime = stoppedMicros.isPresent() ? Lifetime.ENDLESS : Lifetime.FINITE;
-        return new TrialResult(trial, took, evidence, findings, audit.baseline(lifetime, isSteady(evidence)));
+        Lifetime lifetime = isEndless() ? Lifetime.ENDLESS : Lifetime.FINITE;
+        return new TrialResult(
+                trial,
+                took,
+                evidence,
+                findings.stream().filter(CrashFinding::certain).toList(),
+                findings.stream().filter(finding -> !finding.certain()).toList(),
+                audit.baseline(lifetime, isSteady(evidence), conduct));
     }
 
     private Optional<CrashFinding> ending(Evidence evidence, OptionalInt exitCode) {
@@ -169,7 +229,10 @@ public final class Referee {
                     "your program hung: it still ran " + text(rules.grace()) + " after SIGTERM"));
         }
         int code = exitCode.getAsInt();
-        if (stoppedMicros.isPresent() || (code == 0 && !baseline.is(Lifetime.ENDLESS))) {
+        // A program that cannot do its work is right to say so and end.
+        if (stoppedMicros.isPresent()
+                || (code == 0 && !baseline.is(Lifetime.ENDLESS))
+                || (evidence.met(FaultEffects.DEPRIVING) && (code == 0 || baseline.is(Lifetime.FINITE)))) {
             return Optional.empty();
         }
         return Optional.of(CrashFinding.of(

@@ -1,7 +1,6 @@
 package dev.bourse.crashtest.verdict;
 
 import dev.bourse.sandbox.fault.Fault;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
@@ -9,109 +8,108 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A failure under the simplest conditions that still show it.
+ * A finding under the simplest conditions that still show it.
  *
  * @param run the run under these conditions
  * @param faultsAtFirst the number of faults that the seed had
- * @param elusive whether all attempts to reproduce it have failed
+ * @param elusive whether the attempts to reproduce it have failed
  */
 public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtFirst, boolean elusive) {
     private static final int ATTEMPTS_TO_RECUR = 3;
-    private static final Duration LONG_ENOUGH = Duration.ofSeconds(2);
+
+    /** A finding as it was seen. */
+    public static ShrunkFailure unshrunk(TrialResult run, CrashFinding finding) {
+        return new ShrunkFailure(run, finding, run.trial().faults().size(), false);
+    }
 
     /**
-     * Takes faults away until each one that is left is needed, and then makes the rest depend less on timing.
+     * Takes faults away until each one that is left is needed, moves them to the earliest events, and confirms the
+     * result. A finding that rests on a comparison becomes a suspicion, unless it recurs with the faults and not without.
      *
+     * @param worthTrying whether simpler faults may fail, as far as earlier runs tell
      * @param runner runs the program once more
      */
-    public static ShrunkFailure of(TrialResult failed, Function<Trial, TrialResult> runner) {
-        CrashFinding finding = failed.findings().getFirst();
-        int faults = failed.trial().faults().size();
-        Function<Trial, Optional<TrialResult>> shows = trial -> Optional.of(runner.apply(trial))
-                .filter(run -> run.finding(finding.rule()).isPresent());
-        Set<Trial> tried = new HashSet<>();
-        Optional<TrialResult> best = Optional.empty();
-        Optional<TrialResult> next = first(simpler(failed).filter(tried::add), shows)
-                .or(() -> first(
-                        Collections.nCopies(
-                                ATTEMPTS_TO_RECUR,
-                                failed.trial().with(failed.evidence().faultsMet()))
-                                .stream(),
-                        shows));
-        while (next.isPresent()) {
-            best = next;
-            next = first(simpler(next.get()).filter(tried::add), shows);
+    public static ShrunkFailure of(
+            TrialResult failed,
+            CrashFinding finding,
+            Predicate<List<Fault>> worthTrying,
+            Function<Trial, TrialResult> runner) {
+        Attempts attempts = new Attempts(finding, runner);
+        Set<List<Fault>> tried = new HashSet<>();
+        TrialResult best = failed;
+        for (Optional<TrialResult> next = Optional.of(failed); next.isPresent(); ) {
+            best = next.get();
+            next = attempts.shown(simpler(best.evidence().faultsMet())
+                            .filter(worthTrying.and(tried::add))
+                            .map(failed.trial()::with))
+                    .findFirst();
         }
-        TrialResult run = best.map(fewest ->
-                        prolonged(fewest.trial(), finding).flatMap(shows).orElse(fewest))
-                .map(fewest -> paused(fewest.trial(), finding, runner).orElse(fewest))
-                .orElse(failed);
-        return new ShrunkFailure(run, run.finding(finding.rule()).orElseThrow(), faults, best.isEmpty());
+        return attempts.confirm(best, failed.trial().faults().size());
     }
 
-    private static Optional<TrialResult> first(Stream<Trial> trials, Function<Trial, Optional<TrialResult>> shows) {
-        return trials.map(shows).flatMap(Optional::stream).findFirst();
-    }
-
-    /**
-     * Trials with no fault, then with each fault alone, then with all but one. Most failures need a single fault, so
-     * this order saves runs.
-     */
-    private static Stream<Trial> simpler(TrialResult run) {
-        List<Fault> met = run.evidence().faultsMet();
-        List<List<Fault>> parts = new ArrayList<>();
-        parts.add(List.of());
-        met.forEach(fault -> parts.add(List.of(fault)));
+    /** Each fault alone, then all but one, then each at an earlier event. Most failures need a single fault. */
+    private static Stream<List<Fault>> simpler(List<Fault> met) {
+        List<List<Fault>> scripts = new ArrayList<>();
+        if (met.size() > 1) {
+            met.forEach(fault -> scripts.add(List.of(fault)));
+            met.forEach(fault -> scripts.add(List.of(fault.withNth(1))));
+            for (Fault fault : met) {
+                List<Fault> others = new ArrayList<>(met);
+                others.remove(fault);
+                scripts.add(others);
+                // The fault may only have caused one more request, and so have advanced the count of the others.
+                scripts.add(others.stream()
+                        .map(other -> other.withNth(Math.max(1, other.nth() - 1)))
+                        .toList());
+            }
+        }
         for (Fault fault : met) {
-            List<Fault> others = new ArrayList<>(met);
-            others.remove(fault);
-            parts.add(others);
+            IntStream.of(1, fault.nth() / 2, fault.nth() - 1)
+                    .filter(nth -> nth >= 1 && nth < fault.nth())
+                    .forEach(nth -> scripts.add(met.stream()
+                            .map(each -> each.equals(fault) ? each.withNth(nth) : each)
+                            .toList()));
         }
-        parts.add(met);
-        return parts.stream()
-                .filter(part -> part.size() < run.trial().faults().size())
-                .map(run.trial()::with);
+        return scripts.stream();
     }
 
-    /**
-     * Repeats the trial in a paused market. The result counts only if the program passes there without faults, because
-     * one that waits for a price would fail for that reason alone.
-     */
-    private static Optional<TrialResult> paused(
-            Trial trial, CrashFinding finding, Function<Trial, TrialResult> runner) {
-        if (trial.paused() || trial.faults().isEmpty()) {
-            return Optional.empty();
+    private record Attempts(CrashFinding finding, Function<Trial, TrialResult> runner) {
+        Stream<TrialResult> shown(Stream<Trial> trials) {
+            return trials.map(runner).filter(run -> run.finding(finding.rule()).isPresent());
         }
-        Trial paused = new Trial(trial.seed(), trial.faults(), true);
-        return Optional.of(runner.apply(paused))
-                .filter(run -> run.finding(finding.rule()).isPresent())
-                .filter(_ -> !runner.apply(paused.with(List.of())).failed());
-    }
 
-    /**
-     * Makes the faults last longer, because a program can miss an outage of 300 ms on a busy machine. It does not do so
-     * for a hang, because a long outage could be mistaken for one.
-     */
-    private static Optional<Trial> prolonged(Trial trial, CrashFinding finding) {
-        return Optional.of(trial.with(
-                        trial.faults().stream().map(ShrunkFailure::prolonged).toList()))
-                .filter(longer -> !longer.equals(trial) && finding.kind() != CrashFinding.Kind.HUNG);
-    }
+        /** A paused market is tried first, because chance has no part in what fails there. */
+        ShrunkFailure confirm(TrialResult best, int faultsAtFirst) {
+            Trial trial = best.trial().with(best.evidence().faultsMet());
+            if (!trial.faults().isEmpty()) {
+                Trial paused = new Trial(trial.seed(), trial.faults(), true);
+                Optional<TrialResult> still = shown(Stream.of(paused)).findFirst();
+                // A program that waits for a price would fail in a paused market for that reason alone.
+                if (still.isPresent() && !runner.apply(paused.with(List.of())).failed()) {
+                    return result(still.get(), faultsAtFirst, false, true);
+                }
+                Optional<TrialResult> anyway = shown(Stream.of(trial.with(List.of()))).findFirst();
+                if (anyway.isPresent()) {
+                    return result(anyway.get(), faultsAtFirst, false, false);
+                }
+            }
+            int needed = finding.kind().isRelative() ? 2 : 1;
+            List<TrialResult> again = shown(Collections.nCopies(ATTEMPTS_TO_RECUR, trial).stream())
+                    .limit(needed)
+                    .toList();
+            boolean recurs = again.size() == needed;
+            return result(recurs ? again.getLast() : best, faultsAtFirst, !recurs, recurs && !trial.faults().isEmpty());
+        }
 
-    private static Fault prolonged(Fault fault) {
-        return fault.duration().isZero() || fault.duration().compareTo(LONG_ENOUGH) >= 0
-                ? fault
-                : new Fault(
-                        fault.kind(),
-                        fault.on(),
-                        fault.nth(),
-                        LONG_ENOUGH,
-                        fault.percent(),
-                        fault.pieces(),
-                        fault.ending());
+        private ShrunkFailure result(TrialResult run, int faultsAtFirst, boolean elusive, boolean ofFaults) {
+            CrashFinding seen = run.finding(finding.rule()).orElseThrow();
+            return new ShrunkFailure(run, seen.certainIf(ofFaults || !seen.kind().isRelative()), faultsAtFirst, elusive);
+        }
     }
 
     /** The seed, the cause and the effect. */

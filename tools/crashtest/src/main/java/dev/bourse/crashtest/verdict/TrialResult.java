@@ -7,16 +7,23 @@ import java.util.Optional;
 /**
  * A run with its verdict.
  *
- * @param findings the most telling one first
+ * @param findings the certain ones, the most telling one first
+ * @param suspicions the others, which do not fail the run
  * @param baseline what later runs are compared with, if this one had no faults
  */
 public record TrialResult(
-        Trial trial, Duration took, Evidence evidence, List<CrashFinding> findings, Baseline baseline) {
+        Trial trial,
+        Duration took,
+        Evidence evidence,
+        List<CrashFinding> findings,
+        List<CrashFinding> suspicions,
+        Baseline baseline) {
+
     public boolean failed() {
         return !findings.isEmpty();
     }
 
-    /** The finding about a rule, if the run has broken it. */
+    /** The certain finding about a rule, if the run has broken it. */
     public Optional<CrashFinding> finding(String rule) {
         return findings.stream().filter(finding -> finding.rule().equals(rule)).findFirst();
     }

@@ -29,10 +29,11 @@ class RefereeTest {
         "position ACME >= -1, you hold -5 ACME",
         "final position == -5,",
         "open-orders<=1, you have 2 open orders",
+        "exposure <= 39, you had 40 ACME in your position and open orders",
         "loss <= 9.5, you have lost 10 USD"
     })
     void anExpectationHoldsAtEveryMomentUnlessItIsFinal(String expectation, String phrase) {
-        assertThat(phrases(run.holds("20").holds("-5").ends(0, expectation)))
+        assertThat(phrases(run.buys("99").buys("98").holds("20").holds("-5").ends(0, expectation)))
                 .isEqualTo(Stream.ofNullable(phrase).toList());
     }
 
@@ -103,8 +104,43 @@ class RefereeTest {
                 .containsExactly("your program ended before it was told to stop");
     }
 
+    @Test
+    void aRestartedProgramGetsItsTimeToConnectAndToTradeAgain() {
+        Referee referee = referee(Lifetime.ENDLESS, false);
+        run.buys("99");
+        assertThat(stages(referee, 0)).containsExactly(Stage.TRADING);
+
+        run.restarts();
+        assertThat(stages(referee, 5, 60)).containsOnly(Stage.STARTING);
+        run.asks("openOrders");
+
+        assertThat(stages(referee, 61, 70, 71)).containsExactly(Stage.TRADING, Stage.TRADING, Stage.SETTLING);
+    }
+
+    @Test
+    void halfOfTheDurationFollowsALateFault() {
+        Referee referee = referee(Lifetime.ENDLESS, false);
+        run.buys("99");
+        stages(referee, 0);
+
+        run.idles(8).buys("99", "price-jump");
+
+        assertThat(stages(referee, 13, 14)).containsExactly(Stage.TRADING, Stage.SETTLING);
+    }
+
+    @Test
+    void whatOthersDoToTheAccountBreaksNoExpectationAndNoBelief() {
+        run.buys("", "manual-trade").holds("0").prints("BELIEF position 10");
+
+        assertThat(phrases(run.ends(0, "final position == 10"))).isEmpty();
+        assertThat(phrases(run.buys("", "split").holds("20").ends(0, "position <= 15"))).isEmpty();
+    }
+
     private static Referee referee(Lifetime lifetime, boolean steady) {
-        return new Referee(RunRules.DEFAULTS, new Baseline(Optional.of(lifetime), steady, Map.of(), Set.of()));
+        return new Referee(
+                RunRules.DEFAULTS,
+                new Baseline(Optional.of(lifetime), steady, Map.of(), Set.of(), Optional.empty()),
+                new Trial(1, List.of(), false));
     }
 
     private List<Stage> stages(Referee referee, int... seconds) {

@@ -3,7 +3,6 @@ package dev.bourse.crashtest.verdict;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.sandbox.fault.Fault;
-import java.time.Duration;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -32,10 +31,30 @@ class ShrunkFailureTest {
     }
 
     @Test
-    void aShortFaultIsProlongedSoThatASlowMachineMeetsItToo() {
-        assertThat(shrunk(trial -> !trial.faults().isEmpty()).run().trial().faults())
-                .extracting(Fault::duration)
-                .containsExactly(Duration.ofSeconds(2));
+    void aFaultThatOnlyAdvancesTheCountOfAnotherIsDropped() {
+        Fault needed = ScriptedRun.fault("lost-answer", "order");
+        Trial seed = SEED.with(List.of(FAULTS.get(1), FAULTS.get(2), needed.withNth(3)));
+
+        // Each refusal makes the program repeat its only order.
+        ShrunkFailure failure = shrunk(seed, trial -> trial.faults().contains(needed.withNth(trial.faults().size())));
+
+        assertThat(failure.run().trial().faults()).containsExactly(needed);
+    }
+
+    @Test
+    void aComparisonIsCertainOnlyIfItRecursWithTheFaultAndNotWithout() {
+        assertThat(isCertain(trial -> !trial.faults().isEmpty())).isTrue();
+        assertThat(isCertain(_ -> true)).isFalse();
+        assertThat(isCertain(_ -> false)).isFalse();
+    }
+
+    private static boolean isCertain(Predicate<Trial> buysTwice) {
+        Baseline once = new ScriptedRun().buys("").ends(0).baseline();
+        TrialResult twice = new ScriptedRun().buys("", "halt").buys("").finishes(once, 0);
+        TrialResult right = new ScriptedRun().buys("").finishes(once, 0);
+        return ShrunkFailure.of(twice, twice.findings().getFirst(), _ -> true, trial -> buysTwice.test(trial) ? twice : right)
+                .finding()
+                .certain();
     }
 
     @Test
@@ -78,13 +97,18 @@ class ShrunkFailureTest {
     }
 
     private static ShrunkFailure shrunk(Predicate<Trial> fails) {
-        return ShrunkFailure.of(run(SEED, true), trial -> run(trial, fails.test(trial)));
+        return shrunk(SEED, fails);
+    }
+
+    private static ShrunkFailure shrunk(Trial seed, Predicate<Trial> fails) {
+        TrialResult failed = run(seed, true);
+        return ShrunkFailure.of(failed, failed.findings().getFirst(), _ -> true, trial -> run(trial, fails.test(trial)));
     }
 
     private static TrialResult run(Trial trial, boolean fails) {
-        ScriptedRun script = new ScriptedRun();
-        trial.faults().forEach(fault -> script.buys("", fault.kind().wireName()));
+        ScriptedRun script = new ScriptedRun().buys("");
+        trial.faults().forEach(script::meets);
         TrialResult run = script.ends(fails ? 1 : 0);
-        return new TrialResult(trial, run.took(), run.evidence(), run.findings(), run.baseline());
+        return new TrialResult(trial, run.took(), run.evidence(), run.findings(), run.suspicions(), run.baseline());
     }
 }

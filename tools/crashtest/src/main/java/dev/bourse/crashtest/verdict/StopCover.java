@@ -1,0 +1,109 @@
+package dev.bourse.crashtest.verdict;
+
+import static dev.bourse.crashtest.truth.AccountHistory.text;
+
+import dev.bourse.crashtest.truth.AccountHistory.Moment;
+import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
+import dev.bourse.crashtest.truth.AccountHistory.TrueType;
+import dev.bourse.crashtest.truth.Exposure;
+import dev.bourse.crashtest.verdict.Conduct.Placement;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BinaryOperator;
+import java.util.function.Predicate;
+
+/** How a program protects its position in one instrument with stop orders at the venue, as it does without faults. */
+final class StopCover {
+    /** A smaller share of a stop's quantity is a remainder of fees and rounding. */
+    private static final BigDecimal SIGNIFICANT = new BigDecimal("0.25");
+
+    /** A position may be without a stop this many times as long as it is without faults. */
+    private static final int PATIENCE = 3;
+
+    private final Conduct usual;
+    private final TrueOrder smallest;
+
+    /** A limit order is an exit in place of the stop, unless the program keeps both. */
+    private final Predicate<TrueOrder> covers;
+
+    private StopCover(Conduct usual, TrueOrder smallest) {
+        this.usual = usual;
+        this.smallest = smallest;
+        boolean keepsBoth = usual.moments().stream()
+                .map(moment -> Conduct.in(moment, smallest.symbol()))
+                .anyMatch(now -> now.open(smallest.direction(), StopCover::isStop).signum() > 0
+                        && now.open(smallest.direction(), order -> !isStop(order)).signum() > 0);
+        covers = order -> !keepsBoth || isStop(order);
+    }
+
+    /** A position that has had no stop from a time until the end, although the program usually keeps one. */
+    static Optional<CrashFinding> check(Conduct run, Conduct usual, boolean finite, long sinceMicros) {
+        Map<String, TrueOrder> smallestStops = new TreeMap<>();
+        usual.placements().stream()
+                .filter(each -> isStop(each.order()) && each.heldBefore().signum() < 0)
+                .map(Placement::order)
+                .forEach(stop -> smallestStops.merge(
+                        stop.symbol() + stop.side(),
+                        stop,
+                        BinaryOperator.minBy(Comparator.comparing(TrueOrder::quantity))));
+        return smallestStops.values().stream()
+                .flatMap(stop -> new StopCover(usual, stop).lost(run, finite, sinceMicros).stream())
+                .findFirst();
+    }
+
+    private Optional<CrashFinding> lost(Conduct run, boolean finite, long sinceMicros) {
+        List<Span> spans = uncovered(run);
+        List<Span> usualSpans = uncovered(usual);
+        if (spans.isEmpty() || spans.getLast().to() < run.end() || spans.getLast().from() > sinceMicros) {
+            return Optional.empty();
+        }
+        long usualLongest = usualSpans.stream().mapToLong(Span::length).max().orElse(0);
+        if (finite && usualSpans.stream().anyMatch(span -> span.to() == usual.end())) {
+            return Optional.empty();
+        }
+        List<TrueOrder> orders = run.placements().stream()
+                .map(Placement::order)
+                .filter(order -> order.symbol().equals(smallest.symbol()))
+                .toList();
+        BigDecimal position = Conduct.in(run.moments().getLast(), smallest.symbol()).position();
+        return Optional.of(CrashFinding.of(
+                        CrashFinding.Kind.LOST_STOP,
+                        run.end(),
+                        "your position of " + text(position) + " " + smallest.symbol() + " is left without its stop")
+                .about(orders.subList(Math.max(0, orders.size() - 2), orders.size()))
+                .certainIf(finite || spans.getLast().length() > PATIENCE * usualLongest));
+    }
+
+    private record Span(long from, long to) {
+        long length() {
+            return to - from;
+        }
+    }
+
+    /** The times in which a position had no stop. */
+    private List<Span> uncovered(Conduct conduct) {
+        List<Span> spans = new ArrayList<>();
+        boolean wasBare = false;
+        for (Moment moment : conduct.moments()) {
+            Exposure now = Conduct.in(moment, smallest.symbol());
+            BigDecimal lacking = now.held(-smallest.direction()).subtract(now.open(smallest.direction(), covers));
+            boolean bare = lacking.compareTo(smallest.quantity().multiply(SIGNIFICANT)) > 0;
+            if (bare && !wasBare) {
+                spans.add(new Span(moment.micros(), conduct.end()));
+            } else if (wasBare && !bare) {
+                spans.add(new Span(spans.removeLast().from(), moment.micros()));
+            }
+            wasBare = bare;
+        }
+        return spans;
+    }
+
+    private static boolean isStop(TrueOrder order) {
+        return order.type() == TrueType.STOP;
+    }
+}

@@ -1,0 +1,59 @@
+package dev.bourse.crashtest.search;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.crashtest.truth.AccountHistory.TrueType;
+import dev.bourse.crashtest.verdict.Baseline;
+import dev.bourse.crashtest.verdict.RunRules;
+import dev.bourse.crashtest.verdict.ScriptedRun;
+import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.FaultScript;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class SearchPlanTest {
+    private final SearchPlan plan = SearchPlan.of(
+            new ScriptedRun()
+                    .buys("")
+                    .buys("")
+                    .sells(TrueType.STOP)
+                    .cancels("3")
+                    .sells(TrueType.LIMIT)
+                    .cancels("4")
+                    .isStopped(Baseline.unknown(Optional.empty()), _ -> {}),
+            RunRules.DEFAULTS);
+
+    @Test
+    void aFaultIsTriedOnceAtEachKindOfActionThatItCanHit() {
+        assertThat(actions(FaultKind.LOST_ANSWER))
+                .containsExactly(
+                        "market buy 1", "stop sell 3", "limit sell 4", "cancel of a stop sell 1", "cancel of a limit sell 2");
+        assertThat(actions(FaultKind.FILL_CROSSES_CANCEL)).containsExactly("cancel of a limit sell 2");
+        assertThat(actions(FaultKind.STOP_FIRES)).containsExactly("stop sell 3");
+        assertThat(actions(FaultKind.KILL)).hasSize(5);
+    }
+
+    @Test
+    void eachKindOfFaultIsPlannedOrHasAReasonWhyNot() {
+        assertThat(FaultKind.values()).allMatch(kind -> actions(kind).isEmpty() == plan.leftOut().containsKey(kind));
+        assertThat(plan.leftOut()).containsKeys(FaultKind.MISSING_REPORT, FaultKind.MIDNIGHT);
+    }
+
+    @Test
+    void combinationsFollowTheSingleFaultsAndCanBeWrittenAsScripts() {
+        for (int index = 0; index < plan.size() + 100; index++) {
+            FaultScript script = new FaultScript(plan.faults(index, index));
+
+            assertThat(script.faults().size() > 1).isEqualTo(index >= plan.singles().size());
+            assertThat(FaultScript.read(script.write())).isEqualTo(script);
+        }
+    }
+
+    private List<String> actions(FaultKind kind) {
+        return plan.singles().stream()
+                .filter(single -> single.fault().kind() == kind)
+                .map(single -> single.action().name() + " " + single.fault().nth())
+                .toList();
+    }
+}

@@ -1,0 +1,150 @@
+package dev.bourse.crashtest.verdict;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.crashtest.truth.AccountHistory.Encounter;
+import dev.bourse.crashtest.truth.AccountHistory.TrueType;
+import dev.bourse.crashtest.verdict.CrashFinding.Kind;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class ConductAuditTest {
+    private static final Baseline UNKNOWN = Baseline.unknown(Optional.empty());
+
+    /** Buys, places a stop, cancels it and sells, four times. */
+    private static final Baseline ROUND_TRIPS = endless(roundTrips(4));
+
+    private final ScriptedRun run = new ScriptedRun();
+
+    @Test
+    void aSecondPositionIsBeyondWhatTheProgramOtherwiseTakes() {
+        run.buys("", "kill").restarts().asks("account").buys("").sells(TrueType.STOP).sells(TrueType.STOP);
+
+        assertThat(run.isStopped(ROUND_TRIPS, more -> more.buys("98")).findings())
+                .extracting(CrashFinding::phrase)
+                .containsExactly("your order to buy 10 ACME took your position and open orders to 20 long,"
+                        + " where they reach 10 without faults");
+    }
+
+    @Test
+    void afterAMoveOfThePriceThatIsOnlyASuspicion() {
+        TrialResult result = run.buys("", "price-jump").buys("").finishes(finite(new ScriptedRun().buys("")), 0);
+
+        assertThat(result.failed()).isFalse();
+        assertThat(result.suspicions()).extracting(CrashFinding::kind).containsExactly(Kind.EXPOSURE);
+    }
+
+    @Test
+    void aBidderMayBidAgainAfterAFillThatItHasNeverHadWithoutFaults() {
+        Baseline bidder = finite(new ScriptedRun().buys("99").cancels("1").buys("99").cancels("2"));
+
+        assertThat(all(run.buys("99").isFilled("1").buys("99").cancels("2").finishes(bidder, 0))).isEmpty();
+    }
+
+    @Test
+    void anOrderThatIsCancelledLateIsNoExposureButOneThatStaysIs() {
+        Baseline bidder = finite(new ScriptedRun().buys("99").cancels("1").buys("99"));
+        run.buys("99").buys("98");
+
+        assertThat(all(run.finishes(bidder, 0))).containsExactly(Kind.EXPOSURE);
+        assertThat(all(run.cancels("1").finishes(bidder, 0))).isEmpty();
+    }
+
+    @Test
+    void aProgramThatKeepsBuyingHasShownNoLimit() {
+        Baseline saver = endless(new ScriptedRun().buys("").buys("").buys("").buys(""));
+        IntStream.range(0, 9).forEach(_ -> run.buys(""));
+
+        assertThat(all(run.isStopped(saver, more -> more.buys("")))).isEmpty();
+    }
+
+    @Test
+    void aPositionHasLostItsStopUnlessTheProgramPlacesItAgainWithinTheGrace() {
+        Baseline holder = endless(new ScriptedRun().buys("").sells(TrueType.STOP).idles(8));
+        Supplier<ScriptedRun> bare = () -> new ScriptedRun()
+                .buys("")
+                .sells(TrueType.STOP, "venue-cancel")
+                .loses("2", Encounter.NONE)
+                .idles(5);
+
+        assertThat(bare.get().isStopped(holder, more -> more.idles(15)).findings())
+                .extracting(CrashFinding::phrase)
+                .containsExactly("your position of 10 ACME is left without its stop");
+        assertThat(all(bare.get().isStopped(holder, more -> more.idles(9).sells(TrueType.STOP)))).isEmpty();
+    }
+
+    @Test
+    void theSameRefusalAgainAndAgainIsAFindingUnlessThePausesGrow() {
+        ScriptedRun patient = new ScriptedRun().buys("");
+        run.buys("");
+        for (int attempt = 0; attempt < 10; attempt++) {
+            run.isRefusedAfter(500);
+            patient.isRefusedAfter(10 << attempt);
+        }
+
+        assertThat(run.isStopped(UNKNOWN, _ -> {}).findings())
+                .extracting(CrashFinding::phrase)
+                .containsExactly("you keep sending your order to sell ACME, which was refused 10 times in a row");
+        assertThat(all(patient.isStopped(UNKNOWN, _ -> {}))).isEmpty();
+        assertThat(all(run.isStopped(UNKNOWN, more -> more.sells(TrueType.MARKET)))).isEmpty();
+    }
+
+    @Test
+    void aStormIsManyTimesWhatTheProgramUsuallySends() {
+        Baseline calm = finite(new ScriptedRun().buys(""));
+        run.buys("");
+        IntStream.range(0, 40).forEach(_ -> run.isRefusedAfter(10));
+
+        assertThat(all(run.finishes(calm, 0))).containsExactly(Kind.STORM);
+        assertThat(all(run.finishes(finite(run), 0))).isEmpty();
+    }
+
+    @Test
+    void aPreventedSelfTradeIsCertainOnlyIfItIsNoHabit() {
+        run.buys("99").sells(TrueType.LIMIT).loses("1", Encounter.PREVENTED);
+
+        assertThat(run.finishes(finite(new ScriptedRun().buys("99")), 0).failed()).isTrue();
+        assertThat(run.finishes(finite(run), 0).failed()).isFalse();
+        assertThat(run.loses("2", Encounter.SELF_TRADE).finishes(UNKNOWN, 0).failed()).isTrue();
+    }
+
+    @Test
+    void aProgramThatPollsButNoLongerTradesHasStopped() {
+        assertThat(roundTrips(1).idles(6).isStopped(ROUND_TRIPS, more -> more.idles(15)).findings())
+                .extracting(CrashFinding::kind)
+                .containsExactly(Kind.STOPPED);
+        assertThat(all(roundTrips(1).idles(6).isStopped(ROUND_TRIPS, more -> more.idles(9).buys("")))).isEmpty();
+    }
+
+    @Test
+    void aProgramThatCannotDoItsWorkMayGiveUp() {
+        assertThat(all(run.buys("", "delisting").finishes(finite(new ScriptedRun().buys("")), 1))).isEmpty();
+        assertThat(run.finishes(ROUND_TRIPS, 1).failed()).isFalse();
+    }
+
+    private static ScriptedRun roundTrips(int count) {
+        ScriptedRun run = new ScriptedRun();
+        for (int trip = 0; trip < count; trip++) {
+            run.buys("").sells(TrueType.STOP).cancels(Integer.toString(3 * trip + 2)).sells(TrueType.MARKET);
+        }
+        return run;
+    }
+
+    private static Baseline finite(ScriptedRun run) {
+        return run.ends(0).baseline();
+    }
+
+    private static Baseline endless(ScriptedRun run) {
+        return run.isStopped(UNKNOWN, _ -> {}).baseline();
+    }
+
+    private static List<Kind> all(TrialResult result) {
+        return Stream.concat(result.findings().stream(), result.suspicions().stream())
+                .map(CrashFinding::kind)
+                .toList();
+    }
+}
