@@ -46,28 +46,53 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
     public List<SeedResult> search(
             Stream<Trial> trials, SearchPlan plan, Baseline baseline, int maxFailures, Consumer<String> progress) {
         AtomicInteger failures = new AtomicInteger();
-        Set<List<Fault>> passed = new HashSet<>();
-        Set<String> suspected = new HashSet<>();
+        Search search = new Search(plan, baseline, progress);
         Gatherer<TrialResult, ?, SeedResult> untilEnough = Gatherer.ofSequential((_, run, results) -> {
-            if (run.failed()) {
-                progress.accept("Seed " + run.trial().seed() + " has a finding. Repeating it with as few faults as possible.");
-            } else {
-                passed.add(run.trial().faults());
-            }
-            boolean simplest = plan.hasSingle(run.trial().faults());
-            List<ShrunkFailure> found = conclude(run, baseline, faults -> !simplest && !passed.contains(faults));
-            // A suspicion is told once, since it has all the evidence of its run.
-            SeedResult result = SeedResult.of(run, found.stream()
-                    .filter(each -> each.finding().certain() || suspected.add(each.finding().rule()))
-                    .toList());
+            SeedResult result = search.conclude(run);
             progress.accept(CrashReport.line(result));
             return results.push(result) && (result.failure().isEmpty() || failures.incrementAndGet() < maxFailures);
         });
         return runAll(trials, baseline).gather(untilEnough).toList();
     }
 
+    /** Remembers what the seeds so far have shown, so that no run is spent on showing it again. */
+    private final class Search {
+        private final SearchPlan plan;
+        private final Baseline baseline;
+        private final Consumer<String> progress;
+        private final Set<List<Fault>> passed = new HashSet<>();
+        private final Set<String> confirmed = new HashSet<>();
+        private final Set<String> suspected = new HashSet<>();
+
+        Search(SearchPlan plan, Baseline baseline, Consumer<String> progress) {
+            this.plan = plan;
+            this.baseline = baseline;
+            this.progress = progress;
+        }
+
+        SeedResult conclude(TrialResult run) {
+            SeedResult seen = SeedResult.of(run);
+            if (seen.failure().filter(failure -> confirmed.contains(failure.signature())).isPresent()) {
+                return SeedResult.of(run, seen.failure().stream().toList());
+            }
+            if (run.failed()) {
+                progress.accept("Seed " + seen.seed() + " has a finding. Repeating it with as few faults as possible.");
+            } else {
+                passed.add(run.trial().faults());
+            }
+            boolean simplest = plan.hasSingle(run.trial().faults());
+            // A suspicion is kept once, since it holds all the evidence of its run.
+            List<ShrunkFailure> found = confirm(run, baseline, faults -> !simplest && !passed.contains(faults)).stream()
+                    .filter(each -> each.finding().certain() || suspected.add(each.finding().rule()))
+                    .toList();
+            SeedResult result = SeedResult.of(run, found);
+            result.failure().ifPresent(failure -> confirmed.add(failure.signature()));
+            return result;
+        }
+    }
+
     /** The first finding of a run that further runs confirm, with those before it and the suspicions. */
-    public List<ShrunkFailure> conclude(TrialResult run, Baseline baseline, Predicate<List<Fault>> worthTrying) {
+    public List<ShrunkFailure> confirm(TrialResult run, Baseline baseline, Predicate<List<Fault>> worthTrying) {
         List<ShrunkFailure> found = new ArrayList<>();
         for (CrashFinding finding : run.findings()) {
             if (found.stream().noneMatch(each -> each.finding().certain())) {

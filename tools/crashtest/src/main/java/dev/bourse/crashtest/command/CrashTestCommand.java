@@ -60,7 +60,7 @@ import picocli.CommandLine.Spec;
             "The exit code is 1 if the program has failed, and 2 if it could not be tested."
         })
 public final class CrashTestCommand implements Callable<Integer> {
-    private static final int USUAL_SEEDS = 100;
+    private static final int USUAL_COMBINATIONS = 20;
     private static final int MAX_SEEDS = 100_000;
     private static final int MAX_USUAL_JOBS = 8;
     private static final int MAX_JOBS = 32;
@@ -85,7 +85,7 @@ public final class CrashTestCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "How many seeds (default: 100, or 1 with --faults or --watch).")
+            description = "How many seeds (default: all single faults and 20 combinations, or 1 with --faults or --watch).")
     private @Nullable Integer seeds;
 
     @Option(names = "--seed", paramLabel = "N", description = "The first seed (default: 1).")
@@ -144,7 +144,7 @@ public final class CrashTestCommand implements Callable<Integer> {
         try (market) {
             RunRules rules = rules();
             Optional<FaultScript> script = Optional.ofNullable(faults).map(CrashTestCommand::script);
-            requireUpTo(watch ? "--seeds with --watch" : "--seeds", seeds(), watch ? 1 : MAX_SEEDS);
+            requireUpTo(watch ? "--seeds with --watch" : "--seeds", seeds(SearchPlan.NONE), watch ? 1 : MAX_SEEDS);
             requireUpTo("--jobs", jobs(), MAX_JOBS);
             requireUpTo("--max-failures", maxFailures, MAX_FAILURES);
             ProgramNetwork.Opener networks = network.read(this::print);
@@ -185,9 +185,9 @@ public final class CrashTestCommand implements Callable<Integer> {
         } else if (watch) {
             results = List.of(WatchedRun.run(test, trials.apply(0), baseline, this::print));
         } else if (rehearsal.failed()) {
-            results = List.of(SeedResult.of(rehearsal, test.conclude(rehearsal, baseline, _ -> true)));
+            results = List.of(SeedResult.of(rehearsal, test.confirm(rehearsal, baseline, _ -> true)));
         } else {
-            results = test.search(IntStream.range(0, seeds()).mapToObj(trials), plan, baseline, maxFailures, this::print);
+            results = test.search(IntStream.range(0, seeds(plan)).mapToObj(trials), plan, baseline, maxFailures, this::print);
         }
         String command = forShell(program.stream().map(test.sandboxes()::mask).toList());
         return new CrashReport(command, plan, results, trial -> repeatOptions(trial) + " -- " + command);
@@ -213,8 +213,8 @@ public final class CrashTestCommand implements Callable<Integer> {
                 time("--grace", grace, usual.grace()));
     }
 
-    private int seeds() {
-        return Objects.requireNonNullElse(seeds, faults != null || watch ? 1 : USUAL_SEEDS);
+    private int seeds(SearchPlan plan) {
+        return Objects.requireNonNullElse(seeds, faults != null || watch ? 1 : plan.size() + USUAL_COMBINATIONS);
     }
 
     /** A run mostly waits. But runs that reach a server outside are not sealed off from each other. */

@@ -45,7 +45,7 @@ final class CrashPage {
             .time { width: 3.6rem; text-align: right; font-variant-numeric: tabular-nums }
             td:nth-child(3) { border-left: 1px solid var(--rule) } td[colspan] { text-align: center } .printed td[colspan] { text-align: left }
             summary { display: block; cursor: pointer; white-space: nowrap; overflow: hidden; text-overflow: ellipsis }
-            details[open] summary { white-space: normal } .exchange small::before { content: " " }
+            details[open] summary { white-space: normal } .exchange small { display: block }
             .sent summary::before { content: "→ " } :is(.heard, .trouble) summary::before { content: "← " }
             .sent summary, .fault, .finding { font-weight: 600 } .trouble { color: var(--bad) }
             .exchange td:last-child { background: #3878e014 } .printed td:nth-child(2) { background: #8881 }

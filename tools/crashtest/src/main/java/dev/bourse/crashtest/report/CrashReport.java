@@ -10,6 +10,7 @@ import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Function;
@@ -36,11 +37,12 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
         return seeds.stream().flatMap(seed -> seed.failure().stream()).toList();
     }
 
-    /** The failures, and then the suspicions about other rules. */
+    /** The failures without their repeats, and then the suspicions about other rules. */
     public List<ShrunkFailure> findings() {
         Set<String> broken = failures().stream().map(each -> each.finding().rule()).collect(Collectors.toSet());
+        Set<String> told = new HashSet<>();
         return Stream.concat(
-                        failures().stream(),
+                        failures().stream().filter(failure -> told.add(failure.signature())),
                         seeds.stream()
                                 .flatMap(seed -> seed.suspicions().stream())
                                 .filter(each -> !broken.contains(each.finding().rule())))
@@ -67,7 +69,7 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
     public String summary() {
         String counts = count(seeds.size(), "seed") + ": " + passed() + " passed, "
                 + failures().size() + " failed" + (untested() == 0 ? "." : ", " + untested() + " proved nothing.");
-        int suspicions = findings().size() - failures().size();
+        long suspicions = findings().stream().filter(each -> !each.finding().certain()).count();
         return counts
                 + (suspicions == 0 ? "" : " " + count(suspicions, "suspicion") + " did not count.")
                 + (exitCode() == UNTESTED ? " The program has not been tested." : "");

@@ -2,6 +2,7 @@ package dev.bourse.crashtest.report;
 
 import dev.bourse.crashtest.report.RunTimeline.Lane;
 import dev.bourse.crashtest.report.RunTimeline.Line;
+import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.verdict.CrashFinding;
 import dev.bourse.crashtest.verdict.Evidence;
 import dev.bourse.crashtest.verdict.RecordedCall;
@@ -34,13 +35,20 @@ final class Proof {
         Evidence evidence = failure.run().evidence();
         Set<Long> calls = new HashSet<>(finding.calls());
         evidence.transcript().fired().forEach(fired -> calls.add(fired.call()));
-        RecordedCall.allOf(evidence).stream()
+        calls.remove(0L);
+        List<RecordedCall> all = RecordedCall.allOf(evidence);
+        List<TrueOrder> hit = all.stream()
+                .filter(call -> calls.contains(call.number()))
+                .flatMap(call -> evidence.history().orders().stream().filter(call::concerns))
+                .toList();
+        all.stream()
                 .filter(call -> finding.orders().stream().anyMatch(call::concerns))
                 // A poll that works proves nothing.
                 .filter(call -> !call.is(Action.QUERY) || call.received() != Outcome.ACCEPTED)
                 .forEach(call -> calls.add(call.number()));
-        calls.remove(0L);
-        Set<String> orders = finding.orders().stream().flatMap(order -> order.ids().stream()).collect(Collectors.toSet());
+        Set<String> orders = Stream.concat(hit.stream(), finding.orders().stream())
+                .flatMap(order -> order.ids().stream())
+                .collect(Collectors.toSet());
         List<Line> faults = timeline.stream().filter(line -> line.lane() == Lane.FAULT).toList();
         long first = faults.isEmpty() ? 0 : faults.getFirst().micros();
         List<Line> rows = new ArrayList<>(timeline.stream()
@@ -48,7 +56,7 @@ final class Proof {
                 .filter(line -> calls.contains(line.call())
                         || (line.lane() != Lane.HEARD && !Collections.disjoint(orders, line.orders())))
                 .toList());
-        if (orders.isEmpty() && finding.calls().isEmpty()) {
+        if (finding.orders().isEmpty() && finding.calls().isEmpty()) {
             timeline.stream().filter(line -> line.micros() >= first).limit(AFTERMATH).forEach(rows::add);
         }
         Stream<Line> nearest = rows.stream()
@@ -64,7 +72,7 @@ final class Proof {
                         timeline.stream().filter(line -> line.lane() == Lane.FINDING))
                 .flatMap(Function.identity())
                 .distinct()
-                .sorted(Comparator.comparingLong(Line::micros).thenComparing(Line::lane))
+                .sorted(Comparator.comparingLong(Line::micros).thenComparing(line -> line.lane() == Lane.FINDING))
                 .toList();
     }
 

@@ -29,11 +29,11 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
     /** The faults behind most public reports of losses. */
     private static final List<FaultKind> COSTLY = List.of(
             FaultKind.LOST_ANSWER,
+            FaultKind.FILL_BEFORE_ANSWER,
             FaultKind.FILL_CROSSES_CANCEL,
             FaultKind.REFUSAL,
             FaultKind.DOUBLED_REPORT,
             FaultKind.MISSING_REPORT,
-            FaultKind.FILL_BEFORE_ANSWER,
             FaultKind.KILL);
 
     /** A costly fault is tried at this many actions before any other fault is. */
@@ -56,7 +56,9 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
         Map<FaultKind, String> leftOut = new EnumMap<>(FaultKind.class);
         for (FaultKind kind : Stream.concat(COSTLY.stream(), Stream.of(FaultKind.values())).distinct().toList()) {
             List<ProgramAction> actions = targets.obstacle(kind).isPresent() ? List.of() : targets.of(kind);
-            int round = COSTLY.contains(kind) ? 0 : HEAD_START;
+            // Without a stream of reports, an early fill races with nothing.
+            boolean costly = COSTLY.contains(kind) && (kind != FaultKind.FILL_BEFORE_ANSWER || targets.hasReports());
+            int round = costly ? 0 : HEAD_START;
             for (ProgramAction action : actions) {
                 ranked.add(new Ranked(round++, new Single(targets.fault(kind, action.on(), action.nth()), action)));
             }

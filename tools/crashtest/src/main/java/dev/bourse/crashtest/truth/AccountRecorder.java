@@ -128,18 +128,14 @@ public final class AccountRecorder {
 
     private void onEvent(AccountEvent event) {
         Order order = event.order();
-        boolean own = order.account() == account;
-        if (own) {
-            apply(
-                    event,
-                    trackedPositions.computeIfAbsent(
-                            order.instrument().symbol(), _ -> new TrackedPosition(order.instrument())));
-        }
-        if (own
-                || (event instanceof AccountEvent.Executed
-                        && trackedPositions.containsKey(order.instrument().symbol()))) {
+        String symbol = order.instrument().symbol();
+        boolean ofAccount = order.account() == account;
+        if (!changed && (ofAccount || (event instanceof AccountEvent.Executed && trackedPositions.containsKey(symbol)))) {
             changed = true;
             changedMicros = wallMicros.getAsLong();
+        }
+        if (ofAccount) {
+            apply(event, trackedPositions.computeIfAbsent(symbol, _ -> new TrackedPosition(order.instrument())));
         }
     }
 
@@ -174,7 +170,7 @@ public final class AccountRecorder {
         TrueOrder before = orders.get(order.id());
         TrueType unlessStop = order.price() == 0 && order.stopPrice() == 0 ? TrueType.MARKET : TrueType.LIMIT;
         return new TrueOrder(
-                before == null ? wallMicros.getAsLong() : before.micros(),
+                before == null ? changedMicros : before.micros(),
                 Long.toString(order.id()),
                 dialectIds.apply(order.id()),
                 order.clientOrderId(),

@@ -39,6 +39,11 @@ public record CrashFinding(
             this.rule = rule;
         }
 
+        /** Whether its rule is about the doubt in which a fault has left the program. */
+        boolean needsFault() {
+            return this == SENT_TWICE || this == FORGOTTEN;
+        }
+
         /** Whether it rests on a comparison with one run without faults, which chance may have shaped. */
         boolean isRelative() {
             return Set.of(LOST_STOP, EXPOSURE, SELF_MATCH, STORM, STOPPED).contains(this);

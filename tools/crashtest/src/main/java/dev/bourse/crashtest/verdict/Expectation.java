@@ -1,6 +1,7 @@
 package dev.bourse.crashtest.verdict;
 
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
+import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.verdict.AccountFigure.Amount;
@@ -99,10 +100,12 @@ public final class Expectation {
                                         || moment.exposures().stream().allMatch(each -> each.position().signum() >= 0))));
     }
 
+    /** The orders that have last changed the account. */
     private static List<TrueOrder> lastOrders(AccountHistory history, long untilMicros) {
-        return history.orders().reversed().stream()
-                .filter(order -> order.micros() <= untilMicros)
-                .limit(2)
+        return history.moments().reversed().stream()
+                .filter(moment -> moment.micros() <= untilMicros && !moment.events().isEmpty())
+                .limit(1)
+                .flatMap(moment -> moment.events().stream().map(TrueEvent::order))
                 .toList();
     }
 

@@ -110,9 +110,15 @@ final class OrderAudit {
         return placements.entrySet().stream()
                 .filter(later -> later.getValue().micros() > first.micros() && later.getValue().micros() < known)
                 .filter(later -> later.getValue().terms().equals(first.terms()))
+                // A request for an amount of money names no quantity.
+                .filter(later -> !first.request().quantity().isEmpty() || isAboutAsLarge(later.getKey(), order))
                 .filter(later -> !habit || (!reusesIds && later.getValue().names(order)))
                 .map(Map.Entry::getKey)
                 .findFirst();
+    }
+
+    private static boolean isAboutAsLarge(TrueOrder one, TrueOrder other) {
+        return one.quantity().subtract(other.quantity()).abs().compareTo(other.quantity().movePointLeft(1)) <= 0;
     }
 
     private static boolean isEnd(StreamReport report) {

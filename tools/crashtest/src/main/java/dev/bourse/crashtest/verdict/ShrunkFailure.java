@@ -90,10 +90,14 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
                 Trial paused = new Trial(trial.seed(), trial.faults(), true);
                 Optional<TrialResult> still = shown(Stream.of(paused)).findFirst();
                 // A program that waits for a price would fail in a paused market for that reason alone.
-                if (still.isPresent() && !runner.apply(paused.with(List.of())).failed()) {
+                if (still.isPresent()
+                        && (finding.kind().needsFault()
+                                || !runner.apply(paused.with(List.of())).failed())) {
                     return result(still.get(), faultsAtFirst, false, true);
                 }
-                Optional<TrialResult> anyway = shown(Stream.of(trial.with(List.of()))).findFirst();
+                Optional<TrialResult> anyway = shown(Stream.of(trial.with(List.of()))
+                                .filter(_ -> !finding.kind().needsFault()))
+                        .findFirst();
                 if (anyway.isPresent()) {
                     return result(anyway.get(), faultsAtFirst, false, false);
                 }
@@ -110,6 +114,15 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
             CrashFinding seen = run.finding(finding.rule()).orElseThrow();
             return new ShrunkFailure(run, seen.certainIf(ofFaults || !seen.kind().isRelative()), faultsAtFirst, elusive);
         }
+    }
+
+    /** Equal for findings that are very likely one mistake, because the same kinds of fault break the same rule. */
+    public String signature() {
+        return finding.rule()
+                + run.evidence().faultsMet().stream()
+                        .map(fault -> fault.kind().wireName() + " " + fault.on().wireName())
+                        .sorted()
+                        .toList();
     }
 
     /** The seed, the cause and the effect. */
