@@ -1,5 +1,5 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount } from '../format/number.ts';
 import { icon } from '../kit/controls.ts';
 import { openMenu } from '../kit/menu.ts';
 import { onNextFrame } from '../kit/schedule.ts';
@@ -85,11 +85,11 @@ function totals(): unknown {
     html`<dl class="account-totals">
       <div>
         <dt>${isOld ? 'Last equity' : 'Equity'}</dt>
-        <dd data-testid="equity">${formatDecimal(total.equity)} ${total.asset}</dd>
+        <dd data-testid="equity">${formatAmount(total.equity, total.asset)} ${total.asset}</dd>
       </div>
       <div>
         <dt>Day</dt>
-        <dd data-testid="day-result">${profit(total.dayProfit)}</dd>
+        <dd data-testid="day-result">${profit(total.dayProfit, total.asset)}</dd>
       </div>
     </dl>`
   );

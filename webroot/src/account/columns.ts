@@ -1,7 +1,7 @@
 /* Columns that the tables of the account and of the console share. Their texts are exact, for CSV. */
 import { html } from 'lit';
 import type { NewOrder } from '../../../clients/typescript/src/bourse.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount, formatDecimal, formatQuantity } from '../format/number.ts';
 import { formatClock, formatDate } from '../format/time.ts';
 import type { Column } from '../kit/table.ts';
 import { marketTime } from '../market-time.ts';
@@ -22,6 +22,20 @@ export function numberColumn<Row>(
 ): Column<Row> {
   const text = (row: Row): string => String(valueOf(row) ?? '');
   return { title, numeric: true, text, cell: (row) => (text(row) === '' ? '–' : format(text(row))) };
+}
+
+/** A column of amounts, each in the asset of its row. The tooltip has all digits. */
+export function amountColumn<Row>(
+  title: string,
+  valueOf: (row: Row) => string | undefined,
+  assetOf: (row: Row) => string | undefined,
+  format: (value: string, asset?: string) => unknown = formatAmount,
+): Column<Row> {
+  const cell = (row: Row): unknown => {
+    const value = valueOf(row);
+    return value ? html`<span title=${formatQuantity(value)}>${format(value, assetOf(row))}</span>` : '–';
+  };
+  return { ...numberColumn(title, valueOf), cell };
 }
 
 /** The cell has the date unless it is today. */

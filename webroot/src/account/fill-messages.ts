@@ -8,7 +8,7 @@ import type {
   Position,
 } from '../../../clients/typescript/src/bourse.ts';
 import { compare, decimal, isZero, minus, plus, sum, text, type Decimal } from '../format/decimal.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount, formatDecimal, formatQuantity } from '../format/number.ts';
 import { parentOf } from './algorithms.ts';
 import { describeTrades, orderName, reasonText } from './order-text.ts';
 import { positionText } from './profit.ts';
@@ -205,7 +205,7 @@ function liquidated(fills: readonly Pick<Execution, 'liquidation'>[]): readonly 
 }
 
 function rest({ event: { remainingQuantity }, order, reason }: Fill): string {
-  const left = formatDecimal(remainingQuantity) + (order ? ` of ${formatDecimal(order.quantity)}` : '');
+  const left = formatQuantity(remainingQuantity) + (order ? ` of ${formatQuantity(order.quantity)}` : '');
   if (isZero(remainingQuantity)) {
     return '';
   }
@@ -231,7 +231,7 @@ function outcome(fills: readonly Fill[], from: Holding | undefined, to: Holding 
     return [position];
   }
   return [
-    `${result.units < 0n ? 'Loss' : 'Profit'} ${formatDecimal(text(result).replace('-', ''))} ${to.asset}.`,
+    `${result.units < 0n ? 'Loss' : 'Profit'} ${formatAmount(text(result).replace('-', ''), to.asset)} ${to.asset}.`,
     position,
   ];
 }

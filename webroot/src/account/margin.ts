@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit';
 import type { Account, Margin, NewOrder, Position } from '../../../clients/typescript/src/bourse.ts';
 import { compare, decimal, isZero, minus, text } from '../format/decimal.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount } from '../format/number.ts';
 import type { AccountStore } from './account-store.ts';
 
 /** Whether the account may borrow money to buy, and shares to sell short. */
@@ -29,7 +29,8 @@ export function marginAlarm(margin: Margin | undefined): { readonly title: strin
   }
   // The state is that of the last review, and can rest on the mark prices. So the figures need not show a gap.
   const missing = minus(decimal(margin.maintenanceMargin), decimal(margin.equity));
-  const deposit = missing.units > 0n ? `at least ${formatDecimal(text(missing))} ${margin.asset}` : 'money';
+  const deposit =
+    missing.units > 0n ? `at least ${formatAmount(text(missing), margin.asset)} ${margin.asset}` : 'money';
   return {
     'margin-call': {
       title: 'Margin call',
@@ -58,10 +59,10 @@ export function marginWarning(account: Account | undefined): unknown {
 /** The figures of a margin account, by their labels. */
 export function marginFacts(margin: Margin): Readonly<Record<string, string>> {
   return {
-    Equity: `${formatDecimal(margin.equity)} ${margin.asset}`,
-    'Buying power': formatDecimal(margin.buyingPower),
-    Maintenance: formatDecimal(margin.maintenanceMargin),
-    Borrowed: `${formatDecimal(margin.borrowed)} of ${formatDecimal(margin.creditLimit)}`,
+    Equity: `${formatAmount(margin.equity, margin.asset)} ${margin.asset}`,
+    'Free margin': formatAmount(margin.buyingPower, margin.asset),
+    Maintenance: formatAmount(margin.maintenanceMargin, margin.asset),
+    Borrowed: `${formatAmount(margin.borrowed, margin.asset)} of ${formatAmount(margin.creditLimit, margin.asset)}`,
   };
 }
 

@@ -16,7 +16,7 @@ import {
   type Decimal,
 } from '../format/decimal.ts';
 import { highestFee } from './fees.ts';
-import { formatDecimal, roundDecimal, decimalsOf } from '../format/number.ts';
+import { decimalsOf, formatAmount, formatDecimal, formatQuantity, roundDecimal } from '../format/number.ts';
 import { formatAverage, type EnteredOrder } from './order-text.ts';
 
 /** A price that is worse than the market by this percentage gets a warning. */
@@ -58,24 +58,25 @@ export function warningsOf(order: NewOrder, market: string | undefined, run?: Dr
     loss && entry && compare(entry, loss) === worse ? far('The stop loss', loss, 'entry price', entry) : '',
     run === undefined || isZero(run.cancelledQuantity)
       ? ''
-      : `Only ${formatDecimal(run.filledQuantity)} of ${formatDecimal(run.quantity)} can trade now. The rest is cancelled.`,
+      : `Only ${formatQuantity(run.filledQuantity)} of ${formatQuantity(run.quantity)} can trade now. The rest is cancelled.`,
   ].filter(Boolean);
 }
 
 /** What an order costs and risks. The part that stays open is valued at its limit or stop, with the higher fee. */
 export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun, account?: Account): readonly Fact[] {
   const money = (amount: Decimal): string =>
-    `${formatDecimal(roundDecimal(text(amount), decimalsOf(run.value)))} ${instrument.quote}`;
+    `${formatAmount(roundDecimal(text(amount), decimalsOf(run.value)), instrument.quote)} ${instrument.quote}`;
   const open = decimal(run.remainingQuantity);
   const dearerLeg = order.side === 'buy' ? order['stopLimitPrice'] : undefined;
   const price = open.units === 0n ? ZERO : numberOf(dearerLeg ?? order.price ?? order['stopPrice']);
-  const facts: Fact[] = order.amount === undefined ? [] : [['Quantity', formatDecimal(run.quantity)]];
+  const facts: Fact[] = order.amount === undefined ? [] : [['Quantity', formatQuantity(run.quantity)]];
   if (run.averagePrice !== undefined) {
-    facts.push(['Trades now', `${formatDecimal(run.filledQuantity)} at ${formatAverage(run.averagePrice)}`]);
+    facts.push(['Trades now', `${formatQuantity(run.filledQuantity)} at ${formatAverage(run.averagePrice)}`]);
   }
   if (run.margin !== undefined && !isZero(run.margin)) {
-    facts.push(['Buying power used', `${formatDecimal(run.margin)} ${account?.margin?.asset ?? instrument.quote}`]);
-    const cash = decimal(account?.balances.find(({ asset }) => asset === instrument.quote)?.available ?? '0');
+    const asset = account?.margin?.asset ?? instrument.quote;
+    facts.push(['Margin used', `${formatAmount(run.margin, asset)} ${asset}`]);
+    const cash = decimal(account?.balances.find((each) => each.asset === instrument.quote)?.available ?? '0');
     const loan = minus(decimal(run.held), cash.units < 0n ? ZERO : cash);
     if (order.side === 'buy' && loan.units > 0n) {
       facts.push(['On credit', money(loan)]);
@@ -118,7 +119,7 @@ export function algorithmFacts(order: EnteredOrder, instrument: Instrument, last
   const [price, quantity] = [numberOf(order.price ?? last), numberOf(order.quantity)];
   const value = price && quantity && order.algorithm && times(price, quantity);
   const label = order.price === undefined ? 'Value at the last price' : 'Value at the limit';
-  return value ? [[label, `${shown(trimmed(value, price.decimals))} ${instrument.quote}`]] : [];
+  return value ? [[label, `${formatAmount(text(value), instrument.quote)} ${instrument.quote}`]] : [];
 }
 
 function exitWarning(order: NewOrder, run: DryRun | undefined): string {
@@ -126,7 +127,7 @@ function exitWarning(order: NewOrder, run: DryRun | undefined): string {
   const up = order.side === 'buy' ? 1 : -1;
   const isOutside = entry && ((loss && compare(entry, loss) !== up) || (gain && compare(gain, entry) !== up));
   const closed = up > 0 ? 'sold again' : 'bought back';
-  return isOutside ? `The expected price is outside the bracket, so the shares may be ${closed} at once.` : '';
+  return isOutside ? `The expected price is outside the bracket, so the position may be ${closed} at once.` : '';
 }
 
 function numberOf(value: unknown): Decimal | undefined {

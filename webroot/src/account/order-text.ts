@@ -10,7 +10,7 @@ import type {
   TimeInForce,
 } from '../../../clients/typescript/src/bourse.ts';
 import { average, decimal, isZero, plus, sum, text, times, trimmed, ZERO } from '../format/decimal.ts';
-import { decimalsOf, formatDecimal, roundDecimal } from '../format/number.ts';
+import { decimalsOf, formatDecimal, formatQuantity, roundDecimal, withoutPadding } from '../format/number.ts';
 import { formatMinute } from '../format/time.ts';
 import { isOpen, type Algorithm, type ParentOrder } from './algorithms.ts';
 import { isExit } from './exits.ts';
@@ -63,7 +63,7 @@ const REASONS: Readonly<Record<string, string | undefined>> = {
   'credit-limit': 'the credit limit was lowered',
   'insufficient-margin': 'the account could not afford it',
   'trade-amended': 'a trade was cancelled or corrected',
-  'exit-reached': 'an exit needed its shares',
+  'exit-reached': 'an exit needed the position',
   'max-trades': 'too many trades at once',
   'tick-size': 'the tick size has changed',
   'no-liquidity': 'nothing to trade with',
@@ -120,7 +120,7 @@ export function sideOf({ side, sellShort }: Pick<NewOrder, 'side' | 'sellShort'>
 
 /** An average price with four decimals at most, or eight below 1. */
 export function formatAverage(price: string): string {
-  return formatDecimal(roundDecimal(price, price.startsWith('0.') ? 8 : 4));
+  return unpadded(roundDecimal(price, price.startsWith('0.') ? 8 : 4));
 }
 
 /** Describes all terms of an order. `quote` is the asset of its prices. */
@@ -159,7 +159,7 @@ export function describeOptions(order: Described): readonly string[] {
       phrase(
         order,
         'suspended',
-        order.side === 'buy' ? 'another order covers its position' : 'another order has its shares',
+        order.side === 'buy' ? 'another order covers its position' : 'another order sells its position',
       ),
     startTime === undefined ? '' : `from ${formatMinute(Number(startTime) / 1_000)}`,
     durationSeconds === undefined ? '' : `over ${formatDecimal(minutesOf(durationSeconds))} min`,
@@ -197,7 +197,7 @@ export function describeTrades(
   const mean = trimmed(average(value, quantity, decimalsOf(price) + 2) ?? ZERO, decimalsOf(price));
   const at = formatDecimal(text(mean)) + (trades.some((trade) => trade.price !== price) ? ' on average' : '');
   const verb = role === '' ? TRADED[side] : `${role}: ${TRADED[side].toLowerCase()}`;
-  return `${verb} ${formatDecimal(text(quantity))} ${symbol} at ${at}.`;
+  return `${verb} ${formatQuantity(text(quantity))} ${symbol} at ${at}.`;
 }
 
 /** Describes the state of a parent order, and what it has traded. */
@@ -211,10 +211,10 @@ export function describeAlgorithm(order: ParentOrder): string {
     expired: 'has ended',
     failed: 'has failed',
   }[status];
-  const subject = `The ${paper ? 'simulated ' : ''}${ALGORITHMS[algorithm]} order to ${side} ${formatDecimal(quantity)} ${symbol}`;
+  const subject = `The ${paper ? 'simulated ' : ''}${ALGORITHMS[algorithm]} order to ${side} ${formatQuantity(quantity)} ${symbol}`;
   const traded =
     averagePrice &&
-    ` It has ${TRADED[side].toLowerCase()} ${formatDecimal(filledQuantity)} at ${formatAverage(averagePrice)} on average.`;
+    ` It has ${TRADED[side].toLowerCase()} ${formatQuantity(filledQuantity)} at ${formatAverage(averagePrice)} on average.`;
   return `${subject} ${state}${reason ? `: ${reasonText(reason)}` : ''}.${(!isOpen(order) && traded) || ''}`;
 }
 
@@ -227,8 +227,8 @@ export function describeAnswer(order: NewOrder, answer: OrderAnswer): string {
   const price = averagePrice === undefined ? '' : ` at ${formatAverage(averagePrice)}`;
   return [
     answer.repeated && 'The order was placed before.',
-    hasTraded && `${TRADED[side]} ${formatDecimal(filledQuantity)} ${symbol}${price}.`,
-    status === 'new' && `The order to ${side} ${formatDecimal(remainingQuantity)} ${symbol}${limit}${level} is open.`,
+    hasTraded && `${TRADED[side]} ${formatQuantity(filledQuantity)} ${symbol}${price}.`,
+    status === 'new' && `The order to ${side} ${formatQuantity(remainingQuantity)} ${symbol}${limit}${level} is open.`,
     status === 'cancelled' && `The ${hasTraded ? 'rest' : 'order'} was cancelled: ${reasonText(cancelReason)}.`,
   ]
     .filter(Boolean)
@@ -240,7 +240,7 @@ export function describeEnd(event: AccountEvent, order: OpenOrder | undefined): 
   if (order === undefined || event.time === order.creationTime) {
     return undefined;
   }
-  const subject = `The order to ${order.side} ${formatDecimal(order.quantity)} ${order.symbol}`;
+  const subject = `The order to ${order.side} ${formatQuantity(order.quantity)} ${order.symbol}`;
   return event.event === 'cancelled' && !isRequested(event.reason)
     ? `${subject} was cancelled: ${reasonText(event.reason)}.`
     : undefined;
@@ -253,11 +253,11 @@ export function describeAdjustment(event: AccountEvent, order: OpenOrder | undef
   }
   const { reason, remainingQuantity, price, stopPrice } = event;
   const terms = [
-    formatDecimal(remainingQuantity),
+    formatQuantity(remainingQuantity),
     price && `limit ${formatDecimal(price)}`,
     stopPrice && `stop ${formatDecimal(stopPrice)}`,
   ];
-  const subject = `the order to ${order.side} ${formatDecimal(order.remainingQuantity)} ${order.symbol}`;
+  const subject = `the order to ${order.side} ${formatQuantity(order.remainingQuantity)} ${order.symbol}`;
   return `A ${reason} has changed ${subject}. It is now for ${terms.filter(Boolean).join(', ')}.`;
 }
 
@@ -267,13 +267,18 @@ export function describeAmendment(event: AccountEvent): string | undefined {
     return undefined;
   }
   const { side, symbol, before, reason } = event;
-  const trade = `your ${side === 'buy' ? 'purchase' : 'sale'} of ${formatDecimal(before.quantity)} ${symbol} at ${formatDecimal(before.price)}`;
+  const trade = `your ${side === 'buy' ? 'purchase' : 'sale'} of ${formatQuantity(before.quantity)} ${symbol} at ${formatDecimal(before.price)}`;
   return event.event === 'trade-cancelled'
     ? `The exchange has cancelled ${trade}: ${reason}`
-    : `The exchange has corrected ${trade} to ${formatDecimal(event.quantity)} at ${formatDecimal(event.price)}: ${reason}`;
+    : `The exchange has corrected ${trade} to ${formatQuantity(event.quantity)} at ${formatDecimal(event.price)}: ${reason}`;
 }
 
 /** The words with the value of a field in place of `#`, or nothing if the order lacks the field. */
 function phrase(order: Described, field: keyof Described, words: string): string {
-  return order[field] ? words.replace('#', () => formatDecimal(String(order[field]))) : '';
+  const format = /quantity$/i.test(field) ? formatQuantity : /^(amount|funds)$/.test(field) ? unpadded : formatDecimal;
+  return order[field] ? words.replace('#', () => format(String(order[field]))) : '';
+}
+
+function unpadded(amount: string): string {
+  return formatDecimal(withoutPadding(amount));
 }

@@ -1,12 +1,12 @@
 import { html, type TemplateResult } from 'lit';
 import type { Position } from '../../../clients/typescript/src/bourse.ts';
 import { abs, average, decimal, isZero, minus, text, times, trimmed, ZERO } from '../format/decimal.ts';
-import { decimalsOf, formatDecimal, roundDecimal } from '../format/number.ts';
+import { decimalsOf, formatAmount, formatDecimal, formatQuantity, roundDecimal } from '../format/number.ts';
 
 /** A profit or a loss. Both its sign and its colour show which. */
-export function profit(amount: string): TemplateResult {
+export function profit(amount: string, asset?: string): TemplateResult {
   const way = isZero(amount) ? '' : amount.startsWith('-') ? 'down' : 'up';
-  return html`<span class=${way}>${way === 'up' ? '+' : ''}${formatDecimal(amount)}</span>`;
+  return html`<span class=${way}>${way === 'up' ? '+' : ''}${formatAmount(amount, asset)}</span>`;
 }
 
 /** The profit of a position at a price, as the gateway computes it for the last one: the value minus the cost. */
@@ -21,7 +21,7 @@ export function openProfit(
 
 /** `Long 100` or `Short 100`. */
 export function positionText({ quantity }: Pick<Position, 'quantity'>): string {
-  return `${quantity.startsWith('-') ? 'Short' : 'Long'} ${formatDecimal(text(abs(decimal(quantity))))}`;
+  return `${quantity.startsWith('-') ? 'Short' : 'Long'} ${formatQuantity(text(abs(decimal(quantity))))}`;
 }
 
 /** The average price with the decimals of a price, and up to two more. */

@@ -2,7 +2,7 @@
 import { html, nothing } from 'lit';
 import type { AccountEvent, OpenOrder } from '../../../clients/typescript/src/bourse.ts';
 import { abs, decimal, minus, sum, text } from '../format/decimal.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatQuantity } from '../format/number.ts';
 import type { AccountStore } from './account-store.ts';
 import { isRequested } from './order-text.ts';
 
@@ -26,7 +26,7 @@ export function missingStop(account: AccountStore, symbol: string): string | und
   if (bare.units <= 0n || account.hasMoreOrders) {
     return undefined;
   }
-  return stops.length === 0 ? 'No stop' : `No stop for ${formatDecimal(text(bare))}`;
+  return stops.length === 0 ? 'No stop' : `No stop for ${formatQuantity(text(bare))}`;
 }
 
 export function protectionBadge(account: AccountStore, symbol: string): unknown {

@@ -1,6 +1,6 @@
 import type { Balance } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
-import { numberColumn } from '../account/columns.ts';
+import { amountColumn } from '../account/columns.ts';
 import { marginTotals, marginWarning } from '../account/margin.ts';
 import { trading } from '../account/trading.ts';
 import { decimal, plus, text } from '../format/decimal.ts';
@@ -18,9 +18,21 @@ export function mount(panel: Panel): void {
     tools: () => [transferButtons(), marginTotals(trading.account.details), marginWarning(trading.account.details)],
     columns: [
       { title: 'Asset', text: (row) => row.asset },
-      numberColumn('Available', (row) => row.available),
-      numberColumn('Held', (row) => row.held),
-      numberColumn('Total', (row) => text(plus(decimal(row.available), decimal(row.held)))),
+      amountColumn(
+        'Available',
+        (row) => row.available,
+        (row) => row.asset,
+      ),
+      amountColumn(
+        'Held',
+        (row) => row.held,
+        (row) => row.asset,
+      ),
+      amountColumn(
+        'Total',
+        (row) => text(plus(decimal(row.available), decimal(row.held))),
+        (row) => row.asset,
+      ),
     ],
   });
   const content = (): HTMLElement => {

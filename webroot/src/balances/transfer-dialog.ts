@@ -4,7 +4,7 @@ import { faultOf, readNumber } from '../account/entered-number.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { rememberUser, trading } from '../account/trading.ts';
 import { text, type Decimal } from '../format/decimal.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount } from '../format/number.ts';
 import { field } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { toast } from '../kit/toast.ts';
@@ -42,7 +42,7 @@ function openTransfer(title: string, destinations?: readonly (readonly [id: stri
       ? bourse.transfers.withdraw(...terms, destination.value, reference)
       : bourse.transfers.deposit(...terms, reference, costOf(cost.value)));
     const state = made.status === 'requested' ? 'waits for an operator' : `is ${made.status}`;
-    toast(`The ${made.type} of ${formatDecimal(made.amount)} ${made.asset} ${state}.`, 'success');
+    toast(`The ${made.type} of ${formatAmount(made.amount, made.asset)} ${made.asset} ${state}.`, 'success');
     await account.refresh();
   };
   let error: string | undefined;
@@ -72,7 +72,7 @@ function openTransfer(title: string, destinations?: readonly (readonly [id: stri
       }
       ${field('Asset', html`<input name="asset" value=${account.totals[0]?.asset ?? 'USD'} required />`)}
       ${field('Amount', html`<input name="amount" inputmode="decimal" autofocus />`, { error })}
-      ${destinations ? '' : field('Cost', html`<input name="cost" inputmode="decimal" />`, { hint: 'Only for shares: what they have cost together. Otherwise 0.' })}
+      ${destinations ? '' : field('Cost', html`<input name="cost" inputmode="decimal" />`, { hint: 'Only for shares and coins: what they have cost together. Otherwise 0.' })}
       <div class="actions"><button class="button primary">${title}</button></div>
     </form>`;
   };

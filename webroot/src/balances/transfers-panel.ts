@@ -1,10 +1,10 @@
 import { html, nothing } from 'lit';
 import type { Transfer } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
-import { numberColumn, timeColumn } from '../account/columns.ts';
+import { amountColumn, numberColumn, timeColumn } from '../account/columns.ts';
 import { trading } from '../account/trading.ts';
 import { formButton, type Form } from '../console/form.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount } from '../format/number.ts';
 import { poll } from '../kit/schedule.ts';
 import { DataTable } from '../kit/table.ts';
 import type { Panel } from '../workspace/panel.ts';
@@ -27,9 +27,13 @@ export function mount(panel: Panel): void {
     columns: [
       timeColumn((row) => row.creationTime),
       { title: 'Type', text: (row) => (row.corrects === undefined ? row.type : `${row.type} (correction)`) },
-      numberColumn('Amount', (row) => row.amount),
+      amountColumn(
+        'Amount',
+        (row) => row.amount,
+        (row) => row.asset,
+      ),
       { title: 'Asset', text: (row) => row.asset },
-      numberColumn('Cost', (row) => row.cost),
+      numberColumn('Cost', (row) => row.cost, formatAmount),
       { title: 'Status', text: (row) => (row.reason === undefined ? row.status : `${row.status}: ${row.reason}`) },
       { title: 'Reference', text: (row) => row.reference },
       { title: 'Destination', text: ({ destination }) => (destination ? destinationText(destination) : '') },
@@ -62,7 +66,7 @@ export function mount(panel: Panel): void {
 
 function cancellation({ id, type, amount, asset }: Transfer): Form {
   return {
-    title: `Cancel the ${type} of ${formatDecimal(amount)} ${asset}`,
+    title: `Cancel the ${type} of ${formatAmount(amount, asset)} ${asset}`,
     text: 'This works until the bank has sent the payment.',
     action: `Cancel ${type}`,
     done: `The ${type} is cancelled.`,

@@ -1,6 +1,6 @@
 import type { OpenOrder, OrderChange } from '../../../clients/typescript/src/bourse.ts';
 import { movedStop } from '../account/moved-stop.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatQuantity } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
 
 /** A decimal price. With a time in milliseconds it is the end of a trend line, and without one a horizontal line. */
@@ -39,7 +39,7 @@ export function figuresOfOrder(order: OpenOrder, commands: OrderCommands): Figur
   const line = (field: 'price' | 'stopPrice', price: string): Figure => ({
     key: `${order.id}/${field}`,
     kind: 'order',
-    label: `${humanise(order.side)} ${field === 'price' ? '' : 'stop '}${formatDecimal(order.remainingQuantity)}`,
+    label: `${humanise(order.side)} ${field === 'price' ? '' : 'stop '}${formatQuantity(order.remainingQuantity)}`,
     tone: order.side === 'buy' ? 'up' : 'down',
     isDashed: field === 'stopPrice',
     anchors: [{ price }],

@@ -1,7 +1,7 @@
 import { html, nothing, render } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
 import { profit } from '../account/profit.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount, formatDecimal } from '../format/number.ts';
 import { ARROWS, iconButton } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
 import { openMenu } from '../kit/menu.ts';
@@ -320,7 +320,7 @@ export class Handles {
       aria-orientation="vertical"
       aria-label=${label}
       aria-valuenow=${price}
-      aria-valuetext=${formatDecimal(price) + (result ? `, result ${formatDecimal(result)}` : '')}
+      aria-valuetext=${formatDecimal(price) + (result ? `, result ${formatAmount(result)}` : '')}
       title="${label}: drag, or use the arrow keys and Enter"
       @pointerdown=${(event: PointerEvent) => this.grab(event)}
       @pointermove=${(event: PointerEvent) => this.drag(handle, event)}

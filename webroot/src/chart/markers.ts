@@ -1,5 +1,5 @@
 import { sum, text as textOfDecimal } from '../format/decimal.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatDecimal, formatQuantity } from '../format/number.ts';
 import { directionOf, humanise, type Direction } from '../format/word.ts';
 import type { BarTuple, SignalPart } from '../frame/wire.ts';
 import type { SpanMark } from '../workspace/panel.ts';
@@ -60,7 +60,7 @@ export function marksOfTrades(
     const [{ side, text }] = members as [SpanMark];
     const prices = [...new Set(members.flatMap(({ price }) => price ?? []))];
     const total = sum(members.map(({ quantity = '0' }) => quantity));
-    const size = total.units === 0n ? '' : formatDecimal(textOfDecimal(total));
+    const size = total.units === 0n ? '' : formatQuantity(textOfDecimal(total));
     const at = prices.length === 1 ? `at ${formatDecimal(prices[0] as string)}` : '';
     const words = text ?? [humanise(side ?? ''), size, at].filter(Boolean).join(' ');
     return {

@@ -2,7 +2,7 @@ import type { NewOrder, OpenOrder, Position } from '../../../clients/typescript/
 import { isExit } from '../account/exits.ts';
 import { openProfit, positionText, profitAt } from '../account/profit.ts';
 import { abs, compare, decimal, minus, text } from '../format/decimal.ts';
-import { decimalsOf, formatDecimal, roundDecimal, withoutPadding } from '../format/number.ts';
+import { decimalsOf, formatDecimal, formatQuantity, roundDecimal, withoutPadding } from '../format/number.ts';
 import type { TickSizes } from '../format/tick-sizes.ts';
 import { figuresOfOrder, type Figure, type OrderCommands } from './figure.ts';
 import { stopOrder } from './orders-at.ts';
@@ -114,7 +114,7 @@ function offerOf(leg: Leg, holding: Holding, commands: ExitCommands): NonNullabl
 function looksOf(leg: Leg, quantity: string, { position }: Holding): Omit<Figure, 'key' | 'anchors'> {
   return {
     kind: 'exit',
-    label: `${LEGS[leg].name} ${formatDecimal(quantity)}`,
+    label: `${LEGS[leg].name} ${formatQuantity(quantity)}`,
     tone: LEGS[leg].tone,
     isDashed: leg === 'stopLoss',
     result: (price) => profitAt(position, price, quantity),

@@ -7,7 +7,7 @@ import { shortIfBeyond } from '../account/margin.ts';
 import { instrumentOf, marketFacts, trading } from '../account/trading.ts';
 import { editAlert } from '../alerts/alert-dialog.ts';
 import { compare, decimal, isZero, text } from '../format/decimal.ts';
-import { fieldText, formatDecimal } from '../format/number.ts';
+import { fieldText, formatDecimal, formatQuantity } from '../format/number.ts';
 import { tickAt } from '../format/tick-sizes.ts';
 import { field, focusByArrow } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
@@ -80,7 +80,7 @@ export async function openPriceMenu(request: PriceMenu): Promise<void> {
       quantity.set(size);
       return orders.place(order);
     };
-    const label = `${sideOf(order)} ${formatDecimal(size)} ${order.orderType} at ${formatDecimal(level)}`;
+    const label = `${sideOf(order)} ${formatQuantity(size)} ${order.orderType} at ${formatDecimal(level)}`;
     return item(label, place, isDisabled, side === 'buy' ? 'up' : 'down');
   };
   const update = (): void => {

@@ -1,6 +1,6 @@
 import { html, type TemplateResult } from 'lit';
 import type { WholeTrade } from '../../../clients/typescript/src/bourse.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount, formatDecimal, formatQuantity } from '../format/number.ts';
 import { facts } from '../kit/controls.ts';
 import { badge } from './parts.ts';
 import { timeText } from './values.ts';
@@ -9,9 +9,9 @@ import { timeText } from './values.ts';
 export function tradeFacts({ match, symbol, time, status, revision, buyer, seller }: WholeTrade): TemplateResult {
   const { amendment } = buyer;
   const terms = ({ quantity, price, value }: Pick<typeof buyer, 'quantity' | 'price' | 'value'>): string =>
-    `${formatDecimal(quantity)} ${symbol} at ${formatDecimal(price)}, worth ${formatDecimal(value)}`;
+    `${formatQuantity(quantity)} ${symbol} at ${formatDecimal(price)}, worth ${formatAmount(value)}`;
   const party = ({ account, orderId, liquidity, fee, baseFee }: typeof buyer): string =>
-    `Account ${account}, order ${orderId}, ${liquidity}, fee ${formatDecimal(baseFee ?? fee)}` +
+    `Account ${account}, order ${orderId}, ${liquidity}, fee ${baseFee === undefined ? formatAmount(fee) : formatQuantity(baseFee)}` +
     (baseFee === undefined ? '' : ' in the base asset');
   return facts({
     Trade: html`${match} ${badge(status)}`,

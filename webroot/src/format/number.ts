@@ -128,6 +128,26 @@ export function formatDecimal(text: string): string {
   return (negative ? MINUS : '') + (fraction === undefined ? grouped : grouped + notation.point + fraction);
 }
 
+/** Formats a quantity exactly, without zeros at its end: `0.1`, and not `0.10000000`. */
+export function formatQuantity(text: string): string {
+  return formatDecimal(text.includes('.') ? text.replace(/\.?0*$/, '') : text);
+}
+
+const CURRENCIES = new Set(Intl.supportedValuesOf('currency'));
+const STABLECOIN = /^([A-Z]{0,2}(USD|EUR)[A-Z1]?|DAI)$/;
+
+/**
+ * Formats an amount as people write it. A currency is rounded to cents, but keeps two digits that are not 0, so that
+ * dust never looks like nothing. Any other asset is a quantity. An amount without an asset counts as a currency.
+ */
+export function formatAmount(text: string, asset = 'USD'): string {
+  if (!CURRENCIES.has(asset) && !STABLECOIN.test(asset)) {
+    return formatQuantity(text);
+  }
+  const zeros = /^-?0\.(0*)[1-9]/.exec(text)?.[1]?.length ?? 0;
+  return formatDecimal(withoutPadding(roundDecimal(text, zeros + 2)));
+}
+
 /** A decimal text of the API as the user would type it, for the value of an input: `1234,5` in German. */
 export function fieldText(text: string): string {
   return text.replace('.', notation.point);

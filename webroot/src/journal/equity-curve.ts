@@ -1,6 +1,6 @@
 import { html, render } from 'lit';
 import { profit } from '../account/profit.ts';
-import { formatDecimal, formatPlain } from '../format/number.ts';
+import { formatAmount, formatPlain } from '../format/number.ts';
 import { formatClock, formatMinute, formatRecent, formatSecond } from '../format/time.ts';
 import { drawArea, type Corner } from '../kit/area.ts';
 import { Surface } from '../kit/canvas.ts';
@@ -61,7 +61,7 @@ export class EquityCurve {
     if (point !== undefined) {
       const time = formatSecond(point.time / 1_000);
       render(
-        html`<span><span class="quiet">Equity</span> ${formatDecimal(point.equity)}</span>
+        html`<span><span class="quiet">Equity</span> ${formatAmount(point.equity)}</span>
           <span><span class="quiet">Profit</span> ${profit(point.profit)}</span>
           <span class="quiet">${this.cursor === undefined ? '' : formatMinute(point.time / 1_000)}</span>`,
         this.readout,
@@ -69,7 +69,7 @@ export class EquityCurve {
       Object.assign(this.surface.element, {
         ariaValueMax: String(last),
         ariaValueNow: String(this.cursor ?? last),
-        ariaValueText: `${time}: equity ${formatDecimal(point.equity)}, profit ${formatDecimal(point.profit)}`,
+        ariaValueText: `${time}: equity ${formatAmount(point.equity)}, profit ${formatAmount(point.profit)}`,
       });
     }
     this.surface.invalidate();

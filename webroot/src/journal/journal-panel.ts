@@ -1,13 +1,13 @@
 import { html, nothing, render } from 'lit';
 import { pathOf } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
-import { numberColumn, SYMBOL, timeColumn } from '../account/columns.ts';
+import { amountColumn, numberColumn, SYMBOL, timeColumn } from '../account/columns.ts';
 import { formatAverage } from '../account/order-text.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { profit } from '../account/profit.ts';
 import { trading } from '../account/trading.ts';
 import { formatDuration } from '../format/duration.ts';
-import { formatDecimal, formatPlain } from '../format/number.ts';
+import { formatAmount, formatPlain, formatQuantity } from '../format/number.ts';
 import { fieldDate, readTime } from '../format/time.ts';
 import { icon, segments } from '../kit/controls.ts';
 import { saveFile } from '../kit/download.ts';
@@ -54,11 +54,20 @@ const COLUMNS: readonly Column<RoundTrip>[] = [
     text: (trip) => trip.side,
     cell: ({ side }) => (side === 'long' ? html`<span class="up">Long</span>` : html`<span class="down">Short</span>`),
   },
-  numberColumn('Profit', (trip) => trip.profit, profit),
-  numberColumn('Quantity', (trip) => trip.quantity),
+  amountColumn(
+    'Profit',
+    (trip) => trip.profit,
+    (trip) => trip.asset,
+    profit,
+  ),
+  numberColumn('Quantity', (trip) => trip.quantity, formatQuantity),
   numberColumn('Entry', (trip) => trip.entryPrice, formatAverage),
   numberColumn('Exit', (trip) => trip.exitPrice, formatAverage),
-  numberColumn('Fees', (trip) => trip.fees),
+  amountColumn(
+    'Fees',
+    (trip) => trip.fees,
+    (trip) => trip.asset,
+  ),
   {
     title: 'Held',
     numeric: true,
@@ -212,6 +221,6 @@ function figures(results: Results): unknown {
     ${figure('Closed', formatPlain(roundTrips, 0))} ${figure('Win rate', formatWinRate(results))}
     ${figure('Average win', averageWin === undefined ? '–' : profit(averageWin))}
     ${figure('Average loss', averageLoss === undefined ? '–' : profit(averageLoss))}
-    ${figure('Drawdown', formatDecimal(maxDrawdown))}
+    ${figure('Drawdown', formatAmount(maxDrawdown))}
   </dl>`;
 }

@@ -50,8 +50,8 @@ export class PositionBar {
       html`<dl class="number">
           ${figure(html`Position ${protectionBadge(account, symbol)}`, 'What you hold', held ? html`<b>${positionText(held)}</b>` : 'Flat')}
           ${figure('Average', 'Average price, with fees', average)}
-          ${figure('Profit', `Open profit at the last price${held ? `, in ${held.asset}` : ''}`, open && profit(open))}
-          ${figure('Day', 'Profit of the day in this instrument', day && profit(day))}
+          ${figure('Profit', `Open profit at the last price${held ? `, in ${held.asset}` : ''}`, open && profit(open, held?.asset))}
+          ${figure('Day', 'Profit of the day in this instrument', day && profit(day, held?.asset))}
         </dl>
         <div>
           ${CANCELS.map(

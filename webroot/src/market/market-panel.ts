@@ -1,4 +1,4 @@
-import { formatDecimal } from '../format/number.ts';
+import { formatDecimal, formatQuantity } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
 import { closeOn } from '../kit/schedule.ts';
 import type { Panel, PanelStatus } from '../workspace/panel.ts';
@@ -45,6 +45,6 @@ export function statusOf(
   if (phase === 'halted' || phase === 'closed') {
     return ['halted', haltReason === undefined ? `Trading is ${phase}.` : 'The circuit breaker has halted the market.'];
   }
-  const result = auction ? `${formatDecimal(auction.volume)} at ${formatDecimal(auction.price)}` : 'no price yet';
+  const result = auction ? `${formatQuantity(auction.volume)} at ${formatDecimal(auction.price)}` : 'no price yet';
   return ['auction', `${humanise(phase.replaceAll('-', '_'))}: ${result}`];
 }

@@ -1,9 +1,9 @@
 import { html } from 'lit';
 import { pathOf } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
-import { numberColumn, SIDE, SYMBOL, timeColumn } from '../account/columns.ts';
+import { amountColumn, numberColumn, SIDE, SYMBOL, timeColumn } from '../account/columns.ts';
 import { trading } from '../account/trading.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount, formatQuantity } from '../format/number.ts';
 import { poll } from '../kit/schedule.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { amendmentText, executionIdOf, type Fill } from './fill.ts';
@@ -11,11 +11,16 @@ import { HistoryTable, UPDATE_EVERY } from './history-table.ts';
 
 const LIQUIDITY: Readonly<Record<string, string>> = { maker: 'Added', taker: 'Removed', auction: 'Auction' };
 
+function quoteOf({ symbol }: Fill): string | undefined {
+  return trading.account.instrument(symbol)?.quote;
+}
+
 /** Only a fee in the base asset names its asset. */
-function feeText({ symbol, fee, baseFee }: Fill): string {
+function feeText(fill: Fill): string {
+  const { symbol, fee, baseFee } = fill;
   return baseFee === undefined
-    ? formatDecimal(fee)
-    : `${formatDecimal(baseFee)} ${trading.account.instrument(symbol)?.base ?? ''}`;
+    ? formatAmount(fee, quoteOf(fill))
+    : `${formatQuantity(baseFee)} ${trading.account.instrument(symbol)?.base ?? ''}`;
 }
 
 export function mount(panel: Panel): void {
@@ -38,9 +43,9 @@ export function mount(panel: Panel): void {
         text: (fill) => `${SIDE.text?.(fill)}${fill.liquidation ? ' (liquidation)' : ''}`,
         cell: (fill) => [SIDE.cell?.(fill), fill.liquidation ? html` <span class="badge down">Liquidation</span>` : ''],
       },
-      numberColumn('Quantity', (fill) => fill.quantity),
+      numberColumn('Quantity', (fill) => fill.quantity, formatQuantity),
       numberColumn('Price', (fill) => fill.price),
-      numberColumn('Value', (fill) => fill.value),
+      amountColumn('Value', (fill) => fill.value, quoteOf),
       { ...numberColumn<Fill>('Fee', (fill) => fill.baseFee ?? fill.fee), cell: feeText },
       {
         title: 'Liquidity',

@@ -13,7 +13,7 @@ import {
   TIMES_IN_FORCE,
 } from '../account/order-text.ts';
 import { trading } from '../account/trading.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatQuantity } from '../format/number.ts';
 import { formatClock, formatRecent } from '../format/time.ts';
 import { iconButton, segments } from '../kit/controls.ts';
 import { poll } from '../kit/schedule.ts';
@@ -43,13 +43,13 @@ const OPEN: readonly Column<Row>[] = [
   { title: '', cell: buttons },
   SYMBOL,
   SIDE,
-  numberColumn('Quantity', (order) => order.quantity),
+  numberColumn('Quantity', (order) => order.quantity, formatQuantity),
   numberColumn('Limit', (order) => order.price),
   numberColumn('Stop', (order) => (isParent(order) ? undefined : order.stopPrice)),
   { title: 'Type', text: (order) => (isParent(order) ? ALGORITHMS[order.algorithm] : orderName(order)) },
   {
     ...numberColumn<Row>('Filled', (order) => (isParent(order) ? order.filledQuantity : filled(order))),
-    cell: (order) => (isParent(order) ? progress(order) : formatDecimal(filled(order))),
+    cell: (order) => (isParent(order) ? progress(order) : formatQuantity(filled(order))),
   },
   { title: 'In force', text: (order) => (isParent(order) ? stateOf(order) : inForce(order)) },
   timeColumn((order) => (isParent(order) ? order.startTime : order.creationTime)),
@@ -93,7 +93,7 @@ function progress({ filledQuantity, quantity }: ParentOrder): unknown {
       max=${quantity}
       value=${filledQuantity}
     ></progress
-    >${formatDecimal(filledQuantity)}`;
+    >${formatQuantity(filledQuantity)}`;
 }
 
 function stateOf({ status, startTime, endTime }: ParentOrder): string {
@@ -121,8 +121,8 @@ const HISTORY: readonly Column<ReportedOrder>[] = [
     text: (order) => (order.liquidation ? 'liquidation' : order.orderType),
     cell: (order) => orderName(order),
   },
-  numberColumn('Quantity', (order) => order.quantity),
-  numberColumn('Filled', (order) => order.filledQuantity),
+  numberColumn('Quantity', (order) => order.quantity, formatQuantity),
+  numberColumn('Filled', (order) => order.filledQuantity, formatQuantity),
   numberColumn('Limit', (order) => order.price),
   numberColumn('Stop', (order) => order.stopPrice),
   {

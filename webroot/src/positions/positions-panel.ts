@@ -1,14 +1,14 @@
 import { html, nothing } from 'lit';
 import type { Position, PositionTotal } from '../../../clients/typescript/src/bourse.ts';
 import { showAccount } from '../account/account-panel.ts';
-import { numberColumn, SYMBOL } from '../account/columns.ts';
+import { amountColumn, numberColumn, SYMBOL } from '../account/columns.ts';
 import { marginWarning, mayReverse } from '../account/margin.ts';
 import { formatAverage } from '../account/order-text.ts';
 import { profit } from '../account/profit.ts';
 import { protectionBadge } from '../account/protection.ts';
 import { trading } from '../account/trading.ts';
 import { isZero } from '../format/decimal.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount, formatQuantity } from '../format/number.ts';
 import { DataTable } from '../kit/table.ts';
 import type { Panel } from '../workspace/panel.ts';
 
@@ -25,15 +25,42 @@ export function mount(panel: Panel): void {
     activate: (row) => panel.select(row.symbol),
     columns: [
       { ...SYMBOL, cell: ({ symbol }) => html`${symbol} ${protectionBadge(account, symbol)}` },
-      numberColumn('Quantity', (row) => row.quantity),
+      numberColumn('Quantity', (row) => row.quantity, formatQuantity),
       numberColumn('Average', (row) => row.averagePrice, formatAverage),
-      numberColumn('Unrealised', (row) => row.unrealisedProfit, profit),
+      amountColumn(
+        'Unrealised',
+        (row) => row.unrealisedProfit,
+        (row) => row.asset,
+        profit,
+      ),
       numberColumn('Valued at', (row) => row.markPrice),
-      numberColumn('Value', (row) => row.value),
-      numberColumn('Realised', (row) => row.realisedProfit, profit),
-      numberColumn('Day', (row) => row.dayProfit, profit),
-      numberColumn('Fees', (row) => row.fees),
-      numberColumn('Dividends', (row) => row.dividends),
+      amountColumn(
+        'Value',
+        (row) => row.value,
+        (row) => row.asset,
+      ),
+      amountColumn(
+        'Realised',
+        (row) => row.realisedProfit,
+        (row) => row.asset,
+        profit,
+      ),
+      amountColumn(
+        'Day',
+        (row) => row.dayProfit,
+        (row) => row.asset,
+        profit,
+      ),
+      amountColumn(
+        'Fees',
+        (row) => row.fees,
+        (row) => row.asset,
+      ),
+      amountColumn(
+        'Dividends',
+        (row) => row.dividends,
+        (row) => row.asset,
+      ),
       { title: '', cell: buttons },
     ],
   });
@@ -63,15 +90,15 @@ function total(sum: PositionTotal): unknown {
   return html`<dl class="account-totals">
     <div>
       <dt>Value</dt>
-      <dd>${formatDecimal(sum.value)} ${sum.asset}</dd>
+      <dd>${formatAmount(sum.value, sum.asset)} ${sum.asset}</dd>
     </div>
     <div>
       <dt>Unrealised</dt>
-      <dd>${profit(sum.unrealisedProfit)}</dd>
+      <dd>${profit(sum.unrealisedProfit, sum.asset)}</dd>
     </div>
     <div>
       <dt>Realised</dt>
-      <dd>${profit(sum.realisedProfit)}</dd>
+      <dd>${profit(sum.realisedProfit, sum.asset)}</dd>
     </div>
   </dl>`;
 }

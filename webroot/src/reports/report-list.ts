@@ -1,5 +1,5 @@
 import { filled, periodOf } from '../console/values.ts';
-import { formatDecimal } from '../format/number.ts';
+import { formatAmount, formatDecimal, formatQuantity } from '../format/number.ts';
 import { formatMinute } from '../format/time.ts';
 
 const MICROS = 1_000;
@@ -11,7 +11,7 @@ export type Row = Readonly<Record<string, string | number>>;
 export type ReportFilter = 'account' | 'symbol' | 'period' | 'date' | 'check' | 'days' | 'balances';
 
 /** How a value is shown. */
-type Kind = 'time' | 'side' | 'flag' | 'word' | 'number';
+type Kind = 'time' | 'side' | 'flag' | 'word' | 'number' | 'quantity' | 'amount';
 
 /** Column of a table: the name in the response, the title, and how values are shown. */
 export type ReportColumn = readonly [name: string, title: string, kind: Kind];
@@ -33,7 +33,7 @@ const ACCOUNT: ReportColumn = ['account', 'Account', 'word'];
 const SYMBOL: ReportColumn = ['symbol', 'Symbol', 'word'];
 const SIDE: ReportColumn = ['side', 'Side', 'side'];
 const TIME: ReportColumn = ['time', 'Time', 'time'];
-const QUANTITY: ReportColumn = ['quantity', 'Quantity', 'number'];
+const QUANTITY: ReportColumn = ['quantity', 'Quantity', 'quantity'];
 
 /** The reports for everyone, by their names in the API. */
 const OWN: Readonly<Record<string, Report>> = {
@@ -50,9 +50,9 @@ const OWN: Readonly<Record<string, Report>> = {
       ['liquidation', 'Liquidation', 'flag'],
       QUANTITY,
       ['price', 'Price', 'number'],
-      ['value', 'Value', 'number'],
-      ['fee', 'Fee', 'number'],
-      ['baseFee', 'Fee in base asset', 'number'],
+      ['value', 'Value', 'amount'],
+      ['fee', 'Fee', 'amount'],
+      ['baseFee', 'Fee in base asset', 'quantity'],
       ['liquidity', 'Liquidity', 'word'],
       ['amendment', 'Amended', 'word'],
       ['reason', 'Reason', 'word'],
@@ -70,9 +70,9 @@ const OWN: Readonly<Record<string, Report>> = {
       ['kind', 'Kind', 'word'],
       SYMBOL,
       QUANTITY,
-      ['cost', 'Cost', 'number'],
-      ['proceeds', 'Proceeds', 'number'],
-      ['gain', 'Gain', 'number'],
+      ['cost', 'Cost', 'amount'],
+      ['proceeds', 'Proceeds', 'amount'],
+      ['gain', 'Gain', 'amount'],
       ['asset', 'Asset', 'word'],
     ],
     hasLimit: false,
@@ -104,7 +104,7 @@ const OWN: Readonly<Record<string, Report>> = {
       ['settlementDate', 'Settled', 'word'],
       ACCOUNT,
       ['asset', 'Asset', 'word'],
-      ['amount', 'Amount', 'number'],
+      ['amount', 'Amount', 'amount'],
     ],
     hasLimit: false,
     none: 'No trades on this day.',
@@ -122,9 +122,9 @@ export const OF_FIRMS: Readonly<Record<string, Report>> = {
       ['firm', 'Firm', 'word'],
       ACCOUNT,
       ['name', 'Name', 'word'],
-      ['bought', 'Bought', 'number'],
-      ['sold', 'Sold', 'number'],
-      ['fees', 'Fees', 'number'],
+      ['bought', 'Bought', 'amount'],
+      ['sold', 'Sold', 'amount'],
+      ['fees', 'Fees', 'amount'],
       ['asset', 'Asset', 'word'],
     ],
     hasLimit: false,
@@ -148,7 +148,7 @@ const ALL: Readonly<Record<string, Report>> = {
       ['orderType', 'Type', 'word'],
       QUANTITY,
       ['price', 'Price', 'number'],
-      ['filledQuantity', 'Filled', 'number'],
+      ['filledQuantity', 'Filled', 'quantity'],
       ['status', 'Status', 'word'],
       ['cancelReason', 'Reason', 'word'],
     ],
@@ -167,7 +167,7 @@ const ALL: Readonly<Record<string, Report>> = {
       QUANTITY,
       ['entryPrice', 'Entry', 'number'],
       ['exitPrice', 'Exit', 'number'],
-      ['profit', 'Profit', 'number'],
+      ['profit', 'Profit', 'amount'],
       ['asset', 'Asset', 'word'],
     ],
     hasLimit: false,
@@ -179,9 +179,9 @@ const ALL: Readonly<Record<string, Report>> = {
     fields: ['days'],
     columns: [
       SYMBOL,
-      ['turnover', 'Turnover', 'number'],
+      ['turnover', 'Turnover', 'amount'],
       ['asset', 'Asset', 'word'],
-      ['volume', 'Volume', 'number'],
+      ['volume', 'Volume', 'quantity'],
       ['trades', 'Trades', 'number'],
     ],
     hasLimit: true,
@@ -212,10 +212,10 @@ const ALL: Readonly<Record<string, Report>> = {
     columns: [
       ACCOUNT,
       ['asset', 'Asset', 'word'],
-      ['exchange', 'Exchange', 'number'],
-      ['ledger', 'Ledger', 'number'],
-      ['reports', 'Reports', 'number'],
-      ['difference', 'Difference', 'number'],
+      ['exchange', 'Exchange', 'quantity'],
+      ['ledger', 'Ledger', 'quantity'],
+      ['reports', 'Reports', 'quantity'],
+      ['difference', 'Difference', 'quantity'],
     ],
     hasLimit: false,
     none: 'All balances are equal.',
@@ -266,7 +266,7 @@ export function queryOf(fields: readonly ReportFilter[], filter: Filter): Record
 }
 
 /** Returns the text of a value in a table. */
-export function textOf(value: string | number | undefined, kind: Kind): string {
+export function textOf(value: string | number | undefined, kind: Kind, asset?: string): string {
   if (value === undefined) {
     return '';
   }
@@ -279,6 +279,10 @@ export function textOf(value: string | number | undefined, kind: Kind): string {
       return 'Yes';
     case 'number':
       return formatDecimal(String(value));
+    case 'quantity':
+      return formatQuantity(String(value));
+    case 'amount':
+      return formatAmount(String(value), asset);
     case 'word':
       return String(value);
   }

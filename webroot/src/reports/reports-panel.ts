@@ -100,8 +100,8 @@ function tableOf(view: ConsoleView, name: string, report: Report, filter: Value<
     columns: report.columns.map(([key, title, kind]) => ({
       title,
       text: (row) => String(row[key] ?? ''),
-      cell: (row) => textOf(row[key], kind),
-      numeric: kind === 'number',
+      cell: (row) => textOf(row[key], kind, row['asset']?.toString()),
+      numeric: ['number', 'quantity', 'amount'].includes(kind),
     })),
     key: (row) => row.place,
     empty: report.none,

@@ -7,7 +7,7 @@ import { readNumber } from '../account/entered-number.ts';
 import { SIDES, TIMES_IN_FORCE } from '../account/order-text.ts';
 import { marketPrice, trading } from '../account/trading.ts';
 import { parse, stepped, text } from '../format/decimal.ts';
-import { fieldText, formatDecimal } from '../format/number.ts';
+import { fieldText, formatAmount, formatDecimal, formatQuantity } from '../format/number.ts';
 import { field, segments } from '../kit/controls.ts';
 import {
   contentOf,
@@ -80,7 +80,7 @@ export function ticketFields(form: TicketForm): TemplateResult {
       isAlgorithm(each as Kind) === ofAlgorithms ? [[each, label]] : [],
     );
   const lasts = times.map((time) => [time, TIMES_IN_FORCE[time]] as const);
-  const units = { quantity: 'Shares', amount: instrument.quote, risk: 'Risk' };
+  const units = { quantity: unitOf(instrument, 'Shares'), amount: instrument.quote, risk: 'Risk' };
   const sizes = sizesOf(draft).map((size) => [size, units[size]] as const);
   const trails = Object.entries({ trailingBps: 'Percent', trailingDistance: instrument.quote });
   return html`<div class="ticket-side">
@@ -116,6 +116,11 @@ export function ticketFields(form: TicketForm): TemplateResult {
     ${has('stopLossPrice', draft) ? bracket(form) : nothing} ${kind === 'sweep' ? nothing : moreOptions(form, isBudget)}`;
 }
 
+/** What a quantity counts. A stock is its own asset, while a pair such as BTCUSDT trades a coin. */
+function unitOf({ symbol, base }: Instrument, shares = 'shares'): string {
+  return base === symbol ? shares : base;
+}
+
 /** The exits, and what follows from them. */
 function bracket(form: TicketForm): TemplateResult {
   const { draft, derived, instrument, change } = form;
@@ -126,7 +131,7 @@ function bracket(form: TicketForm): TemplateResult {
     ...(draft.size !== 'risk' && { money: instrument.quote }),
   };
   const results = [
-    derived.quantity && `${formatDecimal(derived.quantity)} shares`,
+    derived.quantity && `${formatQuantity(derived.quantity)} ${unitOf(instrument)}`,
     derived.takeProfitPrice && `target ${formatDecimal(derived.takeProfitPrice)}`,
     derived.stopLossPrice && `stop ${formatDecimal(derived.stopLossPrice)}`,
   ].filter(Boolean);
@@ -145,10 +150,13 @@ function percentages({ draft, instrument, available, resize }: TicketForm): Temp
       ${formatDecimal(String(percent))}%
     </button>`;
   const label = isRisk ? 'Part of the equity' : `Part of what you can ${draft.side === 'buy' ? 'spend' : 'sell'}`;
+  // From 100 on, money needs no cents here.
+  const whole = isMoney
+    ? `${formatAmount(available.replace(/(\d{3})\..*/, '$1'), instrument.quote)} ${instrument.quote}`
+    : `${formatQuantity(available)} ${unitOf(instrument)}`;
   return html`<div class="ticket-percentages" role="group" aria-label=${label}>
     ${(isRisk ? RISKS : PERCENTAGES).map(button)}<span class="quiet number" data-testid="available" title=${label}
-      >of ${formatDecimal(isMoney ? (available.split('.')[0] as string) : available)}
-      ${isMoney ? instrument.quote : 'shares'}</span
+      >of ${whole}</span
     >
   </div>`;
 }

@@ -16,7 +16,7 @@ import { protectionBadge } from '../account/protection.ts';
 import { instrumentOf, marketPrice, trading } from '../account/trading.ts';
 import { registrationButton } from '../account/sign-in-dialog.ts';
 import { decimal, isZero, parse, plus, text } from '../format/decimal.ts';
-import { fieldText, formatDecimal } from '../format/number.ts';
+import { fieldText, formatDecimal, formatQuantity } from '../format/number.ts';
 import { closeOn, onNextFrame, poll } from '../kit/schedule.ts';
 import { stored } from '../kit/storage.ts';
 import { toast } from '../kit/toast.ts';
@@ -282,7 +282,7 @@ class Ticket {
     const size = sizeOf(draft);
     const price = this.best(side) ?? '';
     if (size === 'risk') {
-      this.showFaults({}, 'A key sends no stop loss, so it needs a size in shares or money.');
+      this.showFaults({}, 'A key sends no stop loss, so it needs a quantity or an amount.');
     } else if (kind === 'limit' && price === '') {
       this.showFaults({}, `The book has no ${side === 'buy' ? 'bid' : 'ask'}.`);
     } else {
@@ -404,7 +404,7 @@ class Ticket {
         ${error === undefined ? this.position() : html`<p class="error" role="alert">${error}</p>`}
         <div class="ticket-action">
           <button class="button ${draft.side}" data-testid="review" aria-disabled=${this.isSending}>
-            ${side} ${order?.quantity && formatDecimal(String(order.quantity))} ${instrument.symbol}
+            ${side} ${order?.quantity && formatQuantity(String(order.quantity))} ${instrument.symbol}
           </button>
           ${asksFirstSwitch()}
         </div>
@@ -520,7 +520,7 @@ class Ticket {
     const quantity = account.position(this.symbol)?.quantity ?? '0';
     const isLong = !isZero(quantity) && !quantity.startsWith('-');
     return has('sellShort', draft) && !draft.sellShort && !isLong && hasCredit(account.details)
-      ? html`<p class="quiet">You have no shares. To sell borrowed ones, tick “Sell short”.</p>`
+      ? html`<p class="quiet">You have none to sell. To borrow some, tick “Sell short”.</p>`
       : nothing;
   }
 
@@ -534,7 +534,7 @@ class Ticket {
     return html`<div class="ticket-position">
       <span class="number gap"
         ><span class="quiet">${quantity.startsWith('-') ? 'Short' : 'Long'}</span>
-        ${formatDecimal(quantity.replace('-', ''))}${averagePrice && ` at ${formatAverage(averagePrice)}`}<br />${profit(openProfit(position, marketPrice(symbol)))}
+        ${formatQuantity(quantity.replace('-', ''))}${averagePrice && ` at ${formatAverage(averagePrice)}`}<br />${profit(openProfit(position, marketPrice(symbol)), position.asset)}
         ${protectionBadge(account, symbol)}</span
       >
       <button type="button" class="button" title="Shift+C" @click=${() => this.send(() => orders.close(symbol))}>

@@ -304,7 +304,7 @@ describe('the ladder', () => {
     await expect.poll(held).toBe('0');
     await expect(page.getByTestId('toast').last()).toContainText('Sold 10');
     await position.getByRole('button', { name: 'Flatten' }).press('Enter');
-    await expect(page.getByTestId('toast').last()).toContainText('The account has no shares');
+    await expect(page.getByTestId('toast').last()).toContainText('The account has no long position');
     expect(await held()).toBe('0');
   });
 

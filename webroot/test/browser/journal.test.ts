@@ -56,7 +56,7 @@ describe('a position with a bracket', () => {
     await expect(trips).toHaveText([/Long\s*–\s*10\s*100\.00.*open/s]);
 
     const offer = await user.api.sell(symbol, 4, { price: '105.00' });
-    await expect(orders).toContainText(/Suspended.*another order has its shares/s);
+    await expect(orders).toContainText(/Suspended.*another order sells its position/s);
     await user.api.cancel(offer.id);
     await expect(orders).not.toContainText('Suspended');
 

@@ -28,12 +28,12 @@ describe('a margin account', () => {
     const { page } = await open({ path: `?panels=ticket,balances#${stock.symbol}`, user, viewport: LAPTOP });
     await expect(page.getByTestId('available')).toHaveText(/of 1,900\s+USD/);
     await button(page, '100%').press('Enter');
-    await expect(page.getByTestId('outlook')).toContainText(/Buying power used\s*950.00 USD\s*On credit\s*900.00 USD/);
+    await expect(page.getByTestId('outlook')).toContainText(/Margin used\s*950.00 USD\s*On credit\s*900.00 USD/);
     await page.getByTestId('review').press('Enter');
     await page.getByTestId('confirm-send').press('Enter');
 
     await expect(page.getByTestId('margin')).toContainText(
-      /Equity\s*1,000.00 USD\s*Buying power\s*50.00\s*Maintenance\s*475.00\s*Borrowed\s*900.00 of 5,000.00/,
+      /Equity\s*1,000.00 USD\s*Free margin\s*50.00\s*Maintenance\s*475.00\s*Borrowed\s*900.00 of 5,000.00/,
     );
   });
 

@@ -143,9 +143,9 @@ describe('the ticket', () => {
     expect(await user.api.positions()).toMatchObject([{ quantity: '0', openBuyQuantity: '0' }]);
 
     await ticket.getByRole('radio', { name: 'Sell' }).press('Space');
-    await expect(ticket).toContainText('You have no shares. To sell borrowed ones, tick “Sell short”.');
+    await expect(ticket).toContainText('You have none to sell. To borrow some, tick “Sell short”.');
     await ticket.getByLabel('Sell short').press('Space');
-    await expect(ticket).not.toContainText('You have no shares');
+    await expect(ticket).not.toContainText('You have none to sell');
   });
 
   it('places an order once despite a held key and a lost answer, and can cancel on disconnect', async () => {

@@ -103,7 +103,7 @@ describe('a margin account', () => {
       margin: '1000.00',
     } as DryRun;
     assert.deepEqual(factsOf({ symbol: 'ACME', side: 'buy', price: '20.00' }, acme(), run, sam()).slice(0, 2), [
-      ['Buying power used', '1,000.00 USD'],
+      ['Margin used', '1,000.00 USD'],
       ['On credit', '1,000.00 USD'],
     ]);
   });

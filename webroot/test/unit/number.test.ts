@@ -2,16 +2,42 @@ import assert from 'node:assert/strict';
 import { describe, it } from 'node:test';
 import {
   formatAligned,
+  formatAmount,
   formatBrief,
   formatCompact,
   formatDecimal,
   formatPercent,
+  formatQuantity,
   formatScaled,
   formatSigned,
   parseDecimal,
   roundDecimal,
   wayOf,
 } from '../../src/format/number.ts';
+
+describe('an amount', () => {
+  it('of a currency has cents', () => {
+    const amounts = ['1899591.80060000', '10000.00000000', '0.29100000', '-12.345678', '0.00000000', '0.999', '250'];
+    assert.deepEqual(
+      amounts.map((amount) => formatAmount(amount, 'USDT')),
+      ['1,899,591.80', '10,000.00', '0.29', '\u221212.35', '0.00', '1.00', '250'],
+    );
+  });
+
+  it('never looks like nothing if it is dust', () => {
+    assert.deepEqual(
+      [formatAmount('0.00291234', 'EUR'), formatAmount('-0.00000001', 'USDC'), formatAmount('0.00000001', 'BTC')],
+      ['0.0029', '\u22120.00000001', '0.00000001'],
+    );
+  });
+
+  it('of a coin or a stock is exact, and has no padding', () => {
+    assert.deepEqual(
+      [formatAmount('3.09990000', 'ETH'), formatAmount('1200', 'ACME'), ...['100.0000', '0.000'].map(formatQuantity)],
+      ['3.0999', '1,200', '100', '0'],
+    );
+  });
+});
 
 describe('a scaled integer', () => {
   it('becomes its exact decimal text', () => {

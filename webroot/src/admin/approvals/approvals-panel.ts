@@ -1,6 +1,6 @@
 import { html } from 'lit';
 import type { Transfer } from '../../../../clients/typescript/src/bourse.ts';
-import { numberColumn } from '../../account/columns.ts';
+import { amountColumn } from '../../account/columns.ts';
 import { destinationsButton, destinationText } from '../../balances/destinations.ts';
 import { ifOperator, showTo, STAFF } from '../../console/access.ts';
 import { get } from '../../console/calls.ts';
@@ -9,7 +9,7 @@ import { onArrival } from '../../console/links.ts';
 import { RemoteTable, SELDOM } from '../../console/loading.ts';
 import { badgeColumn, filterInput, filterSelect } from '../../console/parts.ts';
 import { periodOf, timeText, wordText, type Values } from '../../console/values.ts';
-import { formatDecimal } from '../../format/number.ts';
+import { formatAmount } from '../../format/number.ts';
 import { segments } from '../../kit/controls.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
@@ -25,10 +25,14 @@ const COLUMNS: readonly Column<Transfer>[] = [
   { title: 'Account', text: ({ account }) => String(account), numeric: true },
   { title: 'Name', text: ({ legalName }) => legalName ?? '', wrap: true },
   { title: 'Type', text: ({ type }) => wordText(type) },
-  numberColumn('Amount', ({ amount }) => amount),
+  amountColumn(
+    'Amount',
+    ({ amount }) => amount,
+    ({ asset }) => asset,
+  ),
   {
     title: 'Asset',
-    text: ({ asset, cost }) => (cost === undefined ? asset : `${asset} (cost ${formatDecimal(cost)})`),
+    text: ({ asset, cost }) => (cost === undefined ? asset : `${asset} (cost ${formatAmount(cost)})`),
   },
   { title: 'Destination', text: ({ destination }) => (destination ? destinationText(destination) : '') },
   badgeColumn('Status', ({ status }) => status),

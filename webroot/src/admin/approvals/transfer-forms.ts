@@ -3,7 +3,7 @@ import { destinationOptions, destinationText } from '../../balances/destinations
 import { change, get } from '../../console/calls.ts';
 import { openForm, type Form, type Input } from '../../console/form.ts';
 import { filled } from '../../console/values.ts';
-import { formatDecimal } from '../../format/number.ts';
+import { formatAmount } from '../../format/number.ts';
 
 const ASSET: Input = { name: 'asset', label: 'Asset', value: 'USD' };
 const AMOUNT: Input = { name: 'amount', label: 'Amount', type: 'number' };
@@ -12,14 +12,14 @@ const COST: Input = {
   label: 'Cost',
   type: 'number',
   optional: true,
-  hint: 'Only for shares: what they have cost together.',
+  hint: 'Only for shares and coins: what they have cost together.',
 };
 const REFERENCE: Input = { name: 'reference', label: 'Reference', hint: 'The same reference is booked only once.' };
 
 export function depositForm(account?: number): Form {
   return {
     title: 'Book a deposit',
-    text: 'Use this for money or shares that have arrived. The balance changes at once.',
+    text: 'Use this for money, shares or coins that have arrived. The balance changes at once.',
     inputs: [{ name: 'account', label: 'Account', value: account?.toString() }, ASSET, AMOUNT, COST, REFERENCE],
     action: 'Book deposit',
     done: 'The deposit is booked.',
@@ -85,7 +85,7 @@ export function formsOf({
 }: Transfer): readonly Form[] {
   const path = `/v1/transfers/${id}`;
   const parts = [
-    `A ${type} of ${formatDecimal(amount)} ${asset}`,
+    `A ${type} of ${formatAmount(amount, asset)} ${asset}`,
     `account ${account}`,
     legalName,
     destination && `to ${destinationText(destination)}`,

@@ -7,6 +7,7 @@ import { get } from '../../console/calls.ts';
 import { formButton } from '../../console/form.ts';
 import { RemoteTable } from '../../console/loading.ts';
 import { badgeColumn, DetailedList, filterInput, filterSelect } from '../../console/parts.ts';
+import { formatAmount, formatQuantity } from '../../format/number.ts';
 import { make } from '../../kit/dom.ts';
 import { during, Value } from '../../kit/value.ts';
 import type { Panel } from '../../workspace/panel.ts';
@@ -108,9 +109,9 @@ function allocationsOf(view: ConsoleView, firm: Firm, head: unknown): HTMLElemen
       { title: 'To', text: ({ receiver }) => String(receiver), numeric: true },
       { title: 'Symbol', text: ({ symbol }) => symbol },
       { title: 'Side', text: ({ side }) => SIDES[side] },
-      numberColumn('Quantity', ({ quantity }) => quantity),
+      numberColumn('Quantity', ({ quantity }) => quantity, formatQuantity),
       numberColumn('Average price', ({ averagePrice }) => averagePrice),
-      numberColumn('Fee', ({ fee }) => fee),
+      numberColumn('Fee', ({ fee }) => fee, formatAmount),
       badgeColumn('Status', (allocation) => allocation.status),
     ],
     key: ({ id }) => id,

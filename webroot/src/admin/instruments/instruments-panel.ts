@@ -16,7 +16,7 @@ import {
 import { filled, type Limits } from '../../console/values.ts';
 import { facts } from '../../kit/controls.ts';
 import type { Panel } from '../../workspace/panel.ts';
-import { formatDecimal } from '../../format/number.ts';
+import { formatDecimal, formatQuantity } from '../../format/number.ts';
 import { readTicks, tickText } from '../../format/tick-sizes.ts';
 import { REOPENING } from '../day/halt.ts';
 import { standingOf } from '../overview/figures.ts';
@@ -182,7 +182,7 @@ async function details(selected: Listing): Promise<unknown> {
         Matching: listing.matchingPolicy,
         Tick: tickText(listing),
         'Mark price': listing.margin?.markPrice && formatDecimal(listing.margin.markPrice),
-        'Shares to lend': listing.margin && formatDecimal(listing.margin.borrowable),
+        'Quantity to lend': listing.margin && formatQuantity(listing.margin.borrowable),
       }),
       ...tradingForms(listing, path).map((form) => formButton(form)),
     ),

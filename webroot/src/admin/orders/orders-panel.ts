@@ -7,7 +7,7 @@ import { formButton } from '../../console/form.ts';
 import { RemoteTable, SELDOM } from '../../console/loading.ts';
 import { badgeColumn, filterInput } from '../../console/parts.ts';
 import { timeText, wordText, type Values } from '../../console/values.ts';
-import { formatDecimal } from '../../format/number.ts';
+import { formatDecimal, formatQuantity } from '../../format/number.ts';
 import { facts, segments } from '../../kit/controls.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
@@ -25,8 +25,8 @@ const COLUMNS: readonly Column<Row>[] = [
   { title: 'Side', text: sideOf },
   { title: 'Type', text: ({ orderType }) => wordText(orderType) },
   { title: 'In force', text: ({ timeInForce }) => timeInForce.toUpperCase() },
-  amount('Quantity', ({ quantity }) => quantity),
-  amount('Filled', ({ filledQuantity }) => filledQuantity),
+  amount('Quantity', ({ quantity }) => quantity, formatQuantity),
+  amount('Filled', ({ filledQuantity }) => filledQuantity, formatQuantity),
   amount('Price', ({ price }) => price),
   amount('Stop', ({ stopPrice }) => stopPrice),
   badgeColumn('Status', ({ status }) => (status === 'new' ? 'open' : status)),
@@ -70,10 +70,10 @@ export function mount(panel: Panel): void {
   });
 }
 
-function amount(title: string, of: (order: Row) => string | undefined): Column<Row> {
+function amount(title: string, of: (order: Row) => string | undefined, format = formatDecimal): Column<Row> {
   const cell = (order: Row): string => {
     const value = of(order);
-    return value === undefined ? '' : formatDecimal(value);
+    return value === undefined ? '' : format(value);
   };
   return { title, text: (order) => of(order) ?? '', cell, numeric: true };
 }
@@ -84,7 +84,7 @@ function cancelButton({ id, account, side, remainingQuantity, symbol, price }: R
       title: `Cancel order ${id}`,
       text: facts({
         Account: account,
-        Open: `${wordText(side)} ${formatDecimal(remainingQuantity)} ${symbol}`,
+        Open: `${wordText(side)} ${formatQuantity(remainingQuantity)} ${symbol}`,
         Price: price && formatDecimal(price),
       }),
       action: 'Cancel order',

@@ -10,7 +10,7 @@ import { badge } from '../../console/parts.ts';
 import type { Values } from '../../console/values.ts';
 import { isZero } from '../../format/decimal.ts';
 import { formatDuration } from '../../format/duration.ts';
-import { formatDecimal, formatPlain, roundDecimal } from '../../format/number.ts';
+import { formatAmount, formatPlain, roundDecimal } from '../../format/number.ts';
 import { formatClock } from '../../format/time.ts';
 import { make } from '../../kit/dom.ts';
 import { marketTime } from '../../market-time.ts';
@@ -233,6 +233,6 @@ function amount(count: number, tone = ''): TemplateResult {
 function moneyText(sums: readonly (readonly [asset: string, amount: string])[]): string {
   const shown = sums
     .slice(0, 3)
-    .map(([asset, sum]) => `${formatDecimal(/^\d{4}/.test(sum) ? roundDecimal(sum, 0) : sum)} ${asset}`);
+    .map(([asset, sum]) => `${formatAmount(/^\d{4}/.test(sum) ? roundDecimal(sum, 0) : sum, asset)} ${asset}`);
   return shown.join(', ') + (sums.length > shown.length ? ` and ${sums.length - shown.length} more` : '');
 }

@@ -8,6 +8,7 @@ import { RemoteTable, SELDOM } from '../../console/loading.ts';
 import { badgeColumn } from '../../console/parts.ts';
 import { tradeFacts } from '../../console/trade-facts.ts';
 import { fieldsText, timeText, wordText } from '../../console/values.ts';
+import { formatAmount } from '../../format/number.ts';
 import { facts, segments } from '../../kit/controls.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
@@ -59,7 +60,9 @@ function buttons(proposal: Proposal): unknown {
     Fields: fieldsText(body ?? {}) || undefined,
     Before: fieldsText(proposal.facts ?? {}) || undefined,
     'At worst': worstCase && `It can ${worstCase}.`,
-    Transfer: transfer && `${transfer.type} of ${transfer.amount} ${transfer.asset}, account ${transfer.account}`,
+    Transfer:
+      transfer &&
+      `${transfer.type} of ${formatAmount(transfer.amount, transfer.asset)} ${transfer.asset}, account ${transfer.account}`,
   });
   const text = [call, trade && tradeFacts(trade)];
   const refusal = (action: string): Form => ({

@@ -1,6 +1,6 @@
 import { html } from 'lit';
 import type { Schema } from '../../../../clients/typescript/src/bourse.ts';
-import { numberColumn } from '../../account/columns.ts';
+import { amountColumn, numberColumn } from '../../account/columns.ts';
 import { ifOperator, showTo, STAFF, type ConsoleView } from '../../console/access.ts';
 import { get } from '../../console/calls.ts';
 import { formButton } from '../../console/form.ts';
@@ -63,7 +63,7 @@ export function mount(panel: Panel): void {
 
 function ranking(view: ConsoleView): DetailedList<Row<Schema<'AccountRisk'>>> {
   let asset = '';
-  let note = '';
+  let [currency, note] = ['', ''];
   const valueIn = (typed: string): void => {
     asset = typed.toUpperCase();
     list.rows.restart();
@@ -73,11 +73,31 @@ function ranking(view: ConsoleView): DetailedList<Row<Schema<'AccountRisk'>>> {
     label: 'Accounts by risk',
     columns: [
       { title: 'Account', text: ({ account }) => String(account), numeric: true },
-      numberColumn('Possible loss', ({ risk }) => risk),
-      numberColumn('Exposure', ({ exposure }) => exposure),
-      numberColumn('Holdings', ({ holdings }) => holdings),
-      numberColumn('Open buys', ({ openBuys }) => openBuys),
-      numberColumn('Cash', ({ cash }) => cash),
+      amountColumn(
+        'Possible loss',
+        ({ risk }) => risk,
+        () => currency,
+      ),
+      amountColumn(
+        'Exposure',
+        ({ exposure }) => exposure,
+        () => currency,
+      ),
+      amountColumn(
+        'Holdings',
+        ({ holdings }) => holdings,
+        () => currency,
+      ),
+      amountColumn(
+        'Open buys',
+        ({ openBuys }) => openBuys,
+        () => currency,
+      ),
+      amountColumn(
+        'Cash',
+        ({ cash }) => cash,
+        () => currency,
+      ),
       numberColumn('Orders', ({ openOrders }) => openOrders),
     ],
     csv: 'risk',
@@ -85,6 +105,7 @@ function ranking(view: ConsoleView): DetailedList<Row<Schema<'AccountRisk'>>> {
     tools: () => [filterInput('Currency', valueIn), html`<span class="quiet">${note}</span>`],
     page: async () => {
       const answer = await get('/v1/reports/live/accounts', { asset, limit: 100 });
+      currency = answer.asset;
       note = `In ${answer.asset}, if all buys fill and prices fall by their range of the last hour`;
       return { rows: answer.accounts };
     },
@@ -99,10 +120,26 @@ function borrowers(view: ConsoleView): DetailedList<Row<Schema<'Borrower'>>> {
     columns: [
       { title: 'Account', text: ({ account }) => String(account), numeric: true },
       badgeColumn('State', ({ margin }) => margin?.state ?? ''),
-      numberColumn('Equity', ({ margin }) => margin?.equity),
-      numberColumn('Maintenance', ({ margin }) => margin?.maintenanceMargin),
-      numberColumn('Borrowed', ({ margin }) => margin?.borrowed),
-      numberColumn('Credit limit', ({ margin }) => margin?.creditLimit),
+      amountColumn(
+        'Equity',
+        ({ margin }) => margin?.equity,
+        ({ margin }) => margin?.asset,
+      ),
+      amountColumn(
+        'Maintenance',
+        ({ margin }) => margin?.maintenanceMargin,
+        ({ margin }) => margin?.asset,
+      ),
+      amountColumn(
+        'Borrowed',
+        ({ margin }) => margin?.borrowed,
+        ({ margin }) => margin?.asset,
+      ),
+      amountColumn(
+        'Credit limit',
+        ({ margin }) => margin?.creditLimit,
+        ({ margin }) => margin?.asset,
+      ),
       { title: 'Currency', text: ({ margin }) => margin?.asset ?? '' },
     ],
     csv: 'margin',
@@ -118,9 +155,21 @@ function pool(view: ConsoleView): RemoteTable<Schema<'LentAsset'>> {
     label: 'Lending pool',
     columns: [
       { title: 'Asset', text: ({ asset }) => asset },
-      numberColumn('Own', ({ own }) => own),
-      numberColumn('Lent', ({ lent }) => lent),
-      numberColumn('Lendable', ({ lendable }) => lendable),
+      amountColumn(
+        'Own',
+        ({ own }) => own,
+        ({ asset }) => asset,
+      ),
+      amountColumn(
+        'Lent',
+        ({ lent }) => lent,
+        ({ asset }) => asset,
+      ),
+      amountColumn(
+        'Lendable',
+        ({ lendable }) => lendable,
+        ({ asset }) => asset,
+      ),
     ],
     key: ({ asset }) => asset,
     filter: true,

@@ -7,7 +7,7 @@ import { get } from '../../console/calls.ts';
 import { OFTEN, RemoteTable } from '../../console/loading.ts';
 import { badge, badgeColumn, DetailedList, filterInput, section, showChosen } from '../../console/parts.ts';
 import { timeText, wordText, type Values } from '../../console/values.ts';
-import { formatDecimal, formatPlain } from '../../format/number.ts';
+import { formatDecimal, formatPlain, formatQuantity } from '../../format/number.ts';
 import { facts, segments } from '../../kit/controls.ts';
 import { Value } from '../../kit/value.ts';
 import type { Panel } from '../../workspace/panel.ts';
@@ -92,10 +92,10 @@ function globalBook(view: ConsoleView, symbol: Value<string>): HTMLElement {
     label: 'Global book',
     columns: [
       { title: 'Bid venue', text: ({ bid }) => wordText(bid?.venue ?? '') },
-      numberColumn('Bid size', ({ bid }) => bid?.quantity),
+      numberColumn('Bid size', ({ bid }) => bid?.quantity, formatQuantity),
       numberColumn('Bid', ({ bid }) => bid?.price),
       numberColumn('Ask', ({ ask }) => ask?.price),
-      numberColumn('Ask size', ({ ask }) => ask?.quantity),
+      numberColumn('Ask size', ({ ask }) => ask?.quantity, formatQuantity),
       { title: 'Ask venue', text: ({ ask }) => wordText(ask?.venue ?? '') },
     ],
     key: ({ place }) => place,
@@ -124,8 +124,8 @@ function parentOrders(view: ConsoleView): HTMLElement {
       { title: 'Symbol', text: ({ symbol }) => symbol },
       { title: 'Side', text: ({ side }) => SIDES[side] },
       { title: 'Algorithm', text: algorithmText },
-      numberColumn('Quantity', ({ quantity }) => quantity),
-      numberColumn('Filled', ({ filledQuantity }) => filledQuantity),
+      numberColumn('Quantity', ({ quantity }) => quantity, formatQuantity),
+      numberColumn('Filled', ({ filledQuantity }) => filledQuantity, formatQuantity),
       badgeColumn('Status', ({ status }) => status),
     ],
     key: ({ id }) => id,
@@ -160,7 +160,7 @@ async function details({ id }: Parent): Promise<unknown> {
     Status: badge(order.status),
     Reason: order.reason && reasonText(order.reason),
     Sender: `${order.user}, account ${order.account}`,
-    Filled: `${formatDecimal(order.filledQuantity)} of ${formatDecimal(order.quantity)}`,
+    Filled: `${formatQuantity(order.filledQuantity)} of ${formatQuantity(order.quantity)}`,
     Limit: order.price && formatDecimal(order.price),
     'Average price': order.averagePrice && formatAverage(order.averagePrice),
     End: timeText(order.endTime),
@@ -173,8 +173,8 @@ function decisionSection({ number, time, children, results, verified }: Schema<'
   const sent = children.map(({ venue, quantity, price }, index) => {
     const result = results[index];
     return html`<p>
-      ${formatDecimal(quantity)} at ${formatDecimal(price)} to
-      ${wordText(venue)}${result ? html`: ${formatDecimal(result.filledQuantity)} filled ${badge(result.status)}` : nothing}
+      ${formatQuantity(quantity)} at ${formatDecimal(price)} to
+      ${wordText(venue)}${result ? html`: ${formatQuantity(result.filledQuantity)} filled ${badge(result.status)}` : nothing}
     </p>`;
   });
   const record = facts({ Time: timeText(time), Record: badge(verified ? 'verified' : 'failed') });

@@ -7,7 +7,7 @@ import { formButton, type Form, type Input } from '../../console/form.ts';
 import { badgeColumn, DetailedList, filterInput, section } from '../../console/parts.ts';
 import { tradeFacts } from '../../console/trade-facts.ts';
 import { periodOf, timeText, wordText, type Values } from '../../console/values.ts';
-import { formatDecimal } from '../../format/number.ts';
+import { formatQuantity } from '../../format/number.ts';
 import { openDialog } from '../../kit/dialog.ts';
 import type { Column } from '../../kit/table.ts';
 import type { Panel } from '../../workspace/panel.ts';
@@ -25,7 +25,7 @@ const COLUMNS: readonly Column<Row>[] = [
   {
     title: 'Quantity',
     text: ({ quantity }) => quantity,
-    cell: ({ quantity }) => formatDecimal(quantity),
+    cell: ({ quantity }) => formatQuantity(quantity),
     numeric: true,
   },
   numberColumn('Price', ({ price }) => price),
@@ -84,7 +84,7 @@ function details(trade: WholeTrade): unknown {
   const path = `/v1/trades/${buyer.executionId}` as const;
   const cancellation: Form = {
     title: `Cancel trade ${match}`,
-    text: [tradeFacts(trade), html`<p>Shares, money and fees go back. This cannot be undone.</p>`],
+    text: [tradeFacts(trade), html`<p>Both sides get back what they gave, and their fees. This cannot be undone.</p>`],
     inputs: [REASON],
     action: 'Cancel trade',
     danger: true,

@@ -5,7 +5,7 @@ import { change, get } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
 import { badge, ruleSection, section } from '../../console/parts.ts';
 import { isZero } from '../../format/decimal.ts';
-import { formatDecimal } from '../../format/number.ts';
+import { formatAmount, formatQuantity } from '../../format/number.ts';
 import { facts } from '../../kit/controls.ts';
 import { depositForm, freezeForm } from '../approvals/transfer-forms.ts';
 import { identityDetails } from '../kyc/identity-details.ts';
@@ -57,7 +57,7 @@ export async function accountDetails(account: number): Promise<unknown> {
   });
   const amounts = balances.map(({ asset, available, held }) => [
     asset,
-    `${formatDecimal(available)} + ${formatDecimal(held)} held`,
+    `${formatAmount(available, asset)} + ${formatAmount(held, asset)} held`,
   ]);
   return [
     section(
@@ -86,11 +86,11 @@ function positionsOf({ positions, totals }: Portfolio): unknown {
     .filter(({ quantity }) => !isZero(quantity))
     .map(({ symbol, quantity, value, asset }) => [
       symbol,
-      `${formatDecimal(quantity)}, worth ${formatDecimal(value)} ${asset}`,
+      `${formatQuantity(quantity)}, worth ${formatAmount(value, asset)} ${asset}`,
     ]);
   const sums = totals.flatMap(({ asset, equity, dayProfit }) => [
-    [`Equity in ${asset}`, formatDecimal(equity)],
-    [`Profit today in ${asset}`, formatDecimal(dayProfit)],
+    [`Equity in ${asset}`, formatAmount(equity, asset)],
+    [`Profit today in ${asset}`, formatAmount(dayProfit, asset)],
   ]);
   return section('Positions', held.length > 0 ? facts([...sums, ...held]) : 'None');
 }

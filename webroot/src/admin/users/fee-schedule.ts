@@ -3,7 +3,7 @@ import { change } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
 import { section } from '../../console/parts.ts';
 import { filled } from '../../console/values.ts';
-import { formatDecimal } from '../../format/number.ts';
+import { formatAmount, formatDecimal, formatQuantity } from '../../format/number.ts';
 import { facts } from '../../kit/controls.ts';
 
 /** The fees of an account or a firm, with the forms that set and remove its schedule. */
@@ -42,8 +42,8 @@ export function feeSection(account: number, schedule: Schema<'FeeSchedule'> = {}
           Schedule: source === 'own' ? 'Its own' : 'That of its firm',
           'Maker in bps': formatDecimal(String(makerFeeBps)),
           'Taker in bps': formatDecimal(String(takerFeeBps)),
-          Minimum: minimumFee && `${formatDecimal(minimumFee)} ${minimumAsset}`,
-          'Per share': feePerShare && `${formatDecimal(feePerShare)} ${minimumAsset}`,
+          Minimum: minimumFee && `${formatAmount(minimumFee, minimumAsset)} ${minimumAsset}`,
+          'Per share': feePerShare && `${formatQuantity(feePerShare)} ${minimumAsset}`,
         });
   return section('Fees', content, formButton(set), source === 'own' ? formButton(remove) : '');
 }

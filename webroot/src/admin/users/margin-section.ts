@@ -4,7 +4,7 @@ import { change } from '../../console/calls.ts';
 import { formButton, type Form } from '../../console/form.ts';
 import { badge, section } from '../../console/parts.ts';
 import { isZero } from '../../format/decimal.ts';
-import { formatDecimal } from '../../format/number.ts';
+import { formatQuantity } from '../../format/number.ts';
 import { facts } from '../../kit/controls.ts';
 
 /** The credit of an account, with the forms that give it and take it back. */
@@ -12,7 +12,7 @@ export function marginSection(account: number, margin: Margin | undefined, posit
   const path = `/v1/accounts/${account}` as const;
   const limit: Form = {
     title: `Credit of account ${account}`,
-    text: 'The account can borrow money and shares up to this value. A lower limit cancels its newest orders that borrow, and leaves its positions.',
+    text: 'The account can borrow money, shares and coins up to this value. A lower limit cancels its newest orders that borrow, and leaves its positions.',
     inputs: [
       { name: 'asset', label: 'Currency', value: margin?.asset ?? 'USD' },
       {
@@ -32,7 +32,7 @@ export function marginSection(account: number, margin: Margin | undefined, posit
   }
   const options = positions
     .filter(({ quantity }) => !isZero(quantity))
-    .map(({ symbol, quantity }) => [symbol, `${symbol}: ${formatDecimal(quantity)}`] as const);
+    .map(({ symbol, quantity }) => [symbol, `${symbol}: ${formatQuantity(quantity)}`] as const);
   const liquidation: Form = {
     title: `Liquidate account ${account}`,
     text: 'This closes the position as far as it can trade at once, and cancels the account’s other orders for it. What the account cannot pay is a loss of the exchange.',

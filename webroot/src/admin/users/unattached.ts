@@ -2,7 +2,7 @@ import { html } from 'lit';
 import { ifOperator } from '../../console/access.ts';
 import { change, get } from '../../console/calls.ts';
 import { openForm, type Form } from '../../console/form.ts';
-import { formatDecimal } from '../../format/number.ts';
+import { formatAmount } from '../../format/number.ts';
 import { openDialog } from '../../kit/dialog.ts';
 
 const PAGE = 100;
@@ -31,7 +31,7 @@ export async function showUnattached(after = ''): Promise<void> {
     const button = (label: string, name: string, work: () => Promise<unknown>): unknown =>
       html`<button type="button" class="button" aria-label=${name} @click=${() => close(work)}>${label}</button>`;
     const rows = accounts.map(({ account, balances }) => {
-      const amounts = balances.slice(0, 3).map(({ asset, available }) => `${formatDecimal(available)} ${asset}`);
+      const amounts = balances.slice(0, 3).map(({ asset, available }) => `${formatAmount(available, asset)} ${asset}`);
       return html`<div class="console-buttons">
         <span class="gap">Account ${account}<br /><span class="quiet">${amounts.join(', ') || 'Empty'}</span></span>
         ${ifOperator(button('Attach', `Attach account ${account}`, () => openForm(attachForm({ account }))))}

@@ -92,7 +92,7 @@ public final class Rejections {
             return phase(instrument);
         }
         if (reason == RejectReason.EXCEEDS_POSITION && allowed == 0) {
-            String position = buy ? "short position for a reduce-only buy" : "shares for a reduce-only sell";
+            String position = buy ? "short position for a reduce-only buy" : "long position for a reduce-only sell";
             return Problem.of(code(reason), "The account has no " + position).field("quantity");
         }
         return problem(reason, limit.isEmpty() ? "" : ", expected " + limit);
