@@ -83,7 +83,8 @@ function offeredPanels(): readonly PanelType[] {
 
 function showLayouts(workspace: Workspace): Layouts {
   const saved = preference<SavedLayouts>('layouts', {});
-  const layouts = new Layouts(workspace, saved, configuration.value.trading ? 'Trade' : 'Watch');
+  const standard = presetNamed('program') ?? (configuration.value.trading ? 'Trade' : 'Watch');
+  const layouts = new Layouts(workspace, saved, standard);
   const isSignedIn = new Value(false);
   trading.session.watch(() => isSignedIn.set(trading.session.state === 'in'));
   mountTips(byId('tips'), configuration.value, isSignedIn);

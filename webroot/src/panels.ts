@@ -118,6 +118,14 @@ export const PANELS: readonly PanelType[] = [
     needs: 'trading',
     load: () => import('./balances/transfers-panel.ts'),
   },
+  {
+    id: 'program',
+    title: 'Program',
+    group: 'Trading',
+    needs: 'sandbox',
+    linked: true,
+    load: () => import('./sandbox/program-panel.ts'),
+  },
 
   // Chat and news
   { id: 'news', title: 'News', group: 'Desk', linked: true, load: () => import('./news/news-panel.ts') },

@@ -21,29 +21,6 @@ interface FiredFault extends Fault {
   readonly phrase: string;
 }
 
-const KINDS = [
-  'lost-answer',
-  'lost-request',
-  'refusal',
-  'fill-before-answer',
-  'fill-crosses-cancel',
-  'fill-crosses-replace',
-  'fill-in-pieces',
-  'late-report',
-  'doubled-report',
-  'missing-report',
-  'stream-gap',
-  'stream-silence',
-  'stream-close',
-  'stale-answer',
-  'rate-limit',
-  'wrong-clock',
-  'maintenance',
-  'halt',
-  'price-jump',
-  'failover',
-];
-
 /** The faults that the watched trader has met, oldest first. */
 export const fired = new Value<readonly FiredFault[]>([]);
 
@@ -61,7 +38,7 @@ export function faultsMenu(trader: string): Record<string, readonly MenuItem[]> 
   };
   return {
     [`Faults of ${trader}`]: [
-      { label: 'Arm a fault…', run: () => openForm(byKind(trader)) },
+      { label: 'Arm a fault…', run: () => attempt(byKind(trader).then(openForm)) },
       { label: 'Arm the faults of a seed…', run: () => openForm(bySeed(trader)) },
       { label: 'Show those that fired…', run: () => showFired(trader) },
       { label: 'Remove all', run: () => attempt(clear()) },
@@ -69,12 +46,13 @@ export function faultsMenu(trader: string): Record<string, readonly MenuItem[]> 
   };
 }
 
-function byKind(trader: string): Form {
+async function byKind(trader: string): Promise<Form> {
+  const { kinds } = (await control('GET', '/faults/kinds')) as { kinds: string[] };
   return {
     ...arming(trader),
     title: 'Arm a fault',
     inputs: [
-      { name: 'fault', label: 'Fault', options: KINDS },
+      { name: 'fault', label: 'Fault', options: kinds },
       {
         name: 'nth',
         label: 'At which occasion',
@@ -82,6 +60,8 @@ function byKind(trader: string): Form {
         hint: '1 is the next order, cancel or report that it applies to.',
       },
       { name: 'duration', label: 'Duration', optional: true, hint: 'For a fault that lasts, such as 5s.' },
+      { name: 'symbol', label: 'Instrument', optional: true, hint: 'For what a program finds at its start.' },
+      { name: 'quantity', label: 'Quantity', type: 'number', optional: true, hint: 'For the same faults.' },
     ],
     submit: (values) => control('POST', '/faults', { trader, script: [filled(values)] }),
   };

@@ -7,8 +7,9 @@ import { toast } from '../kit/toast.ts';
 import { takeMarketTimeFrom } from '../market-time.ts';
 import { fetchConfiguration, type Configuration } from '../rest.ts';
 import { feed } from '../shell/services.ts';
+import { offerProgramPreset } from '../workspace/presets.ts';
 import { mountBar } from './bar.ts';
-import { refresh, state, unlock } from './control.ts';
+import { refresh, state, token, unlock } from './control.ts';
 import { refreshFaults } from './faults.ts';
 
 const REFRESH_EVERY = 500;
@@ -27,6 +28,9 @@ export async function mountSandbox({ run, time }: NonNullable<Configuration['san
   mountBar(bar);
   // Otherwise the page would first complain that the session of an earlier sandbox has ended.
   await takeToken();
+  if (token.value !== '') {
+    offerProgramPreset();
+  }
   addEventListener('hashchange', takeToken);
   poll(REFRESH_EVERY, () => (document.hidden ? undefined : follow(run)), new AbortController().signal);
   attempt(refresh().then(resumeAfterReload));

@@ -10,7 +10,7 @@ export const NARROW_PRESETS: Readonly<Record<string, Layout>> = {
   Trade: split(1, tabs(1, 'watchlist', 'chart', 'book', 'ticket', 'positions', 'orders')),
 };
 
-export const PRESETS: Readonly<Record<string, Layout>> = {
+export const PRESETS: Record<string, Layout> = {
   Watch: split(
     1,
     tabs(30, 'watchlist'),
@@ -40,6 +40,15 @@ export const PRESETS: Readonly<Record<string, Layout>> = {
     tabs(62, 'instruments', 'users', 'kyc', 'approvals', 'proposals', 'risk', 'audit', 'cluster'),
   ),
 };
+
+/** Adds the preset that only a sandbox has. Call it before the layouts are shown. */
+export function offerProgramPreset(): void {
+  PRESETS['Program'] = split(
+    1,
+    split(66, tabs(62, 'program'), tabs(38, 'orders', 'fills', 'positions', 'balances')),
+    split(34, tabs(54, 'chart', 'watchlist'), tabs(46, 'book', 'trades', 'ticket')),
+  );
+}
 
 /** Returns the preset with a name as in an address, such as `order-flow`. */
 export function presetNamed(name: string | null): string | undefined {

@@ -2,7 +2,7 @@ import assert from 'node:assert/strict';
 import { describe } from 'node:test';
 import type { Locator, Page } from 'playwright-core';
 import { Bourse } from '../../../clients/typescript/src/bourse.ts';
-import { clipped, expect, expectSound, it, NARROW, open, SERVER, violations } from './harness/index.ts';
+import { clipped, expect, expectSound, it, LAPTOP, NARROW, open, SERVER, violations } from './harness/index.ts';
 import { drive, SANDBOX_TOKEN as TOKEN } from './harness/system.ts';
 
 const BID = { symbol: 'AERO01', side: 'buy', orderType: 'limit', price: '1.23', quantity: '1234' } as const;
@@ -51,6 +51,42 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
     assert.deepEqual(await violations(page, '.sandbox-bar'), []);
     await page.setViewportSize(NARROW);
     await expect.poll(() => clipped(page, '.sandbox-bar')).toEqual([]);
+  });
+
+  it('opens with the requests, refusals and faults of a program, and with its own profit', async () => {
+    const bot = await reset();
+    const { page } = await open({ path: `#token=${TOKEN}`, viewport: LAPTOP });
+    const program = page.locator('[data-panel=program]');
+    const rows = program.locator('tbody tr');
+    const profit = page.getByTestId('program-profit');
+    await expect(profit).toHaveText(/alice's trades\s*–/);
+
+    await drive('faults', { trader: 'alice', script: [{ fault: 'lost-request' }] });
+    await assert.rejects(bot.call('POST', '/v1/order', BID), { code: 'unknown-outcome' });
+    await bot.call('POST', '/v1/order', { symbol: 'AERO01', side: 'buy', orderType: 'market', quantity: '1' });
+    await bot.call('GET', '/v1/account');
+    const trouble = [/fault\s*your order timed out/, /buy 1234 AERO01 at 1\.23\s*unknown.*\(unknown-outcome\)/s];
+    await expect(rows).toHaveText([/buy 1 AERO01\s*accepted/, ...trouble]);
+    await expect(rows.last()).toBeInViewport();
+    await expect(profit).toHaveText(/\d\.\d+ USD/);
+    await program.getByRole('radio', { name: 'Refusals and faults' }).press('Enter');
+    await expect(rows).toHaveText(trouble);
+    await program.getByRole('radio', { name: 'All requests' }).press('Enter');
+    await expect(rows.first()).toContainText('ask about the account');
+
+    await button(page, 'Traders').press('Enter');
+    await page.getByRole('menu').getByText('bob', { exact: true }).click();
+    await expect(profit).toHaveText(/bob's trades\s*–/);
+    await expect(rows).toHaveCount(0);
+    await button(page, 'Traders').press('Enter');
+    await page.getByRole('menu').getByText('alice', { exact: true }).click();
+    await expect(program).toContainText('buy 1 AERO01');
+    await expectSound(page, '[data-panel=program]');
+
+    await Promise.all([page.waitForEvent('load'), drive('reset')]);
+    await expect(profit).toHaveText(/alice's trades\s*–/);
+    await bot.call('POST', '/v1/order', BID);
+    await expect(rows).toHaveText([/buy 1234 AERO01 at 1\.23\s*accepted/]);
   });
 
   it('can be watched but not driven without its token', async () => {

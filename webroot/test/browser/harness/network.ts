@@ -130,8 +130,10 @@ export class Network {
     if (!this.admit(path, socket)) {
       return;
     }
-    const { host = '', origin = '' } = request.headers;
-    const server = new WebSocket(new URL(path, SERVER), { headers: { host, origin }, perMessageDeflate: false });
+    // A sandbox tells its page from a program by the user agent.
+    const { host = '', origin = '', 'user-agent': agent = '' } = request.headers;
+    const headers = { host, origin, 'user-agent': agent };
+    const server = new WebSocket(new URL(path, SERVER), { headers, perMessageDeflate: false });
     socket.on('error', () => server.terminate()).on('close', () => server.terminate());
     server.on('error', () => socket.destroy());
     server.on('open', () =>

@@ -308,6 +308,33 @@ paths:
       responses:
         '204': {description: The trader has no faults}
         default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/faults/kinds:
+    get:
+      operationId: faultKinds
+      summary: Lists the kinds of fault that a sandbox can make happen without the crash test
+      responses:
+        '200': {description: '{"kinds": ["lost-answer", ...]}'}
+        default: {$ref: '#/components/responses/Problem'}
+  /v1/sandbox/program:
+    get:
+      operationId: program
+      summary: The requests, refusals and faults of a trader's program, and its profit
+      description: >-
+        The sandbox keeps the newest 500 rows of each topic, without keys and secrets. A reset or a restore empties the
+        list and counts its changes from 0 again.
+      parameters:
+        - {name: trader, in: query, required: true, schema: {$ref: '#/components/schemas/Name'}}
+        - name: after
+          in: query
+          description: The field changes of an earlier answer, to get only the rows that are new or have changed since
+          schema: {type: integer, format: int64, minimum: 0}
+      responses:
+        '200':
+          description: The rows in the order of their last change
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Program'}
+        default: {$ref: '#/components/responses/Problem'}
   /v1/sandbox/session:
     post:
       operationId: session
@@ -360,6 +387,30 @@ components:
       description: a time of at most 24h with its unit, such as 250ms, 90s, 45m or 2h
       type: string
       pattern: '^\d{1,8}(ms|s|m|h)$'
+    Program:
+      type: object
+      required: [changes, requests, profit, rows]
+      properties:
+        changes: {type: integer, format: int64}
+        requests: {type: integer, format: int64, description: All requests so far}
+        profit:
+          type: object
+          description: By currency, a decimal with the profit of the trader's own trades after fees, at the last prices
+        rows:
+          type: array
+          items:
+            type: object
+            required: [id, topic, time, text, symbol, call, outcome, message, times]
+            properties:
+              id: {type: integer, format: int64, description: A row replaces an earlier one with the same id}
+              topic: {type: string, enum: [order, problem, fault, routine]}
+              time: {type: integer, format: int64, description: On the wall clock in microseconds since 1970}
+              text: {type: string, description: 'In words, such as buy 0.1 ETHUSDT at 2910'}
+              symbol: {type: string}
+              call: {type: string, description: 'The name of the request in its protocol, or else the protocol'}
+              outcome: {type: string, description: 'For a request waiting, accepted, refused or unknown'}
+              message: {type: string, description: 'The error of the venue, the phrase of a fault, or the id of an order'}
+              times: {type: integer, format: int64, description: How often a query has failed in this way}
     State:
       type: object
       required: [time, paused, speed, seed, saves, fixPort, binaryPort, traders]

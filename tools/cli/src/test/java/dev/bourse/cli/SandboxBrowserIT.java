@@ -1,19 +1,13 @@
 package dev.bourse.cli;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
-import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.simulator.crowd.CrowdScenario;
-import java.io.IOException;
-import java.nio.file.Files;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.DynamicTest;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestFactory;
 import org.junit.jupiter.api.Timeout;
 
@@ -39,14 +33,6 @@ class SandboxBrowserIT {
         } finally {
             sandbox.stop().await();
         }
-    }
-
-    @Test
-    void thePageOffersEveryKindOfFault() throws IOException {
-        assertThat(Files.readString(Command.ROOT.resolve("webroot/src/sandbox/faults.ts")))
-                .contains(Stream.of(FaultKind.values())
-                        .map(kind -> "'" + kind.wireName() + "'")
-                        .toList());
     }
 
     private static SandboxScenario standardStocks() {

@@ -6,7 +6,9 @@ import dev.bourse.dialect.Dialects;
 import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.EmbeddedGateway;
 import dev.bourse.gateway.GatewayOptions;
+import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
+import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.marketdata.EmbeddedMarketData;
 import dev.bourse.marketdata.rest.MarketDataApi;
@@ -26,8 +28,11 @@ import dev.bourse.sandbox.market.MarketInputLog;
 import dev.bourse.sandbox.market.MarketPace;
 import dev.bourse.sandbox.market.SandboxMarket;
 import dev.bourse.sandbox.page.SandboxPage;
+import dev.bourse.sandbox.profit.ProgramProfit;
+import dev.bourse.sandbox.scenario.SandboxTrader;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
+import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -54,6 +59,7 @@ final class Generation implements Backends {
     private final Deque<Supplier<Future<Void>>> stops = new ArrayDeque<>();
     private final Map<Backend, Future<Integer>> demanded = new HashMap<>();
     private final Map<Backend, Integer> ports = new ConcurrentHashMap<>();
+    private final Map<String, ProgramProfit> profits = new ConcurrentHashMap<>();
     private boolean stopping;
     private @Nullable EmbeddedGateway gateway;
     private @Nullable EmbeddedMarketData marketData;
@@ -127,7 +133,30 @@ final class Generation implements Backends {
                     ports.put(Backend.MARKETDATA, marketData().port());
                     return Future.all(Dialects.ALL.stream().map(this::open).toList());
                 })
-                .compose(deployed -> market.begin(from.pace(), marketData()::publish));
+                .compose(deployed -> gateway().services().call(this::followProfits))
+                .compose(following -> market.begin(from.pace(), marketData()::publish));
+    }
+
+    /** Begins before the input log is replayed, so that a restore brings the profits back too. */
+    private Future<Void> followProfits() {
+        ExchangeService exchange = gateway().services().exchange();
+        for (SandboxTrader trader : shared.blueprint().traders()) {
+            ProgramProfit profit = new ProgramProfit(trader.account());
+            profits.put(trader.name(), profit);
+            exchange.listen(account -> {
+                if (account == trader.account()) {
+                    profit.follow(exchange.model());
+                }
+            });
+        }
+        return Future.succeededFuture();
+    }
+
+    Future<Map<String, BigDecimal>> profit(String trader) {
+        GatewayServices services = gateway().services();
+        ProgramProfit profit = Objects.requireNonNull(profits.get(trader), trader);
+        return services.call(() ->
+                Future.succeededFuture(profit.byCurrency(services.exchange().model())));
     }
 
     /** A dialect does not wait for a first client, because its candles need all outputs. */

@@ -23,6 +23,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.time.Instant;
@@ -202,6 +203,11 @@ public final class Sandbox implements SandboxControl {
     @Override
     public Future<SandboxMarket> readyMarket() {
         return inTurn(() -> Future.succeededFuture(market()));
+    }
+
+    @Override
+    public Future<Map<String, BigDecimal>> profit(String trader) {
+        return inTurn(() -> present().profit(trader));
     }
 
     @Override

@@ -59,6 +59,7 @@ public final class ControlCalls {
                         .compose(market -> market.call(_ -> Reply.ok(JsonObject.of("ready", true)))));
         operations.put("state", request -> state());
         new FaultCalls(sandbox).addTo(operations);
+        new ProgramCalls(sandbox, token).addTo(operations);
         change("save", body -> sandbox.save(text(body, "name")));
         change("restore", body -> sandbox.restore(text(body, "name")));
         change(

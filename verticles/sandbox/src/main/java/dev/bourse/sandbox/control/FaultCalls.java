@@ -3,13 +3,16 @@ package dev.bourse.sandbox.control;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.Operations;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.TranscriptEntry;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonObject;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sets, lists and removes the faults of a trader. */
@@ -18,6 +21,11 @@ record FaultCalls(SandboxControl sandbox) {
 
     void addTo(Operations operations) {
         operations.put("setFaults", this::set);
+        List<String> kinds = Stream.of(FaultKind.values())
+                .filter(kind -> !kind.needsCrashTest())
+                .map(FaultKind::wireName)
+                .toList();
+        operations.put("faultKinds", _ -> Future.succeededFuture(Reply.ok(JsonObject.of("kinds", kinds))));
         operations.put(
                 "firedFaults",
                 request -> sandbox.front()

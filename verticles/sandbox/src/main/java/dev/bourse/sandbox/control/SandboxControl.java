@@ -8,7 +8,9 @@ import io.vertx.core.Future;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
 import java.util.List;
+import java.util.Map;
 
 /** The view of a sandbox that the control calls use. Thread-safe. */
 public interface SandboxControl {
@@ -33,6 +35,9 @@ public interface SandboxControl {
 
     /** The market, once the resets and restores so far have ended. */
     Future<SandboxMarket> readyMarket();
+
+    /** The profit of a trader's own trades in the present market, by currency. */
+    Future<Map<String, BigDecimal>> profit(String trader);
 
     /** Answers a request as a login of this user would. */
     Future<Reply> signIn(String user, HttpServerRequest request);

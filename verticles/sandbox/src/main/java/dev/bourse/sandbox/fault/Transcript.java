@@ -29,6 +29,7 @@ public record Transcript(
         private final Deque<TranscriptEntry> entries = new ArrayDeque<>();
         private final List<TranscriptEntry.Fired> fired = new ArrayList<>();
         private final Map<FaultTrigger, Long> streamed = new EnumMap<>(FaultTrigger.class);
+        private final ProgramLog log = new ProgramLog();
         private long dropped;
 
         /** Adds an entry, which may push the oldest one out. */
@@ -38,6 +39,7 @@ public record Transcript(
                 dropped++;
             }
             entries.add(entry);
+            log.add(entry);
             if (entry instanceof TranscriptEntry.Fired fault) {
                 fired.add(fault);
             }
@@ -46,6 +48,11 @@ public record Transcript(
         /** Counts a message of a stream. */
         public void count(Set<FaultTrigger> message) {
             message.forEach(trigger -> streamed.merge(trigger, 1L, Long::sum));
+        }
+
+        /** The same entries as rows for a person. */
+        public ProgramLog log() {
+            return log;
         }
 
         /** Clears the list of fired faults. */

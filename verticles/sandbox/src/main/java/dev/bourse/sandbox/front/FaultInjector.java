@@ -15,6 +15,7 @@ import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.FaultSchedule;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.FaultTrigger;
+import dev.bourse.sandbox.fault.ProgramLog;
 import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
@@ -93,6 +94,10 @@ final class FaultInjector {
 
     Transcript transcript() {
         return recorder.transcript();
+    }
+
+    ProgramLog programLog() {
+        return recorder.log();
     }
 
     /** Cuts the delays short, and waits until it is known whether the faults that are under way have had an effect. */

@@ -19,6 +19,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.fault.ProgramLog;
 import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.web.proxy.ApiProxy;
 import dev.bourse.web.proxy.Upstreams;
@@ -257,6 +258,12 @@ public final class Front extends VerticleBase {
     public Future<Transcript> transcript(String trader) {
         return onContext(
                 () -> attached.future().map(present -> present.trader(trader).transcript()));
+    }
+
+    /** The rows of a trader's log that have changed after a change. */
+    public Future<ProgramLog.Update> programLog(String trader, long after) {
+        return onContext(() -> attached.future()
+                .map(present -> present.trader(trader).programLog().after(after)));
     }
 
     /** The transcript of a client that has ended, perhaps in the middle of a fault. */

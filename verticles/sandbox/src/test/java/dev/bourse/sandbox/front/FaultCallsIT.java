@@ -82,6 +82,11 @@ class FaultCallsIT {
     }
 
     @Test
+    void theKindsAreListedWithoutThoseOfTheCrashTest() {
+        assertThat(control("GET", "/kinds", "")).contains("lost-answer", "dust").doesNotContain("kill", "weekend");
+    }
+
+    @Test
     void wrongFaultsAreRefusedByName() {
         assertThat(control("POST", "", "{'trader':'carol','seed':7}")).contains("404", "one of alice, bob");
         assertThat(control("POST", "", "{'trader':'bob','seed':7,'script':[]}")).contains("400", "either seed");
