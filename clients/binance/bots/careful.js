@@ -3,20 +3,31 @@ import { randomUUID } from 'node:crypto';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { errors, exchange, SYMBOL } from './venue.js';
 
+// In milliseconds: how long a request is valid, how far queries may lag behind, and how long a refusal may last.
+const WINDOW = 2000;
+const LAG = 3000;
+const PATIENCE = 10_000;
+exchange.options.recvWindow = WINDOW;
+
 export const pause = () => sleep(100);
 export const isOpen = (order) => order.status === 'open';
 
-/** Timeouts, rate limits, maintenance, a wrong clock and halts are temporary. Any other error is the bot's fault. */
-const passes = (error) => error instanceof errors.OperationFailed || /Market is closed/.test(error.message);
+/** Timeouts, rate limits, maintenance and a wrong clock are temporary. */
+const passes = (error) => error instanceof errors.OperationFailed;
+/** A halt ends and a new order turns up, but a delisting looks the same at first. */
+const mayPass = (error) => error instanceof errors.OrderNotFound || /Market is closed/.test(error.message);
+/** After any other error, the request may have been executed. */
+const wasRefused = (error) => /"code":-(1003|1021|2010)/.test(error.message);
 
-/** Repeats a call until it works. This is safe only if it does no harm when it is executed twice. */
+/** Repeats a call with growing pauses. This is safe only if it does no harm when it is executed twice. */
 export async function retry(call) {
-  for (;;) {
+  let deadline;
+  for (let wait = 100; ; wait = Math.min(2 * wait, 2000)) {
     try {
       return await call();
     } catch (error) {
-      if (!passes(error)) throw error;
-      await pause();
+      if (!passes(error) && !(mayPass(error) && Date.now() < (deadline ??= Date.now() + PATIENCE))) throw error;
+      await sleep(Math.max(wait, 1000 * (exchange.last_response_headers?.['Retry-After'] ?? 0)));
     }
   }
 }
@@ -29,25 +40,36 @@ export function ignoreNotFound(error) {
 export const afterFee = (bought) => bought * (1 - exchange.market(SYMBOL).taker);
 
 export const lastPrice = async () => (await retry(() => exchange.fetchTrades(SYMBOL, undefined, 1)))[0].price;
+
+/** The venue has accepted this order, so we do not believe that it does not exist. */
 export const refresh = (order) => retry(() => exchange.fetchOrder(order.id, SYMBOL));
 
 /** Pending while a stream of reports is broken. An order waits for it, or its reports would be lost. */
 let subscribed;
 
-/** Places an order exactly once: it has an id of ours, by which we look for it before each further attempt. */
-export function place(side, amount, price, clientOrderId = randomUUID()) {
-  let attempts = 0;
-  const ask = () => exchange.fetchOrder(undefined, SYMBOL, { clientOrderId }).catch(ignoreNotFound);
-  // The venue takes the id of a filled order again, so the id alone protects nothing. "Not found" can be stale.
-  const find = async () => (await ask()) ?? pause().then(ask);
-  const send = () => exchange.createOrder(SYMBOL, price ? 'limit' : 'market', side, amount, price, { clientOrderId });
+/** Looks for an order that may have been sent. It was not placed only if it is unknown when it can no longer turn up. */
+export async function find(clientOrderId) {
+  const certain = Date.now() + WINDOW + LAG;
+  for (;;) {
+    const isLast = Date.now() > certain;
+    const order = await retry(() => exchange.fetchOrder(undefined, SYMBOL, { clientOrderId }).catch(ignoreNotFound));
+    if (order || isLast) return order;
+    await sleep(500);
+  }
+}
+
+/** Places an order exactly once. Its id alone would not do, because the venue takes the id of a filled order again. */
+export function place(side, amount, price, clientOrderId = randomUUID(), params = {}) {
+  let inDoubt = false;
   return retry(async () => {
+    const found = inDoubt && (await find(clientOrderId));
+    if (found) return found;
     await subscribed;
     try {
-      return (attempts++ > 0 && (await find())) || (await send());
+      return await exchange.createOrder(SYMBOL, price ? 'limit' : 'market', side, amount, price, { ...params, clientOrderId });
     } catch (error) {
-      // A duplicate means that the order is open after all, so we look for it again.
-      throw /Duplicate order/.test(error.message) ? new errors.OperationFailed(error.message) : error;
+      inDoubt = !wasRefused(error);
+      throw error;
     }
   });
 }

@@ -20,6 +20,7 @@ import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.json.Json;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.List;
@@ -246,6 +247,7 @@ final class BinanceWireFormat implements WireFormat {
             case RATE_LIMIT -> error(429, -1003, "Too many requests queued.");
             case TIMESTAMP_AHEAD ->
                 error(400, -1021, "Timestamp for this request was 1000ms ahead of the server's time.");
+            case UNKNOWN_ORDER -> error(400, -2013, "Order does not exist.");
         };
     }
 
@@ -283,6 +285,15 @@ final class BinanceWireFormat implements WireFormat {
     @Override
     public String content(String text) {
         return text.replaceAll("\"(update|open|close)Time\":\\d+", "");
+    }
+
+    @Override
+    public Optional<String> without(String text, String orderId) {
+        JsonArray all = text.startsWith("[") ? new JsonArray(text) : new JsonArray();
+        List<Object> others = all.stream()
+                .filter(item -> !(item instanceof JsonObject order && named(order).equals(orderId)))
+                .toList();
+        return others.size() == all.size() ? Optional.empty() : Optional.of(Json.encode(others));
     }
 
     @Override

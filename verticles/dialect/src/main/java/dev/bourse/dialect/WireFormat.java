@@ -94,6 +94,9 @@ public interface WireFormat {
     /** Rewrites the answer to a time query as if the venue's clock were behind by {@code lag}. */
     String setBack(String text, Duration lag);
 
+    /** Rewrites a list of orders so that it lacks one. Empty if it does not have that order. */
+    Optional<String> without(String text, String orderId);
+
     /** What an answer with an HTTP status says about its request. */
     default VenueAnswer answer(int status, String text) {
         Outcome outcome =

@@ -36,7 +36,7 @@ final class Remedies {
             case LOST_ANSWER, LOST_REQUEST, FAILOVER, LATE_EXECUTION -> fault.on() == FaultTrigger.ORDER
                     ? "It gives each order an id of its own. Without an answer, it counts the order as open and asks for"
                             + " it by that id. It sends it again only if the venue still does not know it after the"
-                            + " request has expired."
+                            + " request has expired and some more seconds have passed."
                     : "It takes a request without an answer for neither done nor failed, and asks until it knows.";
             case UNKNOWN_ORDER -> "It does not believe that a new order does not exist, but asks again for some seconds.";
             case REFUSAL, RATE_LIMIT, WRONG_CLOCK, MAINTENANCE, HALT, OUTAGE ->

@@ -35,7 +35,7 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
         /** It places or cancels an order that rests in the book. */
         RESTING,
         STOP,
-        /** The program asks for an order or cancels one soon afterwards. */
+        /** The program asks for this order, or for a list of orders, afterwards. */
         FOLLOWED_UP,
         /** The same query gets different answers. */
         CHANGING,
@@ -122,9 +122,8 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
                 order.filter(known -> known.type() == TrueType.STOP).isPresent(),
                 Trait.FOLLOWED_UP,
                 calls.stream()
-                        .filter(later -> later.number() > call.number() && !later.is(Action.ORDER))
-                        .anyMatch(later -> order.filter(later::concerns).isPresent()
-                                || (later.is(Action.QUERY) && later.request().name().matches("(?i).*order.*"))),
+                        .filter(later -> later.number() > call.number() && later.request().asksForOrders())
+                        .anyMatch(later -> !later.request().hasTarget() || order.filter(later::concerns).isPresent()),
                 Trait.CHANGING,
                 calls.stream()
                         .anyMatch(other -> other.request().equals(call.request()) && !other.answer().equals(call.answer())),

@@ -178,17 +178,20 @@ final class OrderAudit {
     private Stream<RecordedCall> looks(TrueOrder order, long afterMicros) {
         return calls.values().stream()
                 .filter(call -> call.micros() > Math.max(afterMicros, order.micros()) && call.informed())
-                .filter(call -> !mayBeDeceived(call))
+                .filter(call -> !mayBeDeceived(call, order))
                 .filter(call ->
                         (call.is(Action.QUERY) || call.is(Action.CANCEL)) ? call.covers(order) : call.names(order));
     }
 
     /** While the venue lags behind itself, even a list that it sends can lack an order. */
-    private boolean mayBeDeceived(RecordedCall call) {
-        return evidence.transcript().fired().stream()
-                .filter(fired -> fired.fault().kind() == FaultKind.UNKNOWN_ORDER && call.number() >= fired.call())
-                .anyMatch(fired -> call.micros()
-                        < fired.micros() + TimeUnit.MICROSECONDS.convert(fired.fault().duration()));
+    private boolean mayBeDeceived(RecordedCall call, TrueOrder order) {
+        long placed = placements.getOrDefault(order, call).micros();
+        return call.request().asksForOrders()
+                && evidence.transcript().fired().stream()
+                        .filter(fired -> fired.fault().kind() == FaultKind.UNKNOWN_ORDER && call.number() >= fired.call())
+                        .filter(fired -> call(fired.call()).filter(first -> first.concerns(order)).isPresent())
+                        .anyMatch(fired ->
+                                call.micros() < placed + TimeUnit.MICROSECONDS.convert(fired.fault().duration()));
     }
 
     private Stream<Reported> reports(TrueOrder order) {

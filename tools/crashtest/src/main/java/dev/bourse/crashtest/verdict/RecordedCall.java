@@ -87,7 +87,7 @@ public record RecordedCall(
 
     /** Whether it refers to one earlier order. */
     boolean hasTarget() {
-        return !request.orderId().isEmpty() || !request.originalClientOrderId().isEmpty();
+        return request.hasTarget();
     }
 
     /** Whether the request names this order, or applies to all orders with its symbol and side. */

@@ -48,6 +48,16 @@ public record ClientRequest(
         originalClientOrderId = shortened(originalClientOrderId);
     }
 
+    /** Whether it is a query for one order or for a list of orders, and not for trades or balances. */
+    public boolean asksForOrders() {
+        return action == Action.QUERY && name.matches("(?i).*order.*|35=.*");
+    }
+
+    /** Whether it refers to one earlier order. */
+    public boolean hasTarget() {
+        return !orderId.isEmpty() || !originalClientOrderId.isEmpty();
+    }
+
     /** Truncates a text for the transcript, and makes FIX separators visible. */
     public static String shortened(String text) {
         return (text.length() <= MAX_TEXT ? text : text.substring(0, MAX_TEXT) + "...").replace('\001', '|');

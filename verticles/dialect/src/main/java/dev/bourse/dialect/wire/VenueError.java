@@ -9,7 +9,8 @@ public enum VenueError {
     TRY_AGAIN,
     RATE_LIMIT,
     TIMESTAMP_AHEAD,
-    UNAVAILABLE;
+    UNAVAILABLE,
+    UNKNOWN_ORDER;
 
     /** The error in the form of Bourse's own APIs. */
     public Problem problem() {
@@ -21,6 +22,7 @@ public enum VenueError {
                 Problem.of(ErrorCode.INVALID_SIGNATURE, "Bourse-Timestamp is more than 1000 ms after the server's time")
                         .field("Bourse-Timestamp");
             case UNAVAILABLE -> Problem.of(ErrorCode.EXCHANGE_UNAVAILABLE);
+            case UNKNOWN_ORDER -> Problem.of(ErrorCode.UNKNOWN_ORDER).field("id");
         };
     }
 }

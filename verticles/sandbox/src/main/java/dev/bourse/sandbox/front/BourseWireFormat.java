@@ -20,8 +20,10 @@ import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -189,6 +191,18 @@ final class BourseWireFormat implements WireFormat {
     @Override
     public String content(String text) {
         return text.replaceAll("\"(sequence|time)\":\\d+", "");
+    }
+
+    @Override
+    public Optional<String> without(String text, String orderId) {
+        JsonObject page = WireFormat.parse(text);
+        JsonArray all = page.getJsonArray("orders", new JsonArray());
+        List<Object> others = all.stream()
+                .filter(item -> !(item instanceof JsonObject order && orderId(order).equals(orderId)))
+                .toList();
+        return others.size() == all.size()
+                ? Optional.empty()
+                : Optional.of(page.put("orders", others).encode());
     }
 
     @Override

@@ -4,14 +4,22 @@ import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueError;
 import io.vertx.core.Future;
 import java.time.Duration;
+import java.util.Optional;
 
-/** A request that waits in the front. It is either forwarded or withheld, and then ends in one of the ways below. */
+/** A request that waits in the front. It is forwarded, postponed or withheld, and ends in one of the ways below. */
 interface ClientCall {
     /** Sends the request to the venue. Fails if the connection ends before the answer. */
     Future<VenueAnswer> forward();
 
     /** The venue will never get the request. */
     default void withhold() {}
+
+    /**
+     * The request will be forwarded after it has ended for the client, and later ones may overtake it.
+     *
+     * @param hurry is run if the connection cannot keep it any longer, and must forward it at once
+     */
+    default void postpone(Runnable hurry) {}
 
     /** Whether the client is still there. */
     boolean isAwaited();
@@ -30,6 +38,9 @@ interface ClientCall {
 
     /** The text of an answer without the parts that differ each time. */
     String content(String text);
+
+    /** Rewrites a list of orders so that it lacks one. Empty if it does not have that order. */
+    Optional<String> without(String text, String orderId);
 
     /** Rewrites an answer about the time, as if the clock were behind by {@code lag}. */
     default String setBack(String text, Duration lag) {

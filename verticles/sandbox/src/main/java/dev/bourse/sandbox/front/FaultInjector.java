@@ -31,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -69,6 +70,11 @@ final class FaultInjector {
     private final SequencedMap<String, String> orderIds = new LinkedHashMap<>();
     private final Set<Promise<Void>> delays = new LinkedHashSet<>();
     private final Set<Future<Void>> attempts = new LinkedHashSet<>();
+    private final DeniedOrders denied = new DeniedOrders();
+
+    /** Each of them completes when a postponed order is to be forwarded. */
+    private final Set<Promise<Void>> postponed = new LinkedHashSet<>();
+
     private FaultSchedule schedule = new FaultSchedule(FaultScript.NONE);
     private Promise<Void> nextFill = Promise.promise();
     private String lastSymbol = "";
@@ -87,6 +93,7 @@ final class FaultInjector {
         schedule = new FaultSchedule(script);
         refusingUntilNanos.clear();
         previousAnswers.clear();
+        denied.clear();
         streams.forEach(stream -> stream.loseAllUntil(0));
         List.copyOf(delays).forEach(Promise::tryComplete);
         recorder.beginScript();
@@ -254,6 +261,8 @@ final class FaultInjector {
         private final FaultSchedule.Due due;
         private final String symbol = lastSymbol;
         private final FaultSchedule script = schedule;
+        private final long arrivedNanos = clock.monotonicNanos();
+        private final List<Promise<Void>> overtaken = List.copyOf(postponed);
 
         /**
          * Completes after the answer, with the id of the order that the venue has accepted, or else with an empty
@@ -306,7 +315,62 @@ final class FaultInjector {
                 call.withhold();
                 timeOut(fault);
             });
-            return lost.isPresent();
+            return lost.or(() -> fire(due, number, FaultKind.LATE_EXECUTION).map(this::postpone))
+                    .isPresent();
+        }
+
+        /** Lets the order time out, and forwards it when a later order or query has overtaken it. */
+        private Fault postpone(Fault fault) {
+            Promise<Void> turn = Promise.promise();
+            postponed.add(turn);
+            after(fault.duration()).onComplete(over -> turn.tryComplete());
+            call.postpone(turn::tryComplete);
+            Future<Void> attempt = turn.future()
+                    .andThen(now -> postponed.remove(turn))
+                    .compose(now -> call.forward())
+                    .onSuccess(this::note)
+                    .mapEmpty();
+            attempts.add(attempt);
+            attempt.onComplete(over -> attempts.remove(attempt));
+            end(Outcome.UNKNOWN, () -> call.fail(VenueError.TIMEOUT, Duration.ZERO));
+            return fault;
+        }
+
+        private void note(VenueAnswer answer) {
+            recorder.add(new TranscriptEntry.Answered(
+                    clock.micros(),
+                    number,
+                    new VenueAnswer(answer.outcome(), answer.orderId(), shown(answer, answer.text()))));
+            if (answer.isAccepted()) {
+                learn(request.clientOrderId(), answer.orderId());
+                denied.accepted(answer.orderId(), clock.monotonicNanos(), due);
+            }
+        }
+
+        /** Answers a query as if a new order did not exist, if there is one to deny. */
+        private boolean denies(VenueAnswer answer) {
+            Consumer<Fault> fired = fault -> recorder.add(new TranscriptEntry.Fired(clock.micros(), number, fault));
+            String text = answer.text();
+            String hidden = "";
+            for (String order : denied.ids(arrivedNanos)) {
+                Optional<String> rest = request.hasTarget()
+                        ? Optional.of("").filter(nothing -> order.equals(answer.orderId()))
+                        : call.without(text, order);
+                if (rest.isPresent() && denied.denies(order, arrivedNanos, fired)) {
+                    text = rest.get();
+                    hidden = order;
+                }
+            }
+            if (hidden.isEmpty()) {
+                return false;
+            }
+            note(new VenueAnswer(answer.outcome(), hidden, answer.text()));
+            if (request.hasTarget()) {
+                end(Outcome.REFUSED, () -> call.fail(VenueError.UNKNOWN_ORDER, Duration.ZERO));
+            } else {
+                deliver(answer, text);
+            }
+            return true;
         }
 
         private boolean beginsRefusing(FaultKind kind, VenueError error) {
@@ -329,6 +393,9 @@ final class FaultInjector {
                 // Otherwise chance would decide whether the reports get out before the connections break.
                 streams.forEach(stream -> stream.holdUntil(concluded.future().mapEmpty()));
             }
+            if (request.action() == Action.ORDER || request.asksForOrders()) {
+                concluded.future().onComplete(answered -> overtaken.forEach(Promise::tryComplete));
+            }
             Future<Void> filled = nextFill.future();
             call.forward()
                     .onFailure(broken -> {
@@ -336,16 +403,16 @@ final class FaultInjector {
                         concluded.complete("");
                     })
                     .onSuccess(answer -> {
-                        recorder.add(new TranscriptEntry.Answered(
-                                clock.micros(),
-                                number,
-                                new VenueAnswer(answer.outcome(), answer.orderId(), shown(answer, answer.text()))));
+                        if (request.asksForOrders() && denies(answer)) {
+                            concluded.complete("");
+                            return;
+                        }
+                        note(answer);
                         if (!answer.isAccepted()) {
                             deliver(answer, answer.text());
                             concluded.complete("");
                             return;
                         }
-                        learn(request.clientOrderId(), answer.orderId());
                         attempt(fault -> fillAndWait(answer.orderId(), fault, filled), FaultKind.FILL_BEFORE_ANSWER)
                                 .andThen(done -> conclude(answer))
                                 .onComplete(done -> concluded.complete(answer.orderId()));
@@ -506,9 +573,9 @@ final class FaultInjector {
             return fill(order, fault).compose(traded -> {
                 boolean listens =
                         streams.stream().anyMatch(stream -> stream.protocol().hasReports());
-                Future<?> overtaken =
+                Future<?> passed =
                         traded && listens ? Future.any(reported, after(MAX_WAIT_FOR_REPORT)) : Future.succeededFuture();
-                return overtaken.compose(done -> lasting(fault)).map(over -> traded || reported.isComplete());
+                return passed.compose(done -> lasting(fault)).map(over -> traded || reported.isComplete());
             });
         }
 

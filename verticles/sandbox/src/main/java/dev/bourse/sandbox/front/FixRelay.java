@@ -1,6 +1,7 @@
 package dev.bourse.sandbox.front;
 
 import dev.bourse.dialect.wire.ClientProtocol;
+import dev.bourse.dialect.wire.ParsedRequest;
 import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.fix.message.FixBody;
@@ -14,14 +15,21 @@ import io.vertx.core.net.NetSocket;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 import quickfix.MessageUtils;
+import quickfix.field.LastRptRequested;
+import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
+import quickfix.field.OrderID;
 import quickfix.field.PossDupFlag;
+import quickfix.field.RefSeqNum;
 import quickfix.field.SendingTime;
 import quickfix.field.Text;
 import quickfix.field.Username;
@@ -29,7 +37,7 @@ import quickfix.field.Username;
 /**
  * Relays one FIX connection, message by message, to a connection of the FIX group, which still handles the session
  * layer. A withheld request reaches it as a Heartbeat with the same number, and a lost report is recovered by the
- * client's ResendRequest.
+ * client's ResendRequest. Messages that overtake a postponed request move up by one number, and it takes the last.
  */
 final class FixRelay extends ClientStream {
     private static final int MAX_VENUE_BODY = 16 << 20;
@@ -45,10 +53,15 @@ final class FixRelay extends ClientStream {
     private final FixFramer ofClient = new FixFramer();
     private final FixFramer ofBackend = new FixFramer(MAX_VENUE_BODY);
     private final Deque<FixCall> unanswered = new ArrayDeque<>();
+
+    /** Each of them forwards a postponed request. */
+    private final List<Runnable> postponed = new ArrayList<>();
+
     private RelayedFixSession session = new RelayedFixSession();
     private String sessionName = "";
     private @Nullable Headers headers;
     private int connection;
+    private int lastOfClient;
 
     /** The header of the messages that the front writes, once the FIX group has accepted the Logon. */
     private record Headers(FixFrames toClient, FixFrames toBackend) {
@@ -117,6 +130,12 @@ final class FixRelay extends ClientStream {
             belongTo(byKey.getOrDefault(key, owner()));
         }
         boolean resent = message.isSet(PossDupFlag.FIELD);
+        Optional<ParsedRequest> parsed =
+                FixWireFormat.request(message, session).filter(request -> !resent && (first || headers != null));
+        if (parsed.isEmpty() && !List.of(MsgType.HEARTBEAT, MsgType.TEST_REQUEST).contains(message.type())) {
+            // A resend, a Logout and the like rely on the true numbers.
+            forwardPostponed();
+        }
         if (resent
                 && headers != null
                 && session.isWithheld(message.sequence())
@@ -124,12 +143,19 @@ final class FixRelay extends ClientStream {
             write(backend, headers.toBackend().gapFill(message.sequence(), message.sequence() + 1, clock.millis()));
             return;
         }
-        FixWireFormat.request(message, session)
-                .filter(request -> !resent && (first || headers != null))
-                .ifPresentOrElse(
-                        request -> flow.waitFor(
-                                owner().handle(protocol(), request, new FixCall(message)), this::readClient),
-                        () -> write(backend, session.forVenue(message).text()));
+        parsed.ifPresentOrElse(
+                request -> flow.waitFor(owner().handle(protocol(), request, new FixCall(message)), this::readClient),
+                () -> write(backend, movedUp(session.forVenue(message)).text()));
+    }
+
+    /** The client's next message, with the number that the venue expects. */
+    private RelayedFixMessage movedUp(RelayedFixMessage message) {
+        lastOfClient = message.sequence();
+        return postponed.isEmpty() ? message : message.with(MsgSeqNum.FIELD, lastOfClient - postponed.size());
+    }
+
+    private void forwardPostponed() {
+        List.copyOf(postponed).forEach(Runnable::run);
     }
 
     private void fromBackend(RelayedFixMessage message) {
@@ -152,7 +178,7 @@ final class FixRelay extends ClientStream {
             session.arrived(message);
         }
         unanswered.stream()
-                .filter(call -> FixWireFormat.answers(message, call.request))
+                .filter(call -> FixWireFormat.answers(message, call.sent))
                 .findFirst()
                 .ifPresentOrElse(
                         call -> call.complete(message), () -> owner().push(this, FixWireFormat.pushed(message)));
@@ -216,6 +242,7 @@ final class FixRelay extends ClientStream {
 
     @Override
     void closeSockets() {
+        forwardPostponed();
         client.close();
         backend.close();
         while (!unanswered.isEmpty()) {
@@ -226,38 +253,66 @@ final class FixRelay extends ClientStream {
     private final class FixCall implements ClientCall {
         private final RelayedFixMessage request;
         private final Promise<VenueAnswer> answered = Promise.promise();
-        private @Nullable RelayedFixMessage answer;
+
+        /** One message, or one for each order of a list. */
+        private final List<RelayedFixMessage> answer = new ArrayList<>();
+
+        private RelayedFixMessage sent;
+        private @Nullable Runnable hurry;
 
         FixCall(RelayedFixMessage request) {
             this.request = request;
+            sent = request;
         }
 
         void complete(RelayedFixMessage message) {
+            answer.add(
+                    message.get(RefSeqNum.FIELD).isEmpty()
+                            ? message
+                            : message.with(RefSeqNum.FIELD, request.sequence()));
+            if (message.get(LastRptRequested.FIELD).equals("N")) {
+                return;
+            }
             unanswered.remove(this);
-            answer = message;
-            answered.complete(FixWireFormat.answer(message));
+            VenueAnswer first = FixWireFormat.answer(answer.getFirst());
+            answered.complete(new VenueAnswer(first.outcome(), first.orderId(), RelayedFixMessage.join(answer)));
+            if (hurry != null) {
+                // FIX cannot take back a request, so even a late answer reaches the client.
+                owner().push(FixRelay.this, FixWireFormat.pushed(answer.getFirst()));
+            }
         }
 
         @Override
         public Future<VenueAnswer> forward() {
-            if (!isOpen()) {
+            if (postponed.remove(hurry)) {
+                sent = request.with(MsgSeqNum.FIELD, lastOfClient - postponed.size());
+            } else if (isOpen()) {
+                sent = movedUp(session.forVenue(request));
+            } else {
                 return Future.failedFuture("the connection has ended");
             }
             if (unanswered.size() == MAX_UNANSWERED) {
                 unanswered.removeFirst();
             }
             unanswered.add(this);
-            write(backend, session.forVenue(request).text());
+            backend.write(sent.text(), StandardCharsets.ISO_8859_1.name());
+            flow.adjust();
             return answered.future();
+        }
+
+        @Override
+        public void postpone(Runnable forwarding) {
+            hurry = forwarding;
+            postponed.add(forwarding);
+            lastOfClient = request.sequence();
         }
 
         @Override
         public void withhold() {
             if (headers != null) {
                 session.withhold(request.sequence());
-                write(
-                        backend,
-                        headers.toBackend().frame(new FixBody(MsgType.HEARTBEAT), request.sequence(), clock.millis()));
+                int number = movedUp(request).sequence();
+                write(backend, headers.toBackend().frame(new FixBody(MsgType.HEARTBEAT), number, clock.millis()));
             }
         }
 
@@ -268,13 +323,27 @@ final class FixRelay extends ClientStream {
 
         @Override
         public void answer(String text) {
-            RelayedFixMessage present = Objects.requireNonNull(answer);
-            RelayedFixMessage given =
-                    new RelayedFixMessage(text).with(SendingTime.FIELD, present.get(SendingTime.FIELD));
-            for (int tag : FixWireFormat.QUERY_IDS) {
-                given = given.with(tag, present.get(tag));
+            RelayedFixMessage present = answer.getFirst();
+            List<RelayedFixMessage> parts = RelayedFixMessage.split(text);
+            for (RelayedFixMessage part : parts) {
+                RelayedFixMessage given = part.with(SendingTime.FIELD, present.get(SendingTime.FIELD));
+                for (int tag : FixWireFormat.QUERY_IDS) {
+                    given = given.with(tag, present.get(tag));
+                }
+                sendInTurn(given.text());
             }
-            sendInTurn(given.text());
+            sendHeartbeats(answer.size() - parts.size());
+        }
+
+        @Override
+        public Optional<String> without(String text, String orderId) {
+            List<RelayedFixMessage> all = RelayedFixMessage.split(text);
+            return Optional.of(all.stream()
+                            .filter(order -> !order.get(OrderID.FIELD).equals(orderId))
+                            .toList())
+                    .filter(others -> others.size() < all.size())
+                    .map(others ->
+                            RelayedFixMessage.join(FixWireFormat.statusList(others, request, FixRelay.this::framed)));
         }
 
         @Override
@@ -298,7 +367,12 @@ final class FixRelay extends ClientStream {
 
         @Override
         public void leaveUnanswered() {
-            if (answer != null) {
+            sendHeartbeats(answer.size());
+        }
+
+        /** They use up the numbers of messages that the client does not get. */
+        private void sendHeartbeats(int count) {
+            for (int left = count; left > 0; left--) {
                 sendInTurn(framed(new FixBody(MsgType.HEARTBEAT)));
             }
         }
@@ -306,9 +380,7 @@ final class FixRelay extends ClientStream {
         @Override
         public void disconnect() {
             abort();
-            if (answer != null) {
-                lose(answer.text());
-            }
+            answer.forEach(part -> lose(part.text()));
         }
 
         @Override

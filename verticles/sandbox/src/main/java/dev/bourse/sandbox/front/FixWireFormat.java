@@ -10,6 +10,7 @@ import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.fix.message.FixBody;
+import dev.bourse.fix.message.RequestTags;
 import dev.bourse.platform.http.problem.ErrorCode;
 import java.time.Duration;
 import java.time.ZoneOffset;
@@ -17,6 +18,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 import quickfix.FieldConvertError;
@@ -30,6 +32,7 @@ import quickfix.field.ExecID;
 import quickfix.field.ExecType;
 import quickfix.field.LastPx;
 import quickfix.field.LastQty;
+import quickfix.field.LastRptRequested;
 import quickfix.field.LeavesQty;
 import quickfix.field.MDReqID;
 import quickfix.field.MassCancelResponse;
@@ -50,6 +53,7 @@ import quickfix.field.SessionRejectReason;
 import quickfix.field.Side;
 import quickfix.field.SubscriptionRequestType;
 import quickfix.field.Symbol;
+import quickfix.field.TotNumReports;
 import quickfix.field.Username;
 import quickfix.field.converter.UtcTimestampConverter;
 
@@ -188,7 +192,7 @@ final class FixWireFormat {
             case TIMESTAMP_AHEAD -> "SendingTime accuracy problem";
             case RATE_LIMIT ->
                 ErrorCode.TOO_MANY_REQUESTS.wireName() + ": Wait for " + WireFormat.wholeSeconds(retryAfter) + " s";
-            case TIMEOUT, TRY_AGAIN, UNAVAILABLE ->
+            case TIMEOUT, TRY_AGAIN, UNAVAILABLE, UNKNOWN_ORDER ->
                 error.problem().code().wireName() + ": " + error.problem().detail();
         };
     }
@@ -200,17 +204,12 @@ final class FixWireFormat {
                     .put(RefTagID.FIELD, SendingTime.FIELD)
                     .put(SessionRejectReason.FIELD, SessionRejectReason.SENDINGTIME_ACCURACY_PROBLEM);
         }
+        if (error == VenueError.UNKNOWN_ORDER) {
+            return withoutOrder(request, ExecType.ORDER_STATUS, OrdRejReason.UNKNOWN_ORDER)
+                    .put(OrdStatusReqID.FIELD, request.get(OrdStatusReqID.FIELD));
+        }
         return switch (request.type()) {
-            case MsgType.ORDER_SINGLE ->
-                echoing(MsgType.EXECUTION_REPORT, request, ClOrdID.FIELD, Symbol.FIELD, Side.FIELD, OrderQty.FIELD)
-                        .put(OrderID.FIELD, NO_ORDER)
-                        .put(ExecID.FIELD, "R" + sendingMillis(request) + "-" + request.sequence())
-                        .put(ExecType.FIELD, ExecType.REJECTED)
-                        .put(OrdStatus.FIELD, OrdStatus.REJECTED)
-                        .put(OrdRejReason.FIELD, OrdRejReason.OTHER)
-                        .put(LeavesQty.FIELD, 0)
-                        .put(CumQty.FIELD, 0)
-                        .put(AvgPx.FIELD, 0);
+            case MsgType.ORDER_SINGLE -> withoutOrder(request, ExecType.REJECTED, OrdRejReason.OTHER);
             case MsgType.ORDER_CANCEL_REQUEST ->
                 cancelReject(request, session).put(CxlRejResponseTo.FIELD, CxlRejResponseTo.ORDER_CANCEL_REQUEST);
             case MsgType.ORDER_CANCEL_REPLACE_REQUEST ->
@@ -220,6 +219,38 @@ final class FixWireFormat {
                 referring(MsgType.BUSINESS_MESSAGE_REJECT, request)
                         .put(BusinessRejectReason.FIELD, BusinessRejectReason.OTHER);
         };
+    }
+
+    private static FixBody withoutOrder(RelayedFixMessage request, char execType, int reason) {
+        String symbol = request.get(Symbol.FIELD);
+        String side = request.get(Side.FIELD);
+        return echoing(MsgType.EXECUTION_REPORT, request, ClOrdID.FIELD, OrderQty.FIELD)
+                .put(Symbol.FIELD, symbol.isEmpty() ? RequestTags.NO_SYMBOL : symbol)
+                .put(Side.FIELD, side.isEmpty() ? String.valueOf(Side.UNDISCLOSED) : side)
+                .put(OrderID.FIELD, NO_ORDER)
+                .put(ExecID.FIELD, "R" + sendingMillis(request) + "-" + request.sequence())
+                .put(ExecType.FIELD, execType)
+                .put(OrdStatus.FIELD, OrdStatus.REJECTED)
+                .put(OrdRejReason.FIELD, reason)
+                .put(LeavesQty.FIELD, 0)
+                .put(CumQty.FIELD, 0)
+                .put(AvgPx.FIELD, 0);
+    }
+
+    /** The reports that answer a mass status request, if only these orders are open. */
+    static List<RelayedFixMessage> statusList(
+            List<RelayedFixMessage> orders, RelayedFixMessage request, Function<FixBody, String> framed) {
+        if (orders.isEmpty()) {
+            FixBody none = withoutOrder(request, ExecType.ORDER_STATUS, OrdRejReason.UNKNOWN_ORDER)
+                    .put(MassStatusReqID.FIELD, request.get(MassStatusReqID.FIELD))
+                    .put(TotNumReports.FIELD, 0)
+                    .put(LastRptRequested.FIELD, 'Y');
+            return List.of(new RelayedFixMessage(framed.apply(none)));
+        }
+        return orders.stream()
+                .map(order -> order.with(TotNumReports.FIELD, orders.size())
+                        .with(LastRptRequested.FIELD, order.equals(orders.getLast()) ? "Y" : "N"))
+                .toList();
     }
 
     private static FixBody cancelReject(RelayedFixMessage request, RelayedFixSession session) {

@@ -2,7 +2,10 @@ package dev.bourse.sandbox.front;
 
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
+import java.util.List;
 import java.util.Locale;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import quickfix.field.MsgSeqNum;
 import quickfix.field.MsgType;
 import quickfix.field.SendingTime;
@@ -11,6 +14,16 @@ import quickfix.field.SendingTime;
 record RelayedFixMessage(String text) {
     private static final String SEPARATOR = String.valueOf(FixBody.SEPARATOR);
     private static final int TRAILER_LENGTH = "10=000|".length();
+    private static final Pattern AFTER_TRAILER = Pattern.compile("(?<=\00110=\\d{3}\001)");
+
+    /** The messages of a text that {@link #join} has made. */
+    static List<RelayedFixMessage> split(String text) {
+        return AFTER_TRAILER.splitAsStream(text).map(RelayedFixMessage::new).toList();
+    }
+
+    static String join(List<RelayedFixMessage> messages) {
+        return messages.stream().map(RelayedFixMessage::text).collect(Collectors.joining());
+    }
 
     /** The first value of a field, empty if there is none. */
     String get(int tag) {

@@ -18,6 +18,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.http.RequestOptions;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.regex.Pattern;
 
@@ -158,6 +159,11 @@ final class RestRelay implements ClientCall {
     @Override
     public String content(String text) {
         return format.content(text);
+    }
+
+    @Override
+    public Optional<String> without(String text, String orderId) {
+        return format.without(text, orderId);
     }
 
     @Override

@@ -18,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,6 +38,9 @@ final class SocketRelay extends ClientStream {
     private final FlowControl flow;
     private final Deque<SocketCall> unanswered = new ArrayDeque<>();
     private String sessionKey = "";
+
+    /** Completes when all postponed requests are answered. Until then, the API's socket outlives the client's. */
+    private Future<?> settled = Future.succeededFuture();
 
     SocketRelay(
             WireFormat format,
@@ -69,7 +73,7 @@ final class SocketRelay extends ClientStream {
 
     private void join(WebSocketBase from, WebSocketBase to, Consumer<String> messages) {
         from.textMessageHandler(text -> {
-            if (isOpen()) {
+            if (isOpen() || (from.equals(backend) && !settled.isComplete())) {
                 messages.accept(text);
             }
         });
@@ -87,7 +91,7 @@ final class SocketRelay extends ClientStream {
     private void closed(WebSocketBase from, WebSocketBase to) {
         if (end(from.equals(client))) {
             Short code = from.closeStatusCode();
-            if (code != null && WebSocketCloseStatus.isValidStatusCode(code)) {
+            if (code != null && WebSocketCloseStatus.isValidStatusCode(code) && settled.isComplete()) {
                 to.resume();
                 to.close(code, from.closeReason());
             } else {
@@ -118,7 +122,9 @@ final class SocketRelay extends ClientStream {
         JsonObject message = WireFormat.parse(text);
         VenueAnswer answer = format.socketAnswer(message).orElse(null);
         if (answer == null) {
-            owner().push(this, format.pushed(protocol(), message, text));
+            if (isOpen()) {
+                owner().push(this, format.pushed(protocol(), message, text));
+            }
             return;
         }
         sessionKey = format.sessionKey(message).orElse(sessionKey);
@@ -147,14 +153,19 @@ final class SocketRelay extends ClientStream {
         format.shutdownNotice(client.path()).ifPresent(notice -> send(notice.encode()));
         if (end(/* byClient= */ false)) {
             client.resume().close(GOING_AWAY, "maintenance");
-            backend.resume().close();
+            closeBackend();
         }
     }
 
     @Override
     void closeSockets() {
         connection.drop();
-        backend.resume().close();
+        closeBackend();
+    }
+
+    private void closeBackend() {
+        backend.resume();
+        settled.onComplete(answered -> backend.close());
     }
 
     private final class SocketCall implements ClientCall {
@@ -163,6 +174,7 @@ final class SocketRelay extends ClientStream {
         private final Promise<VenueAnswer> answered = Promise.promise();
         private String message = "";
         private String result = "";
+        private boolean postponed;
 
         SocketCall(@Nullable Object id, String request) {
             this.id = id;
@@ -178,15 +190,23 @@ final class SocketRelay extends ClientStream {
 
         @Override
         public Future<VenueAnswer> forward() {
-            if (!isOpen()) {
-                return Future.failedFuture("the connection has ended");
+            if (backend.isClosed() || !(isOpen() || postponed)) {
+                answered.fail("the connection has ended");
+                return answered.future();
             }
             if (unanswered.size() == MAX_UNANSWERED) {
                 unanswered.removeFirst();
             }
             unanswered.add(this);
-            write(backend, () -> backend.writeTextMessage(request));
+            backend.writeTextMessage(request);
+            flow.adjust();
             return answered.future();
+        }
+
+        @Override
+        public void postpone(Runnable hurry) {
+            postponed = true;
+            settled = Future.join(settled, answered.future());
         }
 
         @Override
@@ -218,6 +238,11 @@ final class SocketRelay extends ClientStream {
         @Override
         public String content(String text) {
             return format.content(text);
+        }
+
+        @Override
+        public Optional<String> without(String text, String orderId) {
+            return format.without(text, orderId);
         }
 
         @Override

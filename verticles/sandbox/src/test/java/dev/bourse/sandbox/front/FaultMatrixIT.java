@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
+import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
@@ -50,6 +51,7 @@ class FaultMatrixIT {
     private static final String BOOK = "depthUpdate|\"type\":\"change\"|\\|35=X\\|";
     private static final String OPEN = "\"status\":\"(NEW|new|open)\"|\\|39=0\\|";
     private static final String FILLED = "\"status\":\"(FILLED|filled)\"|\\|39=2\\|";
+    private static final String UNKNOWN = "-2013|unknown-order";
     private static final int OTHER_ACCOUNT = 1;
     private static final Map<String, FaultedProgram> PROGRAMS = new HashMap<>();
     private static Vertx vertx;
@@ -355,6 +357,110 @@ class FaultMatrixIT {
         await(program.cancel(id));
 
         program.awaitReceived(1, FILL, id);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void queriesDenyANewOrderButACancelFindsIt(boolean answerIsLost) {
+        String older = newId();
+        await(program.buy(older, "98.00"));
+        script("{'fault':'unknown-order','duration':'1h'}"
+                + (answerIsLost ? ",{'fault':'lost-answer','ending':'silence'}" : ""));
+        program.buy(id, "99.00");
+        awaitAnswerToOrder();
+
+        assertThat(await(program.query(older))).containsPattern(OPEN);
+        assertThat(transcript().fired()).hasSize(answerIsLost ? 1 : 0);
+        assertThat(await(program.query(id))).containsPattern(UNKNOWN);
+        assertThat(await(program.openOrders())).contains(older).doesNotContain(id);
+        await(program.cancel(older));
+        assertThat(await(program.openOrders())).doesNotContain(older, id);
+        await(program.cancel(id));
+
+        assertThat(openOrders()).isZero();
+        assertThat(transcript().fired()).hasSize(answerIsLost ? 2 : 1);
+        long deceived = transcript().fired().getLast().call();
+        assertThat(transcript().entries())
+                .anyMatch(entry -> entry instanceof TranscriptEntry.Answered truth
+                        && truth.call() == deceived
+                        && truth.answer().isAccepted())
+                .anyMatch(entry -> entry instanceof TranscriptEntry.Received told
+                        && told.call() == deceived
+                        && told.outcome() == Outcome.REFUSED);
+        script("");
+        assertThat(await(program.query(id))).doesNotContainPattern(UNKNOWN);
+    }
+
+    @Test
+    void anOrderIsNotDeniedAfterTheDuration() {
+        script("{'fault':'unknown-order','duration':'0ms'}");
+
+        await(program.buy(id, "99.00"));
+
+        assertThat(await(program.query(id))).containsPattern(OPEN);
+        assertThat(transcript().fired()).isEmpty();
+    }
+
+    @Test
+    void theDenialWaitsForAnOrderThatIsAskedFor() {
+        script("{'fault':'unknown-order','duration':'1h'}");
+        String unasked = newId();
+        await(program.buy(unasked, "98.00"));
+        await(program.buy(id, "99.00"));
+
+        assertThat(await(program.query(id))).containsPattern(UNKNOWN);
+        assertThat(await(program.query(unasked))).containsPattern(OPEN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"query", "list", "order", "time"})
+    void anOrderThatHasTimedOutIsExecutedWhenItHasBeenOvertaken(String by) {
+        script("{'fault':'late-execution','duration':'" + (by.equals("time") ? "1ms" : "1h") + "'}");
+        Future<String> answer = program.buy(id, "99.00");
+        awaitFired();
+        if (!protocol.equals("fix")) {
+            assertThat(await(answer)).contains("\"status\":504");
+        }
+
+        if (!by.equals("time")) {
+            assertThat(await(program.cancel(newId()))).contains(byProtocol("-2011", "unknown-order", "|35=9|"));
+            assertThat(openOrders()).isZero();
+        }
+        switch (by) {
+            case "query" -> assertThat(await(program.query(id))).containsPattern(UNKNOWN);
+            case "list" -> assertThat(await(program.openOrders())).doesNotContain(id);
+            case "order" -> passAnotherOrder();
+            default -> {}
+        }
+
+        awaitAnswerToOrder();
+        program.awaitReceived(1, "\"event\"|\\|150=0\\|", id);
+        assertThat(await(program.query(id))).containsPattern(OPEN);
+    }
+
+    @Test
+    void aLateOrderIsExecutedAlthoughItsConnectionHasGone() {
+        script("{'fault':'late-execution','duration':'1h'},{'fault':'maintenance','on':'cancel','duration':'1h'}");
+        program.buy(id, "99.00");
+        awaitFired();
+
+        await(program.cancel(id));
+        reconnect();
+
+        await().until(this::openOrders, equalTo(1L));
+    }
+
+    /** Waits until the venue has answered the test's order, whatever the program has got. */
+    private void awaitAnswerToOrder() {
+        await().until(() -> {
+            List<TranscriptEntry> entries = transcript().entries();
+            return entries.stream()
+                    .anyMatch(entry -> entry instanceof TranscriptEntry.Requested order
+                            && order.request().clientOrderId().equals(id)
+                            && entries.stream()
+                                    .anyMatch(later -> later instanceof TranscriptEntry.Answered answer
+                                            && answer.call() == order.call()));
+        });
     }
 
     private static String newId() {

@@ -103,8 +103,8 @@ final class FaultedFixProgram extends FaultedProgram {
         public void fromApp(Message message, SessionID id) {
             String text = message.toString().replace('\001', '|');
             receive(text);
-            if (!text.contains("|150=F|")) {
-                Stream.of(790, 262, 11)
+            if (!text.contains("|150=F|") && !text.contains("|912=N|")) {
+                Stream.of(790, 584, 262, 11)
                         .flatMap(tag -> message.getOptionalString(tag).stream())
                         .findFirst()
                         .map(unanswered::remove)
@@ -146,6 +146,13 @@ final class FaultedFixProgram extends FaultedProgram {
     Future<String> query(String id) {
         String request = "r" + ++requests;
         return send(request, message("H", Map.of(11, id, 790, request, 55, SYMBOL, 54, "1")));
+    }
+
+    @Override
+    Future<String> openOrders() {
+        String request = "r" + ++requests;
+        return send(request, message("AF", Map.of(584, request, 585, "7")))
+                .map(last -> String.join("", received("\\|584=" + request + "\\|")));
     }
 
     private Future<String> order(String type, String id, Map<Integer, String> fields) {

@@ -156,6 +156,11 @@ abstract class FaultedJsonProgram extends FaultedProgram {
             return call("GET", "order", "order.status", JsonObject.of("origClientOrderId", id));
         }
 
+        @Override
+        Future<String> openOrders() {
+            return call("GET", "openOrders", "openOrders.status", new JsonObject());
+        }
+
         private static JsonObject order(String price) {
             return JsonObject.of(
                     "side", "BUY", "type", "LIMIT", "timeInForce", "GTC", "quantity", "20", "price", price);
@@ -252,6 +257,11 @@ abstract class FaultedJsonProgram extends FaultedProgram {
             return call("GET", "order", id, new JsonObject());
         }
 
+        @Override
+        Future<String> openOrders() {
+            return call("GET", "orders", "", new JsonObject());
+        }
+
         private Future<String> call(String verb, String name, String id, JsonObject body) {
             if (!byRest) {
                 JsonObject message = JsonObject.of(
@@ -263,7 +273,7 @@ abstract class FaultedJsonProgram extends FaultedProgram {
                         id.isEmpty() ? Map.of() : Map.of("id", "client:" + id));
                 return send(API, body.isEmpty() ? message : message.put("body", body));
             }
-            String target = id.isEmpty() ? "/v1/order" : "/v1/orders/client%3A" + id;
+            String target = id.isEmpty() ? (verb.equals("GET") ? "/v1/orders" : "/v1/order") : "/v1/orders/client%3A" + id;
             String text = body.isEmpty() ? "" : body.encode();
             Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
             signed(verb, target, text).forEach((field, value) -> headers.put("Bourse-" + field, value));

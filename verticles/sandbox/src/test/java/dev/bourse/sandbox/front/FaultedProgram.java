@@ -40,6 +40,9 @@ abstract class FaultedProgram implements AutoCloseable {
 
     abstract Future<String> query(String id);
 
+    /** The future has all messages of the answer. */
+    abstract Future<String> openOrders();
+
     @Override
     public void close() {}
 
