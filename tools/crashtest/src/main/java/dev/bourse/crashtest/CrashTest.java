@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Gatherer;
 import java.util.stream.Gatherers;
@@ -93,10 +94,14 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
 
     /** The first finding of a run that further runs confirm, with those before it and the suspicions. */
     public List<ShrunkFailure> confirm(TrialResult run, Baseline baseline, Predicate<List<Fault>> worthTrying) {
+        // Attempts side by side may turn out to be needless, which pays only if each one takes long.
+        Function<Stream<Trial>, Stream<TrialResult>> runner = trials -> baseline.is(Lifetime.ENDLESS)
+                ? runAll(trials, baseline)
+                : trials.map(trial -> run(trial, baseline));
         List<ShrunkFailure> found = new ArrayList<>();
         for (CrashFinding finding : run.findings()) {
             if (found.stream().noneMatch(each -> each.finding().certain())) {
-                found.add(ShrunkFailure.of(run, finding, worthTrying, trial -> run(trial, baseline)));
+                found.add(ShrunkFailure.of(run, finding, worthTrying, runner));
             }
         }
         run.suspicions().forEach(suspicion -> found.add(ShrunkFailure.unshrunk(run, suspicion)));

@@ -32,13 +32,13 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
      * result. A finding that rests on a comparison becomes a suspicion, unless it recurs with the faults and not without.
      *
      * @param worthTrying whether simpler faults may fail, as far as earlier runs tell
-     * @param runner runs the program once more
+     * @param runner runs trials in their order, as far as its results are read
      */
     public static ShrunkFailure of(
             TrialResult failed,
             CrashFinding finding,
             Predicate<List<Fault>> worthTrying,
-            Function<Trial, TrialResult> runner) {
+            Function<Stream<Trial>, Stream<TrialResult>> runner) {
         Attempts attempts = new Attempts(finding, runner);
         Set<List<Fault>> tried = new HashSet<>();
         TrialResult best = failed;
@@ -78,36 +78,45 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
         return scripts.stream();
     }
 
-    private record Attempts(CrashFinding finding, Function<Trial, TrialResult> runner) {
+    private record Attempts(CrashFinding finding, Function<Stream<Trial>, Stream<TrialResult>> runner) {
         Stream<TrialResult> shown(Stream<Trial> trials) {
-            return trials.map(runner).filter(run -> run.finding(finding.rule()).isPresent());
+            return runner.apply(trials).filter(run -> run.finding(finding.rule()).isPresent());
         }
 
-        /** A paused market is tried first, because chance has no part in what fails there. */
         ShrunkFailure confirm(TrialResult best, int faultsAtFirst) {
             Trial trial = best.trial().with(best.evidence().faultsMet());
-            if (!trial.faults().isEmpty()) {
-                Trial paused = new Trial(trial.seed(), trial.faults(), true);
-                Optional<TrialResult> still = shown(Stream.of(paused)).findFirst();
-                // A program that waits for a price would fail in a paused market for that reason alone.
-                if (still.isPresent()
-                        && (finding.kind().needsFault()
-                                || !runner.apply(paused.with(List.of())).failed())) {
-                    return result(still.get(), faultsAtFirst, false, true);
-                }
-                Optional<TrialResult> anyway = shown(Stream.of(trial.with(List.of()))
-                                .filter(_ -> !finding.kind().needsFault()))
-                        .findFirst();
-                if (anyway.isPresent()) {
-                    return result(anyway.get(), faultsAtFirst, false, false);
-                }
-            }
+            // Chance has no part in what fails in a paused market. But most endless programs wait for it to move.
+            return Optional.of(new Trial(trial.seed(), trial.faults(), true))
+                    .filter(paused -> !paused.faults().isEmpty() && !best.baseline().is(Lifetime.ENDLESS))
+                    .flatMap(this::inPausedMarket)
+                    .map(run -> result(run, faultsAtFirst, false, true))
+                    .orElseGet(() -> repeat(trial, best, faultsAtFirst));
+        }
+
+        /** A program that waits for a price would fail there for that reason alone. */
+        private Optional<TrialResult> inPausedMarket(Trial paused) {
+            return shown(Stream.of(paused))
+                    .findFirst()
+                    .filter(_ -> runner.apply(control(paused)).noneMatch(TrialResult::failed));
+        }
+
+        private ShrunkFailure repeat(Trial trial, TrialResult best, int faultsAtFirst) {
             int needed = finding.kind().isRelative() ? 2 : 1;
-            List<TrialResult> again = shown(Collections.nCopies(ATTEMPTS_TO_RECUR, trial).stream())
-                    .limit(needed)
-                    .toList();
-            boolean recurs = again.size() == needed;
+            List<TrialResult> again = new ArrayList<>(
+                    shown(Stream.concat(control(trial), Collections.nCopies(needed, trial).stream())).toList());
+            if (!again.isEmpty() && again.getFirst().trial().faults().isEmpty()) {
+                return result(again.getFirst(), faultsAtFirst, false, false);
+            }
+            if (again.size() < needed) {
+                shown(Collections.nCopies(ATTEMPTS_TO_RECUR - needed, trial).stream()).findFirst().ifPresent(again::add);
+            }
+            boolean recurs = again.size() >= needed;
             return result(recurs ? again.getLast() : best, faultsAtFirst, !recurs, recurs && !trial.faults().isEmpty());
+        }
+
+        /** The same market without the faults, unless that cannot break the rule. */
+        private Stream<Trial> control(Trial trial) {
+            return trial.faults().isEmpty() || finding.kind().needsFault() ? Stream.empty() : Stream.of(trial.with(List.of()));
         }
 
         private ShrunkFailure result(TrialResult run, int faultsAtFirst, boolean elusive, boolean ofFaults) {

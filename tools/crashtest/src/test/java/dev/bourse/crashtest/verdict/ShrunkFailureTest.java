@@ -52,7 +52,7 @@ class ShrunkFailureTest {
         Baseline once = new ScriptedRun().buys("").ends(0).baseline();
         TrialResult twice = new ScriptedRun().buys("", "halt").buys("").finishes(once, 0);
         TrialResult right = new ScriptedRun().buys("").finishes(once, 0);
-        return ShrunkFailure.of(twice, twice.findings().getFirst(), _ -> true, trial -> buysTwice.test(trial) ? twice : right)
+        return ShrunkFailure.of(twice, twice.findings().getFirst(), _ -> true, trials -> trials.map(trial -> of(trial, buysTwice.test(trial) ? twice : right)))
                 .finding()
                 .certain();
     }
@@ -102,13 +102,16 @@ class ShrunkFailureTest {
 
     private static ShrunkFailure shrunk(Trial seed, Predicate<Trial> fails) {
         TrialResult failed = run(seed, true);
-        return ShrunkFailure.of(failed, failed.findings().getFirst(), _ -> true, trial -> run(trial, fails.test(trial)));
+        return ShrunkFailure.of(failed, failed.findings().getFirst(), _ -> true, trials -> trials.map(trial -> run(trial, fails.test(trial))));
     }
 
     private static TrialResult run(Trial trial, boolean fails) {
         ScriptedRun script = new ScriptedRun().buys("");
         trial.faults().forEach(script::meets);
-        TrialResult run = script.ends(fails ? 1 : 0);
+        return of(trial, script.ends(fails ? 1 : 0));
+    }
+
+    private static TrialResult of(Trial trial, TrialResult run) {
         return new TrialResult(trial, run.took(), run.evidence(), run.findings(), run.suspicions(), run.baseline());
     }
 }

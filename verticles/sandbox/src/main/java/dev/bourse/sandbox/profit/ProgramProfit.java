@@ -9,6 +9,7 @@ import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.sandbox.front.FaultMarket;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -22,9 +23,6 @@ import java.util.TreeMap;
  * they include what the trader was given. Not thread-safe.
  */
 public final class ProgramProfit {
-    /** Marks the orders that a person has placed in the program's account. */
-    private static final String BY_HAND = "web_";
-
     private final int account;
     private final Map<Integer, NetTrades> byInstrument = new HashMap<>();
     private long sequence;
@@ -68,7 +66,7 @@ public final class ProgramProfit {
     }
 
     private void add(ReadModel model, Order order, Terms trade, int times) {
-        if (order.clientOrderId().startsWith(BY_HAND)) {
+        if (order.clientOrderId().startsWith(FaultMarket.PERSON)) {
             return;
         }
         ListedInstrument instrument = order.instrument();
