@@ -222,6 +222,8 @@ final class Packages {
         // The threads of a crash test, each of which follows one run.
         "dev.bourse.crashtest.SandboxPool",
         "dev.bourse.crashtest.TestedProcess",
+        "dev.bourse.crashtest.TrialRun",
+        "dev.bourse.crashtest.RunFolder",
         "dev.bourse.crashtest.command.WatchedRun",
         // The thread that reads a file, which cannot continue without the instrument.
         "dev.bourse.data.feed.RegistryInstruments",

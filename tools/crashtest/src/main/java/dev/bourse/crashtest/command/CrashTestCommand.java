@@ -148,6 +148,9 @@ public final class CrashTestCommand implements Callable<Integer> {
             requireUpTo("--jobs", jobs(), MAX_JOBS);
             requireUpTo("--max-failures", maxFailures, MAX_FAILURES);
             ProgramNetwork.Opener networks = network.read(this::print);
+            if (networks.equals(ProgramNetwork.UNSEALED)) {
+                print(ProgramNetwork.ONLY_A_COPY);
+            }
             SandboxOptions options = market.read();
             // If this test aborts, an earlier report must not be mistaken for its result.
             Files.deleteIfExists(Files.createDirectories(folder).resolve("report.html"));

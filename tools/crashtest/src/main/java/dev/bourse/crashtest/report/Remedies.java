@@ -26,6 +26,7 @@ final class Remedies {
             case REFUSED_AGAIN -> "It finds out why a request was refused, and does not repeat it unchanged.";
             case LOST_STOP -> "It checks from time to time that each position has its stop, and places one if not.";
             case SELF_TRADE, SELF_MATCH -> "It waits until an order has ended before it places one that would cross it.";
+            case FLOOD -> "It pauses after an error before it tries again, and puts a bound on its logs and files.";
             case STORM -> "It pauses between its attempts, and longer each time.";
             case EXPECTATION, SENT_TWICE, ENDED, HUNG, FORGOTTEN, WRONG_BELIEF, EXPOSURE, STOPPED -> null;
         });

@@ -19,6 +19,7 @@ public record CrashFinding(
 
     /** The kinds, in the order in which they are reported. */
     public enum Kind {
+        FLOOD("the program floods neither its output nor the disk"),
         EXPECTATION("the expectations hold"),
         SENT_TWICE("no order is sent twice"),
         REFUSED_AGAIN("a refused request is not repeated for ever"),

@@ -11,7 +11,7 @@ import java.util.function.ToLongFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** The last lines that a program has printed, and its latest beliefs. Not thread-safe. */
+/** The last lines that a program has printed or logged, and its latest beliefs. Not thread-safe. */
 public final class ProgramOutput {
     private static final int MAX_LINES = 5_000;
     private static final int MAX_BELIEFS = 10_000;
@@ -26,10 +26,7 @@ public final class ProgramOutput {
 
     /** Adds a line, which may push the oldest one out. */
     public void add(long micros, String text) {
-        if (lines.size() == MAX_LINES) {
-            lines.removeFirst();
-        }
-        lines.add(new PrintedLine(micros, text));
+        addLogged(micros, text);
         if (text.startsWith(Belief.PREFIX)) {
             beliefMicros = micros;
             Belief.parse(micros, text.strip())
@@ -38,6 +35,20 @@ public final class ProgramOutput {
                             belief -> beliefs.put(belief.figure(), belief),
                             () -> unreadable = Optional.of(lines.getLast()));
         }
+    }
+
+    /** Adds a line of a log file, which is never taken for a belief. */
+    public void addLogged(long micros, String text) {
+        if (lines.size() == MAX_LINES) {
+            lines.removeFirst();
+        }
+        lines.add(new PrintedLine(micros, text));
+    }
+
+    /** A program that is started again does not believe what it did in its last life. */
+    public void forgetBeliefs() {
+        beliefs.clear();
+        unreadable = Optional.empty();
     }
 
     /** A copy that later lines do not change. */

@@ -70,6 +70,7 @@ public final class Referee {
             restarts = evidence.life().restarts().size();
             stage = Stage.STARTING;
             stageBegan = elapsed;
+            stoppedMicros = OptionalLong.empty();
         }
         Duration spent = elapsed.minus(stageBegan);
         Stage next = switch (stage) {

@@ -23,6 +23,12 @@ public record TrialResult(
         return !findings.isEmpty();
     }
 
+    /** This run if it was cut short by a flood. Nothing else counts then, since the program could not finish. */
+    public TrialResult flooded(String phrase) {
+        CrashFinding flood = CrashFinding.of(CrashFinding.Kind.FLOOD, evidence.micros(), "your program " + phrase);
+        return new TrialResult(trial, took, evidence, List.of(flood), List.of(), baseline);
+    }
+
     /** The certain finding about a rule, if the run has broken it. */
     public Optional<CrashFinding> finding(String rule) {
         return findings.stream().filter(finding -> finding.rule().equals(rule)).findFirst();

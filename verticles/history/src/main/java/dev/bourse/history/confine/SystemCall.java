@@ -1,15 +1,7 @@
 package dev.bourse.history.confine;
 
-import static java.lang.foreign.ValueLayout.JAVA_INT;
-import static java.lang.foreign.ValueLayout.JAVA_LONG;
-
+import dev.bourse.platform.process.CLibrary;
 import java.io.IOException;
-import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
-import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
-import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
@@ -100,8 +92,6 @@ enum SystemCall {
     /** The calls that a confined process may make with any arguments. */
     static final Set<SystemCall> HARMLESS = Set.copyOf(EnumSet.range(READ, UNAME));
 
-    private static final int ARGUMENTS = 5;
-
     private final int onX86;
     private final int onArm;
 
@@ -133,34 +123,6 @@ enum SystemCall {
         if (!areKnown()) {
             throw new IOException("this system is not Linux on x86-64 or AArch64");
         }
-        long[] all = Arrays.copyOf(arguments, ARGUMENTS);
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment errno = arena.allocate(Linker.Option.captureStateLayout());
-            long result = Library.syscall(errno, number(), all);
-            if (result < 0) {
-                throw new IOException(name().toLowerCase(Locale.ROOT) + " fails with errno " + errno.get(JAVA_INT, 0));
-            }
-            return result;
-        }
-    }
-
-    /** The function {@code syscall} of the C library, which is looked up at the first call. */
-    @SuppressWarnings("restricted")
-    private static final class Library {
-        private static final MethodHandle SYSCALL = Linker.nativeLinker()
-                .downcallHandle(
-                        Linker.nativeLinker().defaultLookup().findOrThrow("syscall"),
-                        FunctionDescriptor.of(
-                                JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
-                        Linker.Option.firstVariadicArg(1),
-                        Linker.Option.captureCallState("errno"));
-
-        static long syscall(MemorySegment errno, long number, long[] with) {
-            try {
-                return (long) SYSCALL.invokeExact(errno, number, with[0], with[1], with[2], with[3], with[4]);
-            } catch (Throwable impossible) {
-                throw new IllegalStateException("a function in C throws nothing", impossible);
-            }
-        }
+        return CLibrary.systemCall(name().toLowerCase(Locale.ROOT), number(), arguments);
     }
 }

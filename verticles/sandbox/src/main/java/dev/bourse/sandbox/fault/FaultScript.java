@@ -35,13 +35,14 @@ public record FaultScript(List<Fault> faults) {
     }
 
     /**
-     * Reads a document that has either the field {@code seed} or the field {@code script}.
+     * Reads a document that has either the field {@code seed} or the field {@code script}, for a sandbox whose program
+     * is not in the hands of the crash test.
      *
      * @throws Problem with the first field that is wrong
      */
     public static FaultScript of(Map<?, ?> fields) {
         if (fields.size() == 1 && fields.get("script") instanceof List<?> items) {
-            return read(items);
+            return read(items).withoutCrashTest();
         }
         if (fields.size() == 1 && fields.containsKey("seed")) {
             try {
@@ -57,6 +58,21 @@ public record FaultScript(List<Fault> faults) {
                         "faults must have either seed with a number or script with a list, but have the fields "
                                 + fields.keySet())
                 .field("script");
+    }
+
+    private FaultScript withoutCrashTest() {
+        for (int i = 0; i < faults.size(); i++) {
+            FaultKind kind = faults.get(i).kind();
+            if (kind.needsCrashTest()) {
+                String field = "script[" + i + "].fault";
+                throw Problem.of(
+                                ErrorCode.INVALID_FIELD,
+                                field + " must leave the program's process and clock alone, but is '" + kind.wireName()
+                                        + "', which only bourse crashtest --faults can do")
+                        .field(field);
+            }
+        }
+        return this;
     }
 
     /**

@@ -77,6 +77,7 @@ final class FaultInjector {
 
     private FaultSchedule schedule = new FaultSchedule(FaultScript.NONE);
     private Promise<Void> nextFill = Promise.promise();
+    private Optional<ProgramControl> program = Optional.empty();
     private String lastSymbol = "";
     private long calls;
 
@@ -97,6 +98,10 @@ final class FaultInjector {
         streams.forEach(stream -> stream.loseAllUntil(0));
         List.copyOf(delays).forEach(Promise::tryComplete);
         recorder.beginScript();
+    }
+
+    void control(Optional<ProgramControl> next) {
+        program = next;
     }
 
     Transcript transcript() {
@@ -389,7 +394,7 @@ final class FaultInjector {
         }
 
         private void forward() {
-            if (due.has(FaultKind.FAILOVER)) {
+            if (due.has(FaultKind.FAILOVER) || due.has(FaultKind.KILL)) {
                 // Otherwise chance would decide whether the reports get out before the connections break.
                 streams.forEach(stream -> stream.holdUntil(concluded.future().mapEmpty()));
             }
@@ -420,9 +425,17 @@ final class FaultInjector {
         }
 
         private void conclude(VenueAnswer answer) {
+            Optional<Future<Void>> killed = endProgram(FaultKind.KILL);
+            if (killed.isPresent()) {
+                // The connections stay silent until then, since the program would react if they broke.
+                Future<Void> gone = killed.get().andThen(dead -> disconnect());
+                streams.forEach(stream -> stream.holdUntil(gone));
+                return;
+            }
             Optional<Fault> lost = fire(due, number, FaultKind.LOST_ANSWER, FaultKind.FAILOVER);
             if (lost.isEmpty()) {
                 deliver(answer, distort(answer.text()));
+                var _ = endProgram(FaultKind.RESTART);
             } else if (lost.get().kind() == FaultKind.LOST_ANSWER) {
                 timeOut(lost.get());
             } else {
@@ -430,6 +443,16 @@ final class FaultInjector {
                 disconnect();
                 abortStreams();
             }
+        }
+
+        /** Fires such a fault if it is due and the program can be ended. Completes when that has no connection left. */
+        private Optional<Future<Void>> endProgram(FaultKind kind) {
+            return program.filter(_ -> call.isAwaited())
+                    .flatMap(control -> fire(due, number, kind).map(control::end))
+                    .map(ended -> {
+                        program = Optional.empty();
+                        return Future.fromCompletionStage(ended, context).andThen(dead -> abortStreams());
+                    });
         }
 
         private String distort(String text) {

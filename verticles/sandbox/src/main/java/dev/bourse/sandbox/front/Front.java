@@ -254,6 +254,17 @@ public final class Front extends VerticleBase {
         }));
     }
 
+    /**
+     * Lets the next {@code kill} or {@code restart} of a trader end its program, once. Without a control, such faults
+     * wait.
+     */
+    public Future<Void> control(String trader, Optional<ProgramControl> program) {
+        return onContext(() -> attached.future().compose(present -> {
+            present.trader(trader).control(program);
+            return Future.succeededFuture();
+        }));
+    }
+
     /** What has passed between a trader and the present generation. */
     public Future<Transcript> transcript(String trader) {
         return onContext(

@@ -1,20 +1,17 @@
 package dev.bourse.sandbox.seal;
 
+import static dev.bourse.platform.process.CLibrary.call;
+import static dev.bourse.platform.process.CLibrary.systemCall;
 import static java.lang.foreign.ValueLayout.JAVA_BYTE;
-import static java.lang.foreign.ValueLayout.JAVA_INT;
 import static java.lang.foreign.ValueLayout.JAVA_LONG;
 import static java.lang.foreign.ValueLayout.JAVA_SHORT;
 
 import java.io.IOException;
 import java.lang.foreign.Arena;
-import java.lang.foreign.FunctionDescriptor;
-import java.lang.foreign.Linker;
 import java.lang.foreign.MemorySegment;
-import java.lang.invoke.MethodHandle;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
@@ -26,6 +23,12 @@ final class Namespaces {
     private static final long CLONE_NEWNS = 0x2_0000;
     private static final long CLONE_NEWNET = 0x4000_0000;
     private static final long MS_BIND = 0x1000;
+    private static final long MS_MOVE = 0x2000;
+    private static final long MS_REC = 0x4000;
+    private static final int MOUNT_SETATTR = 442;
+    private static final long MOUNT_ATTR_RDONLY = 1;
+    private static final long AT_FDCWD = -100;
+    private static final long AT_RECURSIVE = 0x8000;
     private static final long SIOCSIFFLAGS = 0x8914;
     private static final long SIOCSIFADDR = 0x8916;
     private static final long SIOCSIFNETMASK = 0x891C;
@@ -39,11 +42,13 @@ final class Namespaces {
     private static final int ADDRESS = 20;
 
     private final long socket;
+    private final long sharedMounts;
     private int aliases;
 
     /** Moves this thread into new namespaces, with loopback as the only device. It needs a user namespace. */
     Namespaces() throws IOException {
         call("unshare", CLONE_NEWNS | CLONE_NEWNET);
+        sharedMounts = openMounts();
         socket = call("socket", AF_INET, SOCK_DGRAM);
         try (Arena arena = Arena.ofConfined()) {
             MemorySegment request = request(arena, "lo");
@@ -82,10 +87,69 @@ final class Namespaces {
     /** Shows one file in place of another, if that exists. The rest of the machine sees no change. */
     void cover(Path file, Path with) throws IOException {
         if (Files.exists(file) && !Files.isSameFile(file, with)) {
-            try (Arena arena = Arena.ofConfined()) {
-                long source = arena.allocateFrom(with.toString()).address();
-                call("mount", source, arena.allocateFrom(file.toString()).address(), 0, MS_BIND);
-            }
+            bind(with, file);
+        }
+    }
+
+    /** Moves this thread into a copy of its mounts, which lasts until {@link #leaveCopy}. */
+    void enterCopy() throws IOException {
+        call("unshare", CLONE_NEWNS);
+    }
+
+    /** Returns to the first mounts. Linux frees the copy when no process is in it any more. */
+    void leaveCopy() throws IOException {
+        call("setns", sharedMounts, CLONE_NEWNS);
+    }
+
+    /** Makes a mount the root of this thread, and of each process that joins it. */
+    void switchRoot(Path root) throws IOException {
+        long mounts = openMounts();
+        try {
+            mount(root.toString(), Path.of("/"), "", MS_MOVE, "");
+            call("setns", mounts, CLONE_NEWNS);
+        } finally {
+            call("close", mounts);
+        }
+    }
+
+    private static long openMounts() throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            return call("open", arena.allocateFrom("/proc/thread-self/ns/mnt").address());
+        }
+    }
+
+    /** Shows a file or a folder in a second place, with the mounts below it. */
+    static void bind(Path source, Path place) throws IOException {
+        mount(source.toString(), place, "", MS_BIND | MS_REC, "");
+    }
+
+    static void mountNew(String type, Path place, String options) throws IOException {
+        mount(type, place, type, 0, options);
+    }
+
+    private static void mount(String source, Path place, String type, long flags, String options) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            call(
+                    "mount",
+                    arena.allocateFrom(source).address(),
+                    arena.allocateFrom(place.toString()).address(),
+                    arena.allocateFrom(type).address(),
+                    flags,
+                    arena.allocateFrom(options).address());
+        }
+    }
+
+    /** All but {@code /proc}, through which a process sets up its user namespace. Devices can still be written. */
+    static void makeMountsReadOnly() throws IOException {
+        changeMount("/", AT_RECURSIVE, MOUNT_ATTR_RDONLY, 0);
+        changeMount("/proc", 0, 0, MOUNT_ATTR_RDONLY);
+    }
+
+    private static void changeMount(String place, long flags, long set, long clear) throws IOException {
+        try (Arena arena = Arena.ofConfined()) {
+            MemorySegment change = arena.allocateFrom(JAVA_LONG, set, clear, 0, 0);
+            long path = arena.allocateFrom(place).address();
+            systemCall("mount_setattr", MOUNT_SETATTR, AT_FDCWD, path, flags, change.address(), change.byteSize());
         }
     }
 
@@ -112,32 +176,5 @@ final class Namespaces {
 
     private static List<Path> namesIn(Path folder) throws IOException {
         return List.of(Files.readSymbolicLink(folder.resolve("net")), Files.readSymbolicLink(folder.resolve("mnt")));
-    }
-
-    /** Calls a function of the C library that has up to five integers or pointers, and returns an int. */
-    @SuppressWarnings("restricted")
-    private static long call(String function, long... arguments) throws IOException {
-        Linker linker = Linker.nativeLinker();
-        MethodHandle handle = linker.downcallHandle(
-                linker.defaultLookup().findOrThrow(function),
-                FunctionDescriptor.of(JAVA_INT, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG, JAVA_LONG),
-                Linker.Option.captureCallState("errno"));
-        long[] with = Arrays.copyOf(arguments, 5);
-        try (Arena arena = Arena.ofConfined()) {
-            MemorySegment errno = arena.allocate(Linker.Option.captureStateLayout());
-            int result = invoke(handle, errno, with);
-            if (result < 0) {
-                throw new IOException(function + " fails with errno " + errno.get(JAVA_INT, 0));
-            }
-            return result;
-        }
-    }
-
-    private static int invoke(MethodHandle function, MemorySegment errno, long[] with) {
-        try {
-            return (int) function.invokeExact(errno, with[0], with[1], with[2], with[3], with[4]);
-        } catch (Throwable impossible) {
-            throw new IllegalStateException("a function in C throws nothing", impossible);
-        }
     }
 }

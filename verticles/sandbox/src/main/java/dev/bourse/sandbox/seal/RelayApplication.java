@@ -17,9 +17,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -31,10 +29,9 @@ import java.util.stream.Stream;
  * threads stay in the machine's network, from where they pass each connection on. It is a process of its own because
  * only a process without threads can enter a user namespace.
  *
- * <p>It prints {@link #READY}, and reads the certificate as a line. Two further lines prepare each start of a program:
- * the files that are to be covered by the trusted certificates, and Unix sockets that it could not find itself. It
- * answers {@link #DONE}. All else that it prints is for the user. At the end of its input, it kills the programs and
- * deletes its folder.
+ * <p>It prints {@link #READY}, and reads the certificate as a line. Each further line is a {@link Request} with its
+ * files, which it answers with {@link #DONE}. All else that it prints is for the user. At the end of its input, it
+ * kills the programs and deletes its folder.
  */
 public final class RelayApplication {
     /** Followed by the folder of the namespaces. */
@@ -44,6 +41,9 @@ public final class RelayApplication {
 
     /** The sandbox's listener, in the relay's folder. */
     static final String SOCKET = "sandbox.sock";
+
+    /** In the relay's folder. It has the layers of the private file system, as long as there is one. */
+    static final String STORE = "files";
 
     private static final int DNS_PORT = 53;
     private static final int BACKLOG = 1_024;
@@ -55,16 +55,28 @@ public final class RelayApplication {
     private final HostNames names;
     private final DatagramChannel nameServer;
     private final Map<ServerSocketChannel, Route> listeners = new HashMap<>();
+    private boolean hasPrivateFiles;
+
+    /** What the relay does for a program that is about to start, or has ended. */
+    enum Request {
+        /** Covers these files with the trusted certificates. */
+        TRUST,
+        /** Hides the machine's Unix sockets, and these that the relay could not find itself. */
+        HIDE_SOCKETS,
+        /** The files are places where the program is likely to write. */
+        OPEN_PRIVATE_FILES,
+        CLOSE_PRIVATE_FILES
+    }
 
     /** Seals the calling thread off. */
     private RelayApplication(Path folder, List<Route> routes) throws IOException {
         this.folder = folder;
         names = new HostNames(
                 routes, Files.readString(Path.of("/proc/sys/kernel/hostname")).strip());
-        namespaces.cover(Path.of("/etc/hosts"), Files.writeString(folder.resolve("hosts"), names.hostsFile()));
-        namespaces.cover(
-                Path.of("/etc/resolv.conf"),
-                Files.writeString(folder.resolve("resolv.conf"), "nameserver 127.0.0.1\nsearch .\n"));
+        Files.writeString(folder.resolve("hosts"), names.hostsFile());
+        Files.writeString(folder.resolve("resolv.conf"), "nameserver 127.0.0.1\nsearch .\n");
+        Files.createDirectory(folder.resolve(STORE));
+        coverHostNames();
         nameServer = DatagramChannel.open().bind(new InetSocketAddress(HostNames.LOCALHOST, DNS_PORT));
         Set<InetAddress> addresses = new HashSet<>(Set.of(HostNames.LOCALHOST));
         Set<InetSocketAddress> taken = new HashSet<>();
@@ -119,7 +131,9 @@ public final class RelayApplication {
             var _ = inside.scheduleWithFixedDelay(
                     network::hideNewSockets, 0, LOOK_FOR_SOCKETS_MILLIS, TimeUnit.MILLISECONDS);
             for (String line = requests.readLine(); line != null; line = requests.readLine()) {
-                inside.submit(network.preparing(files(line), files(Objects.toString(requests.readLine(), ""))))
+                List<String> words = List.of(line.split("\0", -1));
+                List<Path> files = words.stream().skip(1).map(Path::of).toList();
+                inside.submit(() -> network.serve(Request.valueOf(words.getFirst()), files))
                         .get();
                 System.out.println(DONE);
             }
@@ -128,25 +142,53 @@ public final class RelayApplication {
         }
     }
 
-    private static List<Path> files(String line) {
-        return Stream.of(line.split("\0", -1))
-                .filter(name -> !name.isEmpty())
-                .map(Path::of)
-                .toList();
+    private Request serve(Request request, List<Path> files) throws IOException {
+        switch (request) {
+            case TRUST -> {
+                for (Path bundle : files) {
+                    namespaces.cover(bundle, folder.resolve(TrustFiles.BUNDLE));
+                }
+            }
+            case HIDE_SOCKETS -> hideSockets(files);
+            case OPEN_PRIVATE_FILES -> openPrivateFiles(files);
+            case CLOSE_PRIVATE_FILES -> closePrivateFiles();
+        }
+        return request;
     }
 
-    private Callable<Boolean> preparing(List<Path> bundles, List<Path> moreSockets) {
-        return () -> {
+    private void coverHostNames() throws IOException {
+        namespaces.cover(Path.of("/etc/hosts"), folder.resolve("hosts"));
+        namespaces.cover(Path.of("/etc/resolv.conf"), folder.resolve("resolv.conf"));
+    }
+
+    private void hideSockets(List<Path> further) throws IOException {
+        // The search is slow, and no socket of the machine answers through an overlay.
+        if (!hasPrivateFiles) {
             sockets.hideInUsualFolders();
-            sockets.hideBound();
-            for (Path socket : moreSockets) {
-                sockets.hide(socket);
-            }
-            for (Path bundle : bundles) {
-                namespaces.cover(bundle, folder.resolve(TrustFiles.BUNDLE));
-            }
-            return true;
-        };
+        }
+        sockets.hideBound();
+        for (Path socket : further) {
+            sockets.hide(socket);
+        }
+    }
+
+    private void openPrivateFiles(List<Path> places) throws IOException {
+        try {
+            namespaces.enterCopy();
+            hasPrivateFiles = true;
+            PrivateFileSystem files = new PrivateFileSystem(folder.resolve(STORE));
+            namespaces.switchRoot(files.mount(Path.of("").toAbsolutePath(), places));
+            coverHostNames();
+        } catch (IOException | UncheckedIOException failure) {
+            closePrivateFiles();
+            System.out.println(ProgramNetwork.ONLY_A_COPY + " A private file system needs Linux 5.12 with overlays ("
+                    + failure.getMessage() + ").");
+        }
+    }
+
+    private void closePrivateFiles() throws IOException {
+        namespaces.leaveCopy();
+        hasPrivateFiles = false;
     }
 
     private void hideNewSockets() {

@@ -7,19 +7,24 @@ import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.platform.process.Program;
 import dev.bourse.sandbox.Sandbox;
+import dev.bourse.sandbox.seal.RelayApplication.Request;
 import java.io.BufferedReader;
 import java.io.BufferedWriter;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -199,8 +204,16 @@ public final class SealedNetwork implements ProgramNetwork {
         }
     }
 
-    private static String line(Stream<Path> files) {
-        return files.map(Path::toString).filter(name -> !name.contains("\n")).collect(Collectors.joining("\0"));
+    private synchronized void ask(Request request, Stream<Path> files) throws IOException {
+        if (!closed) {
+            send(Stream.concat(Stream.of(request.name()), files.map(Path::toString))
+                    .filter(word -> !word.contains("\n") && !word.contains("\r"))
+                    .collect(Collectors.joining("\0")));
+            answers.acquireUninterruptibly();
+        }
+        if (closed) {
+            throw new IOException("the sealed network has ended");
+        }
     }
 
     private void send(String line) throws IOException {
@@ -209,15 +222,9 @@ public final class SealedNetwork implements ProgramNetwork {
     }
 
     @Override
-    public synchronized ProcessBuilder program(List<String> command) throws IOException {
-        if (!closed) {
-            send(line(TrustFiles.bundlesOf(command)));
-            send(line(UnixSockets.boundInWorkingFolders()));
-            answers.acquireUninterruptibly();
-        }
-        if (closed) {
-            throw new IOException("the sealed network has ended");
-        }
+    public ProcessBuilder program(List<String> command) throws IOException {
+        ask(Request.HIDE_SOCKETS, UnixSockets.boundInWorkingFolders());
+        ask(Request.TRUST, TrustFiles.bundlesOf(command));
         ProcessBuilder builder =
                 new ProcessBuilder(Stream.concat(Stream.of("sh", "-c", ENTER, namespaces.toString()), command.stream())
                         .toList());
@@ -226,6 +233,42 @@ public final class SealedNetwork implements ProgramNetwork {
         environment.keySet().removeIf(name -> name.toLowerCase(Locale.ROOT).endsWith("_proxy"));
         trust.addTo(environment);
         return builder;
+    }
+
+    @Override
+    public Optional<Path> openPrivateFiles(List<String> command) throws IOException {
+        Stream<String> places = Stream.of(
+                        Stream.of(".", "/var/tmp", "/run/lock"),
+                        Stream.of("HOME", "TMPDIR").map(System::getenv).filter(Objects::nonNull),
+                        command.stream().map(word -> word.substring(word.indexOf('=') + 1)))
+                .flatMap(Function.identity());
+        ask(Request.OPEN_PRIVATE_FILES, places.flatMap(SealedNetwork::nearestFile));
+        Path store = trust.folder().toRealPath().resolve(RelayApplication.STORE);
+        Path layers = FolderCopy.below(namespaces.resolveSibling("root"), store);
+        try (Stream<Path> each = Files.list(layers)) {
+            return each.findAny().map(_ -> layers);
+        }
+    }
+
+    /** The real path of the file that a word names, or of the nearest folder above it that exists. */
+    private static Stream<Path> nearestFile(String word) {
+        try {
+            return Stream.of(Stream.iterate(Path.of(word).toAbsolutePath(), Path::getParent)
+                    .filter(Files::exists)
+                    .findFirst()
+                    .orElseThrow()
+                    .toRealPath());
+        } catch (IOException | InvalidPathException noFile) {
+            return Stream.empty();
+        }
+    }
+
+    @Override
+    public void closePrivateFiles() throws IOException {
+        if (!closed) {
+            killAll();
+            ask(Request.CLOSE_PRIVATE_FILES, Stream.empty());
+        }
     }
 
     @Override

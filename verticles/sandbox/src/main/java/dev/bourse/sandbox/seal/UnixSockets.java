@@ -39,7 +39,8 @@ final class UnixSockets {
     void hideInUsualFolders() throws IOException {
         List<Path> special = new ArrayList<>();
         for (Map.Entry<String, Integer> folder : USUAL_FOLDERS.entrySet()) {
-            Files.walkFileTree(Path.of(folder.getKey()), Set.of(), folder.getValue(), new SimpleFileVisitor<>() {
+            Path top = Path.of(folder.getKey()).toAbsolutePath();
+            Files.walkFileTree(top, Set.of(), folder.getValue(), new SimpleFileVisitor<>() {
                 @Override
                 public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
                     if (attributes.isOther()) {
