@@ -261,6 +261,9 @@ paths:
     post:
       operationId: setFaults
       summary: Replaces the faults of a trader by those of a seed or a script
+      description: >-
+        Faults with the event start change the account at once, and the answer comes when all APIs show that. If their
+        symbol or quantity cannot be used, the call fails and the old script stays.
       requestBody:
         required: true
         content:

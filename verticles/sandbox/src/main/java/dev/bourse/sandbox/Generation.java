@@ -55,6 +55,7 @@ final class Generation implements Backends {
 
     private final Shared shared;
     private final SandboxMarket market;
+    private final boolean restored;
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
     private final Deque<Supplier<Future<Void>>> stops = new ArrayDeque<>();
     private final Map<Backend, Future<Integer>> demanded = new HashMap<>();
@@ -91,16 +92,16 @@ final class Generation implements Backends {
     /** The saved state from which a generation starts. */
     record Saved(MarketInputLog inputLog, MarketPace pace, MemoryStores stores) {}
 
-    private Generation(Shared shared, SandboxMarket market) {
+    private Generation(Shared shared, MarketInputLog inputLog) {
         this.shared = shared;
-        this.market = market;
+        market = new SandboxMarket(shared.blueprint(), inputLog, Clock.SYSTEM);
+        restored = !inputLog.inputs().isEmpty();
     }
 
     /** Completes when all APIs show the market at the end of its input log. Call it on the sandbox's context. */
     static Future<Generation> start(Shared shared, Saved from) {
         return shared.vertx()
-                .executeBlocking(() ->
-                        new Generation(shared, new SandboxMarket(shared.blueprint(), from.inputLog(), Clock.SYSTEM)))
+                .executeBlocking(() -> new Generation(shared, from.inputLog()))
                 .compose(generation -> generation.deploy(from).map(generation).onFailure(failure -> generation.stop()));
     }
 
@@ -211,6 +212,11 @@ final class Generation implements Backends {
     @Override
     public FaultMarket market() {
         return new HouseFaults(market);
+    }
+
+    @Override
+    public boolean isRestored() {
+        return restored;
     }
 
     /** Starts an API when its first client arrives, so that an unused API costs neither time nor memory. */

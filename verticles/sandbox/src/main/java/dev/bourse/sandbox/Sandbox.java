@@ -4,6 +4,7 @@ import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -106,7 +107,7 @@ public final class Sandbox implements SandboxControl {
         Promise<Sandbox> ready = Promise.promise();
         context.executeBlocking(() -> new Sandbox(options, context))
                 .compose(sandbox -> sandbox.inTurn(() -> vertx.deployVerticle(sandbox.front)
-                                .compose(listening -> sandbox.begin(sandbox.fresh(sandbox.firstSeed))))
+                                .compose(listening -> sandbox.beginFirst()))
                         .map(sandbox))
                 .onComplete(ready::complete, failure -> vertx.close().onComplete(closed -> ready.fail(failure)));
         return ready.future();
@@ -287,6 +288,17 @@ public final class Sandbox implements SandboxControl {
                 .compose(here -> front.detach())
                 .compose(detached -> present().stop())
                 .compose(ended -> begin(from));
+    }
+
+    /** A market that has started can still refuse the past that the scenario gives to a trader. */
+    private Future<Void> beginFirst() {
+        return begin(fresh(firstSeed))
+                .recover(failure -> generation != null && failure instanceof Problem refused
+                        ? present()
+                                .stop()
+                                .transform(_ -> Future.failedFuture(
+                                        new StartFailure("the faults of the scenario: " + refused.detail(), refused)))
+                        : Future.failedFuture(failure));
     }
 
     private Future<Void> begin(Generation.Saved from) {

@@ -12,6 +12,7 @@ import static dev.bourse.sandbox.fault.FaultTrigger.REQUEST;
 import static dev.bourse.sandbox.fault.FaultTrigger.START;
 import static dev.bourse.sandbox.fault.FaultTrigger.UPDATE;
 
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 
@@ -93,6 +94,11 @@ public enum FaultKind {
     /** Whether it moves the market's clock ahead, which the program's clock must follow. */
     public boolean movesClock() {
         return this == OUTAGE || this == MIDNIGHT || this == CLOSE || this == WEEKEND;
+    }
+
+    /** Whether a person or the venue acts on the account, after the request that sets the fault off. */
+    public boolean isActOfOthers() {
+        return EnumSet.range(MANUAL_TRADE, SPLIT).contains(this);
     }
 
     /** The name in a script. */

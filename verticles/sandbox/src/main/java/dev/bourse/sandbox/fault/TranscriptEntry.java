@@ -31,7 +31,7 @@ public sealed interface TranscriptEntry {
     /** Such a connection has ended. */
     record Disconnected(long micros, ClientProtocol protocol, boolean byClient) implements TranscriptEntry {}
 
-    /** A fault has fired. The call is 0 if a message of a stream has set it off. */
+    /** A fault has fired. The call is 0 if the start or a message of a stream has set it off. */
     record Fired(long micros, long call, Fault fault) implements TranscriptEntry {}
 
     /** The handling of a report. */

@@ -15,4 +15,9 @@ public interface Backends {
 
     /** Where the faults happen that need a trade or a halt. */
     FaultMarket market();
+
+    /** Whether its accounts come from a save, and so have their past already. */
+    default boolean isRestored() {
+        return false;
+    }
 }

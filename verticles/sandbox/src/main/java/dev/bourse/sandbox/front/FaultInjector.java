@@ -78,6 +78,9 @@ final class FaultInjector {
     private FaultSchedule schedule = new FaultSchedule(FaultScript.NONE);
     private Promise<Void> nextFill = Promise.promise();
     private Optional<ProgramControl> program = Optional.empty();
+    /** Completes when others have finished acting on the account. Requests wait for it. */
+    private Future<Void> othersDone = Future.succeededFuture();
+
     private String lastSymbol = "";
     private long calls;
 
@@ -102,6 +105,19 @@ final class FaultInjector {
 
     void control(Optional<ProgramControl> next) {
         program = next;
+    }
+
+    /** First gives the account the past that the script has. If the market refuses that, the old script stays. */
+    Future<Void> injectWithPast(FaultScript script) {
+        long micros = clock.micros();
+        Future<List<Fault>> past = script.faults().stream().anyMatch(fault -> fault.on() == FaultTrigger.START)
+                ? inMarket(market -> market.givePast(account, script.faults()))
+                : Future.succeededFuture(List.of());
+        return past.compose(applied -> {
+            inject(script);
+            applied.forEach(fault -> recorder.add(new TranscriptEntry.Fired(micros, 0, fault)));
+            return Future.succeededFuture();
+        });
     }
 
     Transcript transcript() {
@@ -150,7 +166,8 @@ final class FaultInjector {
         if (!request.symbol().isEmpty()) {
             lastSymbol = request.symbol();
         }
-        return new CallInFlight(calls, parsed, call, schedule.count(FaultTrigger.of(request))).start();
+        CallInFlight flight = new CallInFlight(calls, parsed, call, schedule.count(FaultTrigger.of(request)));
+        return othersDone.isComplete() ? flight.start() : othersDone.compose(done -> flight.start());
     }
 
     /** Handles an unsolicited message from the venue. */
@@ -420,8 +437,20 @@ final class FaultInjector {
                         }
                         attempt(fault -> fillAndWait(answer.orderId(), fault, filled), FaultKind.FILL_BEFORE_ANSWER)
                                 .andThen(done -> conclude(answer))
-                                .onComplete(done -> concluded.complete(answer.orderId()));
+                                .andThen(done -> concluded.complete(answer.orderId()))
+                                .onComplete(done -> letOthersAct(answer.orderId()));
                     });
+        }
+
+        private void letOthersAct(String answeredOrder) {
+            String order = answeredOrder.isEmpty() ? request.orderId() : answeredOrder;
+            FaultMarket.Target target = new FaultMarket.Target(account, symbol, order);
+            for (FaultKind kind : FaultKind.values()) {
+                if (due.has(kind) && kind.isActOfOthers()) {
+                    othersDone = othersDone.compose(
+                            done -> attempt(_ -> inMarket(market -> market.actOn(target, kind)), kind));
+                }
+            }
         }
 
         private void conclude(VenueAnswer answer) {

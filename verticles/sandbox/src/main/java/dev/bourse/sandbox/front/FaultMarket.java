@@ -2,6 +2,8 @@ package dev.bourse.sandbox.front;
 
 import dev.bourse.dialect.Dialects;
 import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultKind;
 import io.vertx.core.Future;
 import java.util.List;
 
@@ -41,4 +43,16 @@ public interface FaultMarket {
 
     /** Moves the price of an instrument. Fails if it cannot move. */
     Future<?> jump(String symbol, int percent);
+
+    /**
+     * Applies the faults of a script whose trigger is the start, and returns those that have had an effect. Fails with
+     * a problem if one of them cannot be applied.
+     */
+    Future<List<Fault>> givePast(long account, List<Fault> script);
+
+    /**
+     * Lets a person or the venue act on an account. If the target does not suit the fault, the account's newest order
+     * that does is taken. False if nothing has happened.
+     */
+    Future<Boolean> actOn(Target target, FaultKind kind);
 }

@@ -234,8 +234,12 @@ public final class Front extends VerticleBase {
     public Future<Void> attach(Backends backends) {
         return onContext(() -> {
             release();
-            attached.complete(new Attachment(backends));
-            return Future.succeededFuture();
+            Attachment next = new Attachment(backends);
+            List<Future<Void>> pasts = options.clients().stream()
+                    .filter(_ -> !backends.isRestored())
+                    .map(client -> next.trader(client.name()).injectWithPast(client.faults()))
+                    .toList();
+            return Future.join(pasts).andThen(_ -> attached.complete(next)).mapEmpty();
         });
     }
 
@@ -246,12 +250,11 @@ public final class Front extends VerticleBase {
 
     /**
      * Gives a trader a new script, which starts counting now. Faults of the previous script that are still active end.
+     * Completes when all APIs show the past that the script gives to the account.
      */
     public Future<Void> inject(String trader, FaultScript script) {
-        return onContext(() -> attached.future().compose(present -> {
-            present.trader(trader).inject(script);
-            return Future.succeededFuture();
-        }));
+        return onContext(
+                () -> attached.future().compose(present -> present.trader(trader).injectWithPast(script)));
     }
 
     /**

@@ -4,10 +4,11 @@ import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.matching.Side;
-import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.front.FaultMarket;
 import dev.bourse.simulator.FlowInstrument;
 import io.vertx.core.Future;
@@ -38,7 +39,11 @@ public final class HouseFaults implements FaultMarket {
 
     @Override
     public Future<Boolean> fill(Target order, int percent, int pieces) {
-        return market.call(driven -> books(driven, order.symbol()).anyMatch(book -> book.fill(order, percent, pieces)));
+        return market.call(driven -> fill(driven, order, percent, pieces));
+    }
+
+    static boolean fill(DrivenMarket market, Target order, int percent, int pieces) {
+        return books(market, order.symbol()).anyMatch(book -> book.fill(order, percent, pieces));
     }
 
     @Override
@@ -87,6 +92,16 @@ public final class HouseFaults implements FaultMarket {
         return market.jump(symbol, BigDecimal.valueOf(percent));
     }
 
+    @Override
+    public Future<List<Fault>> givePast(long account, List<Fault> script) {
+        return market.call(driven -> AccountPast.give(driven, Math.toIntExact(account), script));
+    }
+
+    @Override
+    public Future<Boolean> actOn(Target target, FaultKind kind) {
+        return market.call(driven -> new OtherActors(driven, target).act(kind));
+    }
+
     /** The books that trade now: that of a symbol, or all if it is empty. */
     private static Stream<TradedBook> books(DrivenMarket market, String symbol) {
         return market.blueprint().instruments().stream()
@@ -118,11 +133,8 @@ public final class HouseFaults implements FaultMarket {
             }
             long order = resting.getFirst();
             long before = remaining(order);
-            int band = book().guard().band();
-            int collar = book().guard().collar();
-            market.execute(market.writer().setPriceBands(0, id, 0, 0, CommandWriter.KEEP));
-            split(before, percent, pieces).forEach(lots -> tradeDownTo(order, Math.max(0, remaining(order) - lots)));
-            market.execute(market.writer().setPriceBands(0, id, band, collar, CommandWriter.KEEP));
+            new Interventions(market).withoutBands(id, () -> split(before, percent, pieces)
+                    .forEach(lots -> tradeDownTo(order, Math.max(0, remaining(order) - lots))));
             return remaining(order) < before;
         }
 

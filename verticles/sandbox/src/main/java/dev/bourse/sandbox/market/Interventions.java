@@ -6,6 +6,7 @@ import static dev.bourse.exchange.matching.Side.SELL;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
@@ -26,6 +27,7 @@ import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.Headline;
 import dev.bourse.simulator.OrderFlow;
 import java.math.BigDecimal;
+import java.math.MathContext;
 import java.time.Duration;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -40,7 +42,7 @@ import java.util.stream.IntStream;
 final class Interventions {
 
     /** The highest balance in smallest units. It leaves room for the maximum number of traders to have this much. */
-    private static final long MAX_BALANCE = Money.MAX / 64;
+    static final long MAX_BALANCE = Money.MAX / 64;
 
     private static final int MAX_RISE = 100;
     private static final BigDecimal LOWEST_PERCENT = new BigDecimal("-90");
@@ -84,7 +86,13 @@ final class Interventions {
                                     + amount.toPlainString())
                     .field("amount");
         }
-        long lacking = asset.step().count("amount", amount.toPlainString()) - view.available(account, asset.id());
+        setAvailable(account, asset.id(), asset.step().count("amount", amount.toPlainString()));
+    }
+
+    /** The same in the asset's smallest units. */
+    void setAvailable(int account, int assetId, long units) {
+        Asset asset = asset(view.assetSymbol(assetId));
+        long lacking = units - view.available(account, asset.id());
         String reference = "sandbox " + market.lastOutput();
         if (lacking > 0) {
             market.execute(writer.deposit(0, account, asset.id(), lacking, reference, cost(asset, lacking)));
@@ -184,14 +192,44 @@ final class Interventions {
                 .multiply(BigDecimal.valueOf(price(instrument)))
                 .longValue();
         long target = book.grid().ceil(Math.max(1, moved));
-        requireAffordable(symbol, percent, target);
+        move(instrument, percent, target, () -> tradeUpTo(instrument, percent.signum() > 0, target));
+    }
+
+    /** Jumps to the price of a stop. The house waits there, so that the stop can trade even in an empty book. */
+    void jumpToStop(int instrument, boolean buys, long stop, long lots) {
+        BigDecimal percent = BigDecimal.valueOf(stop - price(instrument))
+                .movePointRight(2)
+                .divide(BigDecimal.valueOf(price(instrument)), MathContext.DECIMAL64);
+        TickTable grid = view.book(instrument).grid();
+        long justBefore = buys ? grid.floor(stop - 1) : grid.ceil(stop + 1);
+        move(instrument, percent, stop, () -> {
+            sweep(instrument, buys, justBefore);
+            place(instrument, !buys, stop, lots + 1, TimeInForce.GTC);
+            place(instrument, buys, stop, 1, TimeInForce.IOC);
+            market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
+        });
+    }
+
+    private void move(int instrument, BigDecimal percent, long target, Runnable trades) {
+        requireAffordable(view.instrumentSymbol(instrument), percent, target);
         market.activate(instrument);
-        int band = book.guard().band();
-        int collar = book.guard().collar();
-        market.execute(writer.setPriceBands(0, instrument, 0, 0, target));
-        market.shock(instrument, percent);
-        tradeUpTo(instrument, percent.signum() > 0, target);
-        market.execute(writer.setPriceBands(0, instrument, band, collar, CommandWriter.KEEP));
+        withoutBands(instrument, () -> {
+            market.execute(writer.setPriceBands(0, instrument, 0, 0, target));
+            market.shock(instrument, percent);
+            trades.run();
+        });
+    }
+
+    /** Lifts the price band and the collar for some trades. */
+    void withoutBands(int instrument, Runnable trades) {
+        int band = view.book(instrument).guard().band();
+        int collar = view.book(instrument).guard().collar();
+        market.execute(writer.setPriceBands(0, instrument, 0, 0, CommandWriter.KEEP));
+        try {
+            trades.run();
+        } finally {
+            market.execute(writer.setPriceBands(0, instrument, band, collar, CommandWriter.KEEP));
+        }
     }
 
     /** The crowd and the house could not afford much higher prices. */
@@ -213,6 +251,12 @@ final class Interventions {
             return;
         }
         place(instrument, !rises, target, 1, TimeInForce.GTC);
+        sweep(instrument, rises, target);
+        market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
+    }
+
+    /** The house trades with all orders up to a price. */
+    void sweep(int instrument, boolean rises, long target) {
         // The core bounds the trades of one order, so a deep book takes several.
         long before = Long.MAX_VALUE;
         for (long lots = lotsUpTo(instrument, rises, target);
@@ -221,7 +265,6 @@ final class Interventions {
             place(instrument, rises, target, lots, TimeInForce.IOC);
             before = lots;
         }
-        market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
     }
 
     private long lotsUpTo(int instrument, boolean rises, long target) {
@@ -246,7 +289,7 @@ final class Interventions {
     }
 
     /** The last price in ticks, or the reference price before the first trade. */
-    private long price(int instrument) {
+    long price(int instrument) {
         return Math.max(1, view.book(instrument).guard().market());
     }
 }

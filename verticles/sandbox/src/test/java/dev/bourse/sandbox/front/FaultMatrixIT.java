@@ -463,6 +463,33 @@ class FaultMatrixIT {
         });
     }
 
+    @ParameterizedTest
+    @CsvSource({"manual-cancel,CANCELED,requested", "venue-cancel,EXPIRED,kill-switch"})
+    void anOrderThatOthersEndIsGoneBeforeTheNextRequest(String fault, String status, String reason) {
+        script("{'fault':'" + fault + "'}");
+
+        assertThat(await(program.buy(id, "99.00"))).containsPattern(OPEN);
+
+        assertThat(await(program.query(id))).contains(byProtocol(status, "cancelled", "|39=4|"));
+        program.awaitReceived(1, byProtocol(status, reason, "\\|150=4\\|"), id);
+        awaitFired();
+    }
+
+    @Test
+    void aPersonTradesOnTheAccountBeforeAndWhileTheProgramRuns() {
+        script("{'fault':'old-position','symbol':'" + SYMBOL + "'},{'fault':'manual-trade'}");
+
+        await(program.buy(id, "10.00"));
+
+        assertThat(await(program.query(id))).containsPattern(OPEN);
+        assertThat(transcript().fired()).hasSize(2);
+        assertThat(count(market -> market.view()
+                        .available(
+                                program.trader.account(),
+                                market.view().priced(market.instrument(SYMBOL)).baseAssetId())))
+                .isZero();
+    }
+
     private static String newId() {
         return UUID.randomUUID().toString();
     }
