@@ -1,5 +1,6 @@
 package dev.bourse.chaos;
 
+import dev.bourse.crashtest.ProgramClock;
 import dev.bourse.platform.file.AtomicFiles;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -8,14 +9,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /** Gives each process a time of day of its own, by libfaketime. Its monotonic clock stays the machine's. */
 final class FakeClocks implements TestEnvironment {
-    private static final Path LIBRARY = Path.of("faketime", "libfaketimeMT.so.1");
-
-    private final Path library = library().orElseThrow();
+    private final Path library = ProgramClock.library().orElseThrow();
     private final Path folder;
 
     FakeClocks() {
@@ -28,9 +26,7 @@ final class FakeClocks implements TestEnvironment {
 
     /** The reason why clocks cannot be set on this machine, empty if they can. */
     static Optional<String> impossible() {
-        return library().isPresent()
-                ? Optional.empty()
-                : Optional.of("it needs libfaketime, on Debian: apt-get install libfaketime");
+        return ProgramClock.library().isPresent() ? Optional.empty() : Optional.of(ProgramClock.MISSING);
     }
 
     /** Sets the clock of a process to the true time plus an offset. A running process sees it within two seconds. */
@@ -63,12 +59,5 @@ final class FakeClocks implements TestEnvironment {
     @Override
     public void close() {
         IoUtil.delete(folder.toFile(), true);
-    }
-
-    private static Optional<Path> library() {
-        return Stream.of("/usr/lib/x86_64-linux-gnu", "/usr/lib/aarch64-linux-gnu", "/usr/lib64", "/usr/local/lib")
-                .map(parent -> Path.of(parent).resolve(LIBRARY))
-                .filter(Files::exists)
-                .findFirst();
     }
 }

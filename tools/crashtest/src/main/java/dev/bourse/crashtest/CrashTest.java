@@ -3,6 +3,7 @@ package dev.bourse.crashtest;
 import dev.bourse.crashtest.report.CrashReport;
 import dev.bourse.crashtest.search.SearchPlan;
 import dev.bourse.crashtest.verdict.Baseline;
+import dev.bourse.crashtest.verdict.ClockEvidence;
 import dev.bourse.crashtest.verdict.CrashFinding;
 import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.RunRules;
@@ -10,9 +11,11 @@ import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.ShrunkFailure;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.fault.Fault;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -22,6 +25,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Gatherer;
 import java.util.stream.Gatherers;
@@ -118,10 +122,39 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
         return sandboxes.lend(trial, member -> run(member, trial, baseline));
     }
 
-    /** Runs the program once in a fresh sandbox of the caller. */
+    /** Runs the program once in a sandbox of the caller, which is reset first. */
     public TrialResult run(SandboxPool.Member member, Trial trial, Baseline baseline) {
-        try {
-            return new TrialRun(member.sandbox(), rules, baseline, trial).run(member.network(), command);
+        reset(member.sandbox(), trial);
+        return run(member, trial, baseline, Optional.of(Duration.ZERO).filter(_ -> sharesClock(trial)));
+    }
+
+    /** Runs the program with a clock that is not the machine's, and passes on the timestamps that it signs. */
+    TrialResult probe(Trial trial, Baseline baseline, LongConsumer signed) {
+        return sandboxes.lend(trial, member -> {
+            reset(member.sandbox(), trial);
+            member.sandbox().clock().onSigned(signed);
+            return run(member, trial, baseline, Optional.of(rules.isFast() ? Duration.ZERO : ClockEvidence.LEAD));
+        });
+    }
+
+    /** A run that can do without libfaketime does so. */
+    private boolean sharesClock(Trial trial) {
+        return rules.isFast() || trial.movesClock();
+    }
+
+    private void reset(Sandbox sandbox, Trial trial) {
+        SandboxPool.await(
+                sharesClock(trial)
+                        ? sandbox.resetWithSharedClock(trial.seed(), rules.clockSpeed().orElse(1), trial.faults())
+                        : sandbox.reset(trial.seed()));
+    }
+
+    /** @param lead how far the program's clock is ahead of the sandbox's, empty if it has the machine's */
+    private TrialResult run(SandboxPool.Member member, Trial trial, Baseline baseline, Optional<Duration> lead) {
+        try (ProgramClock clock = lead.isEmpty() ? null : new ProgramClock(member.sandbox().clock(), lead.get())) {
+            List<String> launcher = clock == null ? List.of() : clock.launcher(trial.movesClock());
+            return new TrialRun(member.sandbox(), rules, baseline, trial)
+                    .run(member.network(), Stream.concat(launcher.stream(), command.stream()).toList());
         } catch (IOException unstartable) {
             throw new UncheckedIOException(unstartable);
         } catch (InterruptedException interrupted) {

@@ -48,12 +48,11 @@ public final class SandboxPool implements AutoCloseable {
         }
     }
 
-    /** Blocks while the work uses a sandbox with a fresh market. */
+    /** Blocks while the work uses a sandbox, which it must reset for a run. */
     <T> T lend(Trial trial, Function<Member, T> work) {
         Queue<Member> idle = trial.paused() ? idlePaused : idleMoving;
         Member member = Objects.requireNonNullElseGet(idle.poll(), () -> start(trial, /* page= */ false));
         try {
-            await(member.sandbox().reset(trial.seed()));
             return work.apply(member);
         } finally {
             await(member.sandbox().market().pause());

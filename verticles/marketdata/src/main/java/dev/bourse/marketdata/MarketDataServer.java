@@ -197,14 +197,14 @@ final class MarketDataServer {
                 identify(ConnectionGuard.of(context).client(), context.request().getHeader(HttpHeaders.AUTHORIZATION));
         ConnectionGuard.usedBy(context, party);
         context.put(PARTY, party);
-        rateLimits.admit(party, clock.monotonicNanos(), quota -> RateLimitHeaders.report(quota, context.response()));
+        rateLimits.admit(party, clock.pacedNanos(), quota -> RateLimitHeaders.report(quota, context.response()));
         context.next();
     }
 
     private Party identify(Address from, @Nullable String authorization) {
         boolean checked = authorization != null
                 && (sessionReader.hasChecked(authorization)
-                        || tokenChecks.take(from.counted(), clock.monotonicNanos()) == 0);
+                        || tokenChecks.take(from.counted(), clock.pacedNanos()) == 0);
         return checked
                 ? Entitlements.party(sessionReader.bearer(authorization, clock.millis()))
                         .orElse(Party.of(from))
@@ -218,8 +218,8 @@ final class MarketDataServer {
     /** Charges the rate limit before the answer is built, so that parallel requests cannot all slip through. */
     private void chargeForSize(RoutingContext context) {
         Party client = party(context);
-        rateLimits.charge(client, MarketDataApi.extraRequests(context), clock.monotonicNanos());
-        RateLimitHeaders.report(rateLimits.quota(client, clock.monotonicNanos()), context.response());
+        rateLimits.charge(client, MarketDataApi.extraRequests(context), clock.pacedNanos());
+        RateLimitHeaders.report(rateLimits.quota(client, clock.pacedNanos()), context.response());
         context.next();
     }
 

@@ -22,6 +22,7 @@ import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.front.Backend;
 import dev.bourse.sandbox.front.Backends;
 import dev.bourse.sandbox.front.FaultMarket;
+import dev.bourse.sandbox.front.SandboxClock;
 import dev.bourse.sandbox.market.HouseFaults;
 import dev.bourse.sandbox.market.MarketBlueprint;
 import dev.bourse.sandbox.market.MarketInputLog;
@@ -69,6 +70,7 @@ final class Generation implements Backends {
     record Shared(
             Vertx vertx,
             MarketBlueprint blueprint,
+            SandboxClock clock,
             boolean page,
             GatewayOptions gateway,
             Contract gatewayContract,
@@ -80,6 +82,7 @@ final class Generation implements Backends {
             return new Shared(
                     vertx,
                     blueprint,
+                    new SandboxClock(Clock.SYSTEM),
                     page,
                     EmbeddedGateway.options(GATEWAY_SETTINGS),
                     Contract.of(Contract.readAll(), GatewayApi.GROUP),
@@ -96,6 +99,9 @@ final class Generation implements Backends {
         this.shared = shared;
         market = new SandboxMarket(shared.blueprint(), inputLog, Clock.SYSTEM);
         restored = !inputLog.inputs().isEmpty();
+        if (shared.clock().isShared()) {
+            market.follow(shared.clock());
+        }
     }
 
     /** Completes when all APIs show the market at the end of its input log. Call it on the sandbox's context. */
@@ -114,7 +120,7 @@ final class Generation implements Backends {
                 () -> market.now() * 1_000,
                 () -> port(Backend.PAGE).map(port -> Origin.parse("http://127.0.0.1:" + port)));
         return EmbeddedGateway.deploy(
-                        vertx, shared.gateway(), shared.gatewayContract(), from.stores(), core, Clock.SYSTEM, telemetry)
+                        vertx, shared.gateway(), shared.gatewayContract(), from.stores(), core, shared.clock(), telemetry)
                 .compose(deployed -> {
                     gateway = deployed;
                     stops.push(deployed::undeploy);
@@ -126,7 +132,7 @@ final class Generation implements Backends {
                             market,
                             market.limits(),
                             deployed::ended,
-                            Clock.SYSTEM,
+                            shared.clock(),
                             telemetry);
                     return vertx.deployVerticle(marketData).onSuccess(id -> stops.push(() -> vertx.undeploy(id)));
                 })
@@ -166,7 +172,7 @@ final class Generation implements Backends {
                 dialect.name(),
                 dialect.sandboxApi(shared.blueprint().dialectRules()),
                 gateway().services(),
-                Clock.SYSTEM,
+                shared.clock(),
                 market.limits().past(),
                 shared.blueprint().filters(),
                 telemetry);
@@ -230,13 +236,13 @@ final class Generation implements Backends {
         FixGroup fix = new FixGroup(gateway().services());
         Settings settings = Settings.of(
                 Map.of("fix.port", "0", "calendar", shared.blueprint().calendarSetting()));
-        Future<Integer> port = fix.deploy(Clock.SYSTEM, telemetry, settings).map(_ -> fix.port());
+        Future<Integer> port = fix.deploy(shared.clock(), telemetry, settings).map(_ -> fix.port());
         stops.push(() -> port.transform(_ -> fix.stop().mapEmpty()));
         return port;
     }
 
     private Future<Integer> startPage() {
-        SandboxPage page = new SandboxPage(market, gateway(), marketData());
+        SandboxPage page = new SandboxPage(market, gateway(), marketData(), shared.clock());
         Future<Integer> port = page.start(Map.of("calendar", shared.blueprint().calendarSetting()));
         stops.push(() -> port.transform(_ -> page.stop()));
         return port;

@@ -13,9 +13,14 @@ import dev.bourse.platform.launch.DedicatedVertx;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.control.ControlCalls;
 import dev.bourse.sandbox.control.SandboxControl;
+import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.TimeJump;
 import dev.bourse.sandbox.front.Front;
+import dev.bourse.sandbox.front.SandboxClock;
 import dev.bourse.sandbox.market.MarketBlueprint;
 import dev.bourse.sandbox.market.MarketInputLog;
+import dev.bourse.sandbox.market.MarketPace;
 import dev.bourse.sandbox.market.SandboxMarket;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import dev.bourse.simulator.crowd.DayShape;
@@ -97,6 +102,7 @@ public final class Sandbox implements SandboxControl {
                         port == 0 ? 0 : port + 2,
                         http(options.host()),
                         clients),
+                shared.clock(),
                 new ControlCalls(context.owner(), this, token)::addTo);
     }
 
@@ -260,6 +266,38 @@ public final class Sandbox implements SandboxControl {
         return inTurn(() -> replace(fresh(seed)));
     }
 
+    /**
+     * Resets it with a clock that the APIs and the market share with a program, until the next reset or restore.
+     *
+     * @param faults the market begins shortly before the first of them that moves the clock, so that it skips little
+     */
+    public Future<Void> resetWithSharedClock(long seed, double speed, List<Fault> faults) {
+        return inTurn(() -> {
+            long usual = fresh(seed).inputLog().start();
+            long start = faults.stream()
+                    .map(Fault::kind)
+                    .filter(FaultKind::movesClock)
+                    .flatMap(kind -> TimeJump.next(kind, shared.blueprint().calendar(), usual).stream())
+                    .map(jump -> jump.start(speed))
+                    .findFirst()
+                    .orElse(usual);
+            MarketPace pace = new MarketPace(options.pace().paused(), BigDecimal.valueOf(speed));
+            return replace(
+                    new Generation.Saved(MarketInputLog.fresh(seed, start), pace, users),
+                    () -> clock().share(start, speed));
+        });
+    }
+
+    /** The clock of the APIs. */
+    public SandboxClock clock() {
+        return shared.clock();
+    }
+
+    /** Why a fault that moves the clock cannot happen in this sandbox's market, empty if it can. */
+    public Optional<String> timeObstacle(FaultKind kind) {
+        return shared.blueprint().timeObstacle(kind, market().now());
+    }
+
     /** Closes all ports and ends all threads. */
     public Future<Void> stop() {
         if (!stopping.getAndSet(true)) {
@@ -284,10 +322,18 @@ public final class Sandbox implements SandboxControl {
     }
 
     private Future<Void> replace(Generation.Saved from) {
+        return replace(from, () -> {});
+    }
+
+    private Future<Void> replace(Generation.Saved from, Runnable setClock) {
         return onContext()
                 .compose(here -> front.detach())
                 .compose(detached -> present().stop())
-                .compose(ended -> begin(from));
+                .compose(ended -> {
+                    clock().reset();
+                    setClock.run();
+                    return begin(from);
+                });
     }
 
     /** A market that has started can still refuse the past that the scenario gives to a trader. */

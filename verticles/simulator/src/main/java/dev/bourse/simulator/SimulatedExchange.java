@@ -222,12 +222,27 @@ public final class SimulatedExchange implements FlowCommands {
         }
         if (ofFlow < ofExchange) {
             flow.act(now, this);
-        } else if (nextPlan <= now) {
+        } else {
+            keepSchedule();
+        }
+        return true;
+    }
+
+    /** Moves the clock to a time without the flow, whose overdue actions are then due at once. */
+    public void skipTo(long time) {
+        while (Math.min(view.nextMoment(), nextPlan) <= time) {
+            now = Math.max(now, Math.min(view.nextMoment(), nextPlan));
+            keepSchedule();
+        }
+        now = Math.max(now, time);
+    }
+
+    private void keepSchedule() {
+        if (nextPlan <= now) {
             plan();
         } else {
             send(writer.tick(0));
         }
-        return true;
     }
 
     private void plan() {

@@ -43,6 +43,19 @@ public interface Clock {
         return Math.min(millis(), monotonicMillis());
     }
 
+    /**
+     * Monotonic nanoseconds for what a client paces by its own timers, such as rate limits. They run faster than those
+     * for timeouts in a sandbox whose clients have a fast clock.
+     */
+    default long pacedNanos() {
+        return monotonicNanos();
+    }
+
+    /** How long a request with this timestamp was really on its way, which only such a sandbox has to work out. */
+    default long ageMillis(long timestampMillis, long nowMillis) {
+        return nowMillis - timestampMillis;
+    }
+
     /** The system's clock. */
     Clock SYSTEM = new Clock() {
         private final long origin = nanos() - System.nanoTime();

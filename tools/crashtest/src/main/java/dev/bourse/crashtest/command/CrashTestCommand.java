@@ -1,5 +1,6 @@
 package dev.bourse.crashtest.command;
 
+import dev.bourse.crashtest.ClockCheck;
 import dev.bourse.crashtest.CrashTest;
 import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
@@ -19,6 +20,7 @@ import dev.bourse.platform.launch.Application;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.command.SandboxMarketOptions;
 import dev.bourse.sandbox.command.SealOptions;
+import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.seal.ProgramNetwork;
 import io.vertx.core.json.DecodeException;
@@ -26,6 +28,7 @@ import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -155,8 +158,11 @@ public final class CrashTestCommand implements Callable<Integer> {
             // If this test aborts, an earlier report must not be mistaken for its result.
             Files.deleteIfExists(Files.createDirectories(folder).resolve("report.html"));
             Files.deleteIfExists(folder.resolve("junit.xml"));
-            try (SandboxPool sandboxes = new SandboxPool(options, networks)) {
-                return report(test(new CrashTest(sandboxes, program, rules, jobs()), script), sandboxes);
+            // The market is faster only in runs whose program has its clock.
+            BigDecimal speed = options.pace().speed();
+            try (SandboxPool sandboxes = new SandboxPool(options.withSpeed(speed.min(BigDecimal.ONE)), networks)) {
+                ClockCheck check = rehearse(new CrashTest(sandboxes, program, rules, jobs()), speed.doubleValue(), script);
+                return report(test(check.test(), check.rehearsal(), script), sandboxes);
             }
         } catch (IOException
                 | UncheckedIOException
@@ -171,11 +177,31 @@ public final class CrashTestCommand implements Callable<Integer> {
         }
     }
 
-    private CrashReport test(CrashTest test, Optional<FaultScript> script) throws IOException {
+    private ClockCheck rehearse(CrashTest test, double speed, Optional<FaultScript> script) {
         print("Running the program without faults, to learn its habits.");
-        long first = Objects.requireNonNullElse(seed, 1L);
-        TrialResult rehearsal =
-                test.runWithoutFaults(new Trial(first, List.of(), paused), Optional.ofNullable(lifetime));
+        Trial trial = new Trial(Objects.requireNonNullElse(seed, 1L), List.of(), paused);
+        List<Fault> given = script.map(FaultScript::faults).orElse(List.of());
+        if (speed <= 1 && script.isPresent() && !trial.with(given).movesClock()) {
+            return new ClockCheck(test, test.runWithoutFaults(trial, Optional.ofNullable(lifetime)), Optional.empty());
+        }
+        ClockCheck check = ClockCheck.run(test, speed, trial, Optional.ofNullable(lifetime));
+        for (Fault fault : given) {
+            String obstacle = check.test().rules().timeObstacles().get(fault.kind());
+            if (obstacle != null) {
+                throw new IllegalArgumentException(
+                        "--faults must not have " + fault.kind().wireName() + ", because " + obstacle);
+            }
+        }
+        if (speed > 1) {
+            print(check.objection()
+                    .map(reason -> "Using the wall clock at speed 1, because " + reason + ".")
+                    .orElse("The program follows the market's clock."));
+        }
+        return check;
+    }
+
+    private CrashReport test(CrashTest test, TrialResult rehearsal, Optional<FaultScript> script) throws IOException {
+        long first = rehearsal.trial().seed();
         print(CrashReport.baseline(rehearsal));
         Baseline baseline = rehearsal.failed() ? Baseline.unknown(Optional.ofNullable(lifetime)) : rehearsal.baseline();
         SearchPlan plan =

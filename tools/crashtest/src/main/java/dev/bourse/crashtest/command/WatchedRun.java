@@ -33,7 +33,6 @@ final class WatchedRun {
         }
         out.accept("The page is at " + page + "\nPress Enter to start the program.");
         in.readLine();
-        sandbox.reset().await();
         TrialResult run = test.run(member, trial, baseline);
         SeedResult result = SeedResult.of(run);
         out.accept(CrashReport.lastOutput(run) + CrashReport.line(result) + "\nPress Enter to end the sandbox.");

@@ -1,8 +1,8 @@
 package dev.bourse.crashtest.search;
 
 import dev.bourse.crashtest.search.ProgramAction.Trait;
-import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.truth.AccountHistory;
+import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.TrialResult;
@@ -48,10 +48,13 @@ final class FaultTargets {
 
     /** Why a kind of fault is not tried with this program at all, whatever its actions are. */
     Optional<String> obstacle(FaultKind kind) {
+        if (rules.timeObstacles().containsKey(kind)) {
+            return Optional.of(rules.timeObstacles().get(kind));
+        }
         if (kind.movesClock() && rules.clockSpeed().isEmpty()) {
             return Optional.of("the program does not follow the market's clock");
         }
-        if ((kind == FaultKind.UNKNOWN_ORDER || kind == FaultKind.LATE_EXECUTION) && rules.clockSpeed().orElse(1) > 1) {
+        if ((kind == FaultKind.UNKNOWN_ORDER || kind == FaultKind.LATE_EXECUTION) && rules.isFast()) {
             return Optional.of("they need a clock at its normal speed");
         }
         if ((kind == FaultKind.KILL || kind == FaultKind.RESTART)

@@ -1,7 +1,9 @@
 package dev.bourse.crashtest.verdict;
 
+import dev.bourse.sandbox.fault.FaultKind;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 
 /**
@@ -11,13 +13,15 @@ import java.util.OptionalDouble;
  * @param duration how long it trades, from that request on
  * @param grace how much longer it may take to finish or to recover, and again to stop
  * @param clockSpeed how fast the program's clock runs if it follows the market's, empty if it cannot
+ * @param timeObstacles why faults that move the clock cannot happen with this program or in this market
  */
 public record RunRules(
         List<Expectation> expectations,
         Duration startup,
         Duration duration,
         Duration grace,
-        OptionalDouble clockSpeed) {
+        OptionalDouble clockSpeed,
+        Map<FaultKind, String> timeObstacles) {
 
     /** No expectations, and times that suit a small program. */
     public static final RunRules DEFAULTS =
@@ -25,6 +29,16 @@ public record RunRules(
 
     /** Rules for a program on the wall clock. */
     public RunRules(List<Expectation> expectations, Duration startup, Duration duration, Duration grace) {
-        this(expectations, startup, duration, grace, OptionalDouble.empty());
+        this(expectations, startup, duration, grace, OptionalDouble.empty(), Map.of());
+    }
+
+    /** The same rules with what is known about the program's clock. */
+    public RunRules withClock(OptionalDouble speed, Map<FaultKind, String> obstacles) {
+        return new RunRules(expectations, startup, duration, grace, speed, obstacles);
+    }
+
+    /** Whether the program's clock runs faster than the wall clock. */
+    public boolean isFast() {
+        return clockSpeed.orElse(1) > 1;
     }
 }

@@ -14,6 +14,11 @@ public record Trial(long seed, List<Fault> faults, boolean paused) {
         faults = List.copyOf(faults);
     }
 
+    /** Whether one of its faults moves the clock. */
+    public boolean movesClock() {
+        return faults.stream().anyMatch(fault -> fault.kind().movesClock());
+    }
+
     public Trial with(List<Fault> others) {
         return new Trial(seed, others, paused);
     }

@@ -34,7 +34,7 @@ public final class ListenKeys {
         final String key;
         final Caller caller;
         final Map<StreamSocket, UserDataStream> streams = new HashMap<>();
-        long endMillis;
+        long endNanos;
 
         Lease(Caller caller) {
             byte[] bytes = new byte[32];
@@ -78,7 +78,7 @@ public final class ListenKeys {
     void expire() {
         long now = clock.millis();
         for (Lease lease : List.copyOf(byUser.values())) {
-            if (lease.endMillis <= now || !lease.caller.isLive()) {
+            if (lease.endNanos <= clock.pacedNanos() || !lease.caller.isLive()) {
                 byUser.remove(lease.caller.user());
                 JsonObject notice = JsonObject.of("e", "listenKeyExpired", "E", now, "listenKey", lease.key);
                 List.copyOf(lease.streams.values()).forEach(stream -> stream.end(notice));
@@ -116,7 +116,7 @@ public final class ListenKeys {
     }
 
     private Future<JsonObject> extend(Lease lease, JsonObject answer) {
-        lease.endMillis = clock.millis() + LIFETIME.toMillis();
+        lease.endNanos = clock.pacedNanos() + LIFETIME.toNanos();
         return Future.succeededFuture(answer);
     }
 

@@ -104,7 +104,7 @@ public final class RequestAdmission {
         int rate = factor * STREAM_MESSAGES_OF_SECOND;
         TokenBuckets<Party> messages = new TokenBuckets<>(rate, rate, 1);
         return () -> {
-            long wait = messages.take(caller.machine(), clock.monotonicNanos());
+            long wait = messages.take(caller.machine(), clock.pacedNanos());
             if (wait > 0) {
                 throw TokenBuckets.refusal(wait);
             }
@@ -247,12 +247,12 @@ public final class RequestAdmission {
         /** Returns no signature for a request that relies on a logon. */
         private Optional<RequestSignature> authenticate(Received request) {
             if (request.loggedOn().isPresent()) {
-                RequestSignature.requireInTime(request.parameters(), clock.millis());
+                RequestSignature.requireInTime(request.parameters(), clock);
                 caller = request.loggedOn().get();
                 return Optional.empty();
             }
             String key = key(request);
-            RequestSignature signature = RequestSignature.read(request.parameters(), clock.millis());
+            RequestSignature signature = RequestSignature.read(request.parameters(), clock);
             if (!signature.isHmac() && !venue.isSandbox()) {
                 throw BinanceError.badSignature()
                         .because("Only HMAC keys are supported, whose signatures have 64 hexadecimal digits");

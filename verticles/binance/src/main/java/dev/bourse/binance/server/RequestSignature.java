@@ -3,6 +3,7 @@ package dev.bourse.binance.server;
 import dev.bourse.binance.protocol.BinanceError;
 import dev.bourse.binance.protocol.BinanceParameters;
 import dev.bourse.platform.access.SigningKey;
+import dev.bourse.platform.time.Clock;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.security.GeneralSecurityException;
@@ -32,24 +33,26 @@ record RequestSignature(String text, long untilMillis) {
     private static final long MAX_AHEAD_MILLIS = 1_000;
 
     /** Reads the signature of a request that has come in time. */
-    static RequestSignature read(BinanceParameters parameters, long nowMillis) {
-        return new RequestSignature(parameters.text("signature"), requireInTime(parameters, nowMillis));
+    static RequestSignature read(BinanceParameters parameters, Clock clock) {
+        return new RequestSignature(parameters.text("signature"), requireInTime(parameters, clock));
     }
 
     /** Fails unless a request has come within its {@code recvWindow}, and returns the end of that. */
-    static long requireInTime(BinanceParameters parameters, long nowMillis) {
+    static long requireInTime(BinanceParameters parameters, Clock clock) {
         long timestamp = parameters.millis("timestamp");
         BigDecimal window = parameters.has("recvWindow") ? parameters.decimal("recvWindow") : DEFAULT_WINDOW;
         if (window.compareTo(MAX_WINDOW) > 0) {
             throw BinanceError.of(-1102, "'recvWindow' contains unexpected value. Cannot be greater than 60000.");
         }
-        if (timestamp >= nowMillis + MAX_AHEAD_MILLIS) {
+        long nowMillis = clock.millis();
+        long age = clock.ageMillis(timestamp, nowMillis);
+        if (-age >= MAX_AHEAD_MILLIS) {
             throw BinanceError.of(-1021, "Timestamp for this request was 1000ms ahead of the server's time.");
         }
-        if (nowMillis - timestamp > window.longValue()) {
+        if (age > window.longValue()) {
             throw BinanceError.of(-1021, "Timestamp for this request is outside of the recvWindow.");
         }
-        return timestamp + window.longValue();
+        return nowMillis - age + window.longValue();
     }
 
     /** What a client of REST signs: the query and then the body, as they were sent but without the signature. */

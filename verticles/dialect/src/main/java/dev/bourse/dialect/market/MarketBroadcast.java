@@ -99,9 +99,9 @@ public final class MarketBroadcast {
         running = !topics.isEmpty();
         if (running) {
             vertx.setTimer(ROUND_MILLIS, timer -> {
-                long now = clock.monotonicMillis();
+                long now = clock.pacedNanos();
                 publish(topics.values().stream()
-                                .filter(topic -> topic.dueMillis <= now)
+                                .filter(topic -> topic.dueNanos <= now)
                                 .toList())
                         .onComplete(published -> schedule());
             });
@@ -112,7 +112,7 @@ public final class MarketBroadcast {
         if (due.isEmpty()) {
             return Future.succeededFuture();
         }
-        due.forEach(topic -> topic.dueMillis = clock.monotonicMillis() + topic.definition.periodMillis());
+        due.forEach(topic -> topic.dueNanos = clock.pacedNanos() + topic.definition.periodMillis() * 1_000_000L);
         long now = marketClock.micros();
         return host.ask(market ->
                         due.stream().map(topic -> topic.poll(market, now)).toList())
@@ -128,7 +128,7 @@ public final class MarketBroadcast {
         final String name;
         final StreamDefinition definition;
         final Set<Subscriber> subscribers = new LinkedHashSet<>();
-        long dueMillis;
+        long dueNanos;
 
         /** Belongs to the market's thread. */
         private @Nullable PublicMarket followed;

@@ -5,7 +5,6 @@ import dev.bourse.fix.message.FixFrames;
 import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import org.slf4j.Logger;
@@ -150,15 +149,12 @@ public final class SessionEngine {
     /** QuickFIX/J would check this by the clock of its heartbeats, which is monotonic here. */
     private boolean isOutOfTime(Message message) throws FieldNotFound {
         try {
-            return message.getHeader().isSetField(SendingTime.FIELD)
-                    && Duration.between(
-                                            message.getHeader()
-                                                    .getUtcTimeStamp(SendingTime.FIELD)
-                                                    .toInstant(ZoneOffset.UTC),
-                                            Instant.ofEpochMilli(clock.millis()))
-                                    .abs()
-                                    .toSeconds()
-                            > MAX_LATENCY_SECONDS;
+            if (!message.getHeader().isSetField(SendingTime.FIELD)) {
+                return false;
+            }
+            Instant sent =
+                    message.getHeader().getUtcTimeStamp(SendingTime.FIELD).toInstant(ZoneOffset.UTC);
+            return Math.abs(clock.ageMillis(sent.toEpochMilli(), clock.millis())) / 1_000 > MAX_LATENCY_SECONDS;
         } catch (FieldException malformed) {
             // QuickFIX/J's validation rejects the malformed field.
             return false;

@@ -44,7 +44,7 @@ final class SessionRights implements OrderClient {
         cancellation = new CancelOnDisconnect(gateway.exchange(), host.clock());
         clock = host.clock();
         calendar = host.options().calendar();
-        statusReports = new TokenBucket(STATUS_REPORTS_A_SECOND, STATUS_REPORTS_A_SECOND, clock.monotonicNanos());
+        statusReports = new TokenBucket(STATUS_REPORTS_A_SECOND, STATUS_REPORTS_A_SECOND, clock.pacedNanos());
     }
 
     /** Counts a message of any type. */
@@ -105,7 +105,7 @@ final class SessionRights implements OrderClient {
 
     @Override
     public void admitStatusRequest() {
-        if (statusReports.take(clock.monotonicNanos()) > 0) {
+        if (statusReports.take(clock.pacedNanos()) > 0) {
             throw Problem.of(
                     ErrorCode.TOO_MANY_REQUESTS,
                     "A session may request " + STATUS_REPORTS_A_SECOND + " status reports a second on average");

@@ -86,7 +86,7 @@ public final class RateLimiter {
      * @param cancels whether the call may use the reserve
      */
     public void admit(Principal principal, Address from, boolean cancels) {
-        long wait = byAddress.take(source(principal, from), clock.monotonicNanos());
+        long wait = byAddress.take(source(principal, from), clock.pacedNanos());
         if (wait > 0) {
             refuseUnlessReserved(principal, cancels, wait, limitedAddress);
         } else {
@@ -96,7 +96,7 @@ public final class RateLimiter {
 
     /** Counts a message of an open session, or a further command of a batch, for its caller alone. */
     public void admit(Principal principal, boolean cancels) {
-        long wait = principal.user().isEmpty() ? 0 : byCaller.take(caller(principal), clock.monotonicNanos());
+        long wait = principal.user().isEmpty() ? 0 : byCaller.take(caller(principal), clock.pacedNanos());
         if (wait > 0) {
             refuseUnlessReserved(principal, cancels, wait, limitedCaller);
         }
@@ -109,7 +109,7 @@ public final class RateLimiter {
      * @return false if the connection has to end
      */
     public boolean toleratesExcess(Principal principal) {
-        return excess.take(principal.user(), clock.monotonicNanos()) == 0;
+        return excess.take(principal.user(), clock.pacedNanos()) == 0;
     }
 
     /**
@@ -133,25 +133,25 @@ public final class RateLimiter {
     public void answered(Principal principal, Address from, long bytes) {
         long calls = bytes / BYTES_OF_CALL;
         if (calls > 0 && (principal.role() == Role.PUBLIC || principal.role() == Role.TRADER)) {
-            byAddress.charge(source(principal, from), calls, clock.monotonicNanos());
+            byAddress.charge(source(principal, from), calls, clock.pacedNanos());
             if (!principal.user().isEmpty()) {
-                byCaller.charge(caller(principal), calls, clock.monotonicNanos());
+                byCaller.charge(caller(principal), calls, clock.pacedNanos());
             }
         }
     }
 
     /** Tells a client what is left of the limit of its address, or of its user or key if that is less. */
     public void report(Principal principal, Address from, HttpServerResponse response) {
-        RateLimitHeaders.report(byAddress.quota(source(principal, from), clock.monotonicNanos()), response);
+        RateLimitHeaders.report(byAddress.quota(source(principal, from), clock.pacedNanos()), response);
         if (!principal.user().isEmpty()) {
-            RateLimitHeaders.report(byCaller.quota(caller(principal), clock.monotonicNanos()), response);
+            RateLimitHeaders.report(byCaller.quota(caller(principal), clock.pacedNanos()), response);
         }
     }
 
     private void refuseUnlessReserved(Principal principal, boolean cancels, long wait, Counter limited) {
         if (!cancels
                 || !users.isVerified(principal.user())
-                || reserves.take(principal.credential(), clock.monotonicNanos()) > 0) {
+                || reserves.take(principal.credential(), clock.pacedNanos()) > 0) {
             limited.increment();
             throw TokenBuckets.refusal(wait);
         }

@@ -5,6 +5,7 @@ import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.platform.time.Clock;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -30,6 +31,7 @@ public final class Signatures {
     private final Secret secret;
     private final Map<String, Secret> given;
     private final long windowMillis;
+    private final Clock clock;
     private final Nonces nonces;
     private final SeenSignatures seen;
 
@@ -56,7 +58,8 @@ public final class Signatures {
             Map<String, Secret> given,
             Duration window,
             int maxNonces,
-            SeenSignatures seen) {
+            SeenSignatures seen,
+            Clock clock) {
         this.users = users;
         this.secret = secret;
         this.given = given;
@@ -64,6 +67,7 @@ public final class Signatures {
         // A timestamp can be one window ahead of the clock, so the request is valid for two windows.
         nonces = new Nonces(2 * windowMillis, maxNonces);
         this.seen = seen;
+        this.clock = clock;
     }
 
     /** The secret of a key. Its owner gets it once. */
@@ -90,7 +94,7 @@ public final class Signatures {
             throw invalid("Bourse-Nonce", "Bourse-Nonce must have 8 to 64 letters, digits, - and _");
         }
         long signedMillis = Long.parseLong(signed.timestamp()) / 1_000;
-        long age = nowMillis - signedMillis;
+        long age = clock.ageMillis(signedMillis, nowMillis);
         if (Math.abs(age) > windowMillis) {
             throw invalid(
                     "Bourse-Timestamp",
@@ -101,7 +105,7 @@ public final class Signatures {
         String text = text(method, target, signed.timestamp(), signed.nonce(), body);
         boolean right = secretOf(signed.key()).verifies(text, signed.signature());
         Principal principal = owner(signed.key(), right, "signature", from, nowMillis);
-        rejectReplay(principal.user(), signed, signedMillis, nowMillis);
+        rejectReplay(principal.user(), signed, nowMillis - age, nowMillis);
         return principal;
     }
 

@@ -73,13 +73,13 @@ public final class StreamEndpoint implements SocketServer.Service<StreamEndpoint
      */
     public Client open(WebSocketConnection connection, @Nullable String authorization) {
         ClientSession session = sessions.open(connection);
-        TokenBucket messages = new TokenBucket(MESSAGES_PER_SECOND, MESSAGES_PER_SECOND, clock.monotonicNanos());
+        TokenBucket messages = new TokenBucket(MESSAGES_PER_SECOND, MESSAGES_PER_SECOND, clock.pacedNanos());
         return new Client(connection, session, messages, lookup.generation(), () -> entitlements.of(authorization));
     }
 
     @Override
     public void admit(Client client, Map<String, @Nullable Object> message) {
-        long wait = client.messages.take(clock.monotonicNanos());
+        long wait = client.messages.take(clock.pacedNanos());
         if (wait > 0) {
             throw TokenBuckets.refusal(wait);
         }

@@ -71,7 +71,7 @@ public record Fault(
 
     private static int percent(ScriptItem item, FaultKind kind) {
         return switch (kind) {
-            case PRICE_JUMP -> item.whole("percent", -MAX_JUMP_PERCENT, MAX_JUMP_PERCENT);
+            case PRICE_JUMP, OUTAGE -> item.whole("percent", -MAX_JUMP_PERCENT, MAX_JUMP_PERCENT);
             case KILL, RESTART -> item.whole("percent", 0, 100);
             default -> item.whole("percent", 1, 100);
         };

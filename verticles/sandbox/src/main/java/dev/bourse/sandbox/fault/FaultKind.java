@@ -147,7 +147,8 @@ public enum FaultKind {
 
             case KILL, RESTART -> Map.of("percent", 100);
 
-            case OUTAGE, CLOSE, WEEKEND -> Map.of("duration", "2s");
+            case OUTAGE -> Map.of("duration", "2s", "percent", -1);
+            case CLOSE, WEEKEND -> Map.of("duration", "2s");
             case MIDNIGHT -> Map.of();
         };
     }

@@ -55,11 +55,17 @@ final class FaultInjector {
     private static final Duration MAX_WAIT_FOR_REPORT = Duration.ofSeconds(2);
 
     private static final Duration MAX_WAIT_FOR_ATTEMPTS = Duration.ofSeconds(10);
+
+    /** For so long a fast program must have had all its answers before its timers jump, if it ever pauses. */
+    private static final Duration QUIET = Duration.ofMillis(20);
+
+    private static final int MAX_LOOKS_FOR_QUIET = 25;
     private static final int MAX_KEPT_ANSWERS = 64;
     private static final int MAX_KEPT_IDS = 10_000;
 
     private final Context context;
     private final Clock clock;
+    private final SandboxClock venueClock;
     private final long account;
     private final Backends backends;
     private final ClientKeys keys;
@@ -83,10 +89,12 @@ final class FaultInjector {
 
     private String lastSymbol = "";
     private long calls;
+    private long endedCalls;
 
-    FaultInjector(Context context, Clock clock, long account, Backends backends, ClientKeys keys) {
+    FaultInjector(Context context, Clock clock, SandboxClock venueClock, long account, Backends backends, ClientKeys keys) {
         this.context = context;
         this.clock = clock;
+        this.venueClock = venueClock;
         this.account = account;
         this.backends = backends;
         this.keys = keys;
@@ -139,7 +147,7 @@ final class FaultInjector {
 
     /** How much longer the venue is unavailable to this trader. No stream can be opened in that time. */
     Duration outage() {
-        return remaining(VenueError.UNAVAILABLE);
+        return forClient(remaining(VenueError.UNAVAILABLE));
     }
 
     void connected(ClientStream stream) {
@@ -162,6 +170,9 @@ final class FaultInjector {
     Future<?> handle(ClientProtocol protocol, ParsedRequest parsed, ClientCall call) {
         ClientRequest request = parsed.request();
         keys.note(parsed.key());
+        if (parsed.signedMillis() != 0) {
+            venueClock.signed(parsed.signedMillis());
+        }
         recorder.add(new TranscriptEntry.Requested(clock.micros(), ++calls, protocol, request));
         if (!request.symbol().isEmpty()) {
             lastSymbol = request.symbol();
@@ -259,6 +270,19 @@ final class FaultInjector {
         return Duration.ofNanos(Math.max(0, refusingUntilNanos.getOrDefault(error, 0L) - clock.monotonicNanos()));
     }
 
+    /** A time of the wall clock, as the client's clock measures it. */
+    private Duration forClient(Duration duration) {
+        return Duration.ofNanos((long) (duration.toNanos() * venueClock.speed()));
+    }
+
+    /** The timers of a fast program jump with its clock, so a request that is on its way would time out. */
+    private Future<Void> quiet(int looks) {
+        long ended = endedCalls;
+        return venueClock.speed() == 1 || looks == 0
+                ? Future.succeededFuture()
+                : after(QUIET).compose(_ -> calls == ended ? Future.succeededFuture() : quiet(looks - 1));
+    }
+
     /** Completes after a time, or earlier if the script is replaced. */
     private Future<Void> after(Duration duration) {
         Promise<Void> over = Promise.promise();
@@ -312,7 +336,8 @@ final class FaultInjector {
         }
 
         private boolean meetsLastingRefusal() {
-            boolean ahead = parsed.signedMillis() > clock.millis() - CLOCK_LAG.toMillis() + TOLERATED_AHEAD_MILLIS;
+            boolean ahead = venueClock.ageMillis(parsed.signedMillis(), venueClock.millis())
+                    < CLOCK_LAG.toMillis() - TOLERATED_AHEAD_MILLIS;
             Optional<VenueError> lasting = Stream.of(
                             VenueError.UNAVAILABLE, VenueError.RATE_LIMIT, VenueError.TIMESTAMP_AHEAD)
                     .filter(error -> remaining(error).isPositive() && (ahead || error != VenueError.TIMESTAMP_AHEAD))
@@ -406,7 +431,7 @@ final class FaultInjector {
 
         private void refuse(VenueError error) {
             call.withhold();
-            Duration retryAfter = error == VenueError.TIMESTAMP_AHEAD ? Duration.ZERO : remaining(error);
+            Duration retryAfter = error == VenueError.TIMESTAMP_AHEAD ? Duration.ZERO : forClient(remaining(error));
             end(Outcome.REFUSED, () -> call.fail(error, retryAfter));
         }
 
@@ -419,6 +444,10 @@ final class FaultInjector {
                 concluded.future().onComplete(answered -> overtaken.forEach(Promise::tryComplete));
             }
             Future<Void> filled = nextFill.future();
+            concluded
+                    .future()
+                    .onComplete(_ -> attempt(
+                            this::passTime, FaultKind.OUTAGE, FaultKind.MIDNIGHT, FaultKind.CLOSE, FaultKind.WEEKEND));
             call.forward()
                     .onFailure(broken -> {
                         disconnect();
@@ -486,7 +515,8 @@ final class FaultInjector {
 
         private String distort(String text) {
             return switch (request.action()) {
-                case TIME -> remaining(VenueError.TIMESTAMP_AHEAD).isPositive() ? call.setBack(text, CLOCK_LAG) : text;
+                case TIME ->
+                    remaining(VenueError.TIMESTAMP_AHEAD).isPositive() ? call.setBack(text, forClient(CLOCK_LAG)) : text;
                 case QUERY, MARKET_QUERY -> perhapsStale(text);
                 case ORDER, CANCEL, REPLACE, OTHER -> text;
             };
@@ -537,6 +567,7 @@ final class FaultInjector {
 
         private void end(Outcome outcome, Supplier<String> ending) {
             long micros = clock.micros();
+            endedCalls++;
             boolean awaited = call.isAwaited();
             String text = ending.get();
             recorder.add(
@@ -633,6 +664,22 @@ final class FaultInjector {
 
         private Future<Boolean> jump(Fault fault) {
             return inMarket(market -> market.jump(symbol, fault.percent()).map(true));
+        }
+
+        private Future<Boolean> passTime(Fault fault) {
+            boolean outage = fault.kind() == FaultKind.OUTAGE;
+            if (outage) {
+                refusingUntilNanos.merge(VenueError.UNAVAILABLE, endOf(fault), Math::max);
+                // A connection that breaks at once would take the answer with it.
+                after(QUIET).onComplete(_ -> abortStreams());
+            }
+            return quiet(MAX_LOOKS_FOR_QUIET)
+                    .compose(_ -> inMarket(market -> market.passTime(fault.kind())))
+                    .onSuccess(passed -> passed.ifPresent(
+                            jump -> lasting(fault).onComplete(_ -> backends.market().endJump(jump))))
+                    .compose(passed -> outage && passed.isPresent()
+                            ? jump(fault).otherwise(true)
+                            : Future.succeededFuture(passed.isPresent()));
         }
 
         private Future<Boolean> halt(Fault fault) {

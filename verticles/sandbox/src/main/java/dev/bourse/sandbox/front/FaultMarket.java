@@ -4,8 +4,10 @@ import dev.bourse.dialect.Dialects;
 import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.TimeJump;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.Optional;
 
 /** The market's side of faults. Each future completes once the APIs show the effect. */
 public interface FaultMarket {
@@ -40,6 +42,15 @@ public interface FaultMarket {
 
     /** Ends such a halt. */
     Future<?> resume(String symbol);
+
+    /**
+     * Moves the market and the clock of its program to where they stand during a fault. Empty if this market has no
+     * such jump.
+     */
+    Future<Optional<TimeJump>> passTime(FaultKind kind);
+
+    /** Moves them on to where they are after the fault. */
+    Future<?> endJump(TimeJump jump);
 
     /** Moves the price of an instrument. Fails if it cannot move. */
     Future<?> jump(String symbol, int percent);

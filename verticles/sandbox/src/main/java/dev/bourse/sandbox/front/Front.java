@@ -81,6 +81,7 @@ public final class Front extends VerticleBase {
     private final Options options;
     private final Consumer<Router> control;
     private final Clock clock = Clock.SYSTEM;
+    private final SandboxClock venueClock;
     private final WireFormat bourse = new BourseWireFormat();
     private final List<WireFormat> formats = new ArrayList<>();
     private final Map<String, WireFormat> formatsOfHosts = new HashMap<>();
@@ -118,9 +119,9 @@ public final class Front extends VerticleBase {
 
         Attachment(Backends backends) {
             this.backends = backends;
-            nobody = new FaultInjector(context, clock, 0, backends, keys);
+            nobody = new FaultInjector(context, clock, venueClock, 0, backends, keys);
             for (Client client : options.clients()) {
-                FaultInjector trader = new FaultInjector(context, clock, client.account(), backends, keys);
+                FaultInjector trader = new FaultInjector(context, clock, venueClock, client.account(), backends, keys);
                 trader.inject(client.faults());
                 byName.put(client.name(), trader);
                 byKey.put(client.key(), trader);
@@ -173,11 +174,12 @@ public final class Front extends VerticleBase {
     }
 
     /** @param control adds the routes that come before those of the connector, once for each HTTP port */
-    public Front(Options options, Consumer<Router> control) {
+    public Front(Options options, SandboxClock venueClock, Consumer<Router> control) {
         this.options = options;
+        this.venueClock = venueClock;
         this.control = control;
         for (Dialect dialect : Dialects.ALL) {
-            formats.add(dialect.wireFormat(clock));
+            formats.add(dialect.wireFormat(venueClock));
             dialect.hosts().forEach(server -> formatsOfHosts.put(server.host(), formats.getLast()));
         }
         formats.add(bourse);
@@ -505,7 +507,7 @@ public final class Front extends VerticleBase {
 
     private void join(Backend backend, NetSocket client, NetSocket behind, Attachment present) {
         if (backend.equals(Backend.FIX)) {
-            new FixRelay(client, behind, clock, present.nobody, present.byKey, present.fixSessions).start();
+            new FixRelay(client, behind, venueClock, present.nobody, present.byKey, present.fixSessions).start();
         } else {
             present.binaryClients.add(client);
             Future.join(client.pipeTo(behind), behind.pipeTo(client))

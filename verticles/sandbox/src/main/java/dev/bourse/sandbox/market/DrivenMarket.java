@@ -160,6 +160,15 @@ public final class DrivenMarket {
         endHalts();
     }
 
+    /** Leaves out what the crowd would do until a time. Each of its traders then acts once. */
+    void skipTo(long time) {
+        remember(market -> market.skipTo(time));
+        exchange.skipTo(time);
+        exchange.runUntil(now());
+        timers.renewIfDue();
+        endHalts();
+    }
+
     /** There is no reopening auction, for whose end a paused market would wait in vain. */
     private void endHalts() {
         haltEnds.forEach((instrument, end) -> {

@@ -9,6 +9,7 @@ import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.TimeJump;
 import dev.bourse.sandbox.front.FaultMarket;
 import dev.bourse.simulator.FlowInstrument;
 import io.vertx.core.Future;
@@ -100,6 +101,23 @@ public final class HouseFaults implements FaultMarket {
     @Override
     public Future<Boolean> actOn(Target target, FaultKind kind) {
         return market.call(driven -> new OtherActors(driven, target).act(kind));
+    }
+
+    @Override
+    public Future<Optional<TimeJump>> passTime(FaultKind kind) {
+        return market.call(_ -> {
+            Optional<TimeJump> next = market.nextJump(kind);
+            next.ifPresent(jump -> market.jumpTo(jump.during()));
+            return next;
+        });
+    }
+
+    @Override
+    public Future<?> endJump(TimeJump jump) {
+        return market.call(_ -> {
+            market.jumpTo(jump.after());
+            return jump;
+        });
     }
 
     /** The books that trade now: that of a symbol, or all if it is empty. */

@@ -8,6 +8,8 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.TimeJump;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import dev.bourse.simulator.FlowInstrument;
@@ -159,6 +161,24 @@ public final class MarketBlueprint {
     public long whenOpen(long micros) {
         long open = DayShape.next(calendar(), micros).open();
         return open <= micros ? micros : open + AFTER_OPENING;
+    }
+
+    /** Why a fault that moves the clock cannot happen in this market, empty if it can. */
+    public Optional<String> timeObstacle(FaultKind kind, long now) {
+        if (isRecorded()) {
+            return Optional.of("a recording cannot skip time");
+        }
+        if (TimeJump.next(kind, calendar(), now).isPresent()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                kind == FaultKind.MIDNIGHT
+                        ? "the market is closed at midnight UTC"
+                        : "the market's calendar, " + calendar().name() + ", has no such break");
+    }
+
+    boolean isRecorded() {
+        return counterparties instanceof Counterparties.Recorded;
     }
 
     /** The symbols that the crowd hardly trades until a client asks for them. */

@@ -13,6 +13,9 @@ import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.TimeJump;
+import dev.bourse.sandbox.front.SandboxClock;
 import dev.bourse.simulator.Headline;
 import dev.bourse.simulator.crowd.DayShape;
 import io.vertx.core.Future;
@@ -23,6 +26,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -62,6 +66,12 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     /** A market that falls further behind its pace than this does not catch up. */
     private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(5);
 
+    /** A market that falls further behind a shared clock than this skips the crowd, since the program does not wait. */
+    private static final long MAX_SHARED_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
+
+    private static final long SKIP_STEP = TimeUnit.SECONDS.toMicros(20);
+    private static final int MAX_SKIP_STEPS = 100;
+
     private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
     private static final long LONGEST_AUCTION = TimeUnit.MINUTES.toMicros(15);
 
@@ -80,6 +90,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private final Thread thread;
     private volatile LongFunction<Future<Void>> shown = output -> Future.succeededFuture();
     private volatile MarketPace pace = new MarketPace(true, BigDecimal.ONE);
+    private volatile @Nullable SandboxClock shared;
     private volatile long now;
     private volatile boolean closed;
     private @Nullable FastForward fastForward;
@@ -132,6 +143,33 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         });
     }
 
+    /** Makes the market keep up with a clock that a program has too, unless it is paused. */
+    public void follow(SandboxClock clock) {
+        shared = clock;
+    }
+
+    /** Where a fault would move the clock that the market follows. Empty if there is none, or no such time. */
+    Optional<TimeJump> nextJump(FaultKind kind) {
+        return Optional.ofNullable(shared)
+                .filter(_ -> !market.blueprint().isRecorded())
+                .flatMap(clock -> TimeJump.next(kind, market.blueprint().calendar(), clock.micros()));
+    }
+
+    /** Moves that clock and the market ahead, even a paused one. Call it on the market's thread. */
+    void jumpTo(long time) {
+        Objects.requireNonNull(shared).jumpTo(time);
+        skipTo(time);
+    }
+
+    /** The crowd trades now and then on the way, so that there are candles. */
+    private void skipTo(long time) {
+        long step = Math.max(SKIP_STEP, (time - market.now()) / MAX_SKIP_STEPS);
+        while (market.now() < time) {
+            market.skipTo(Math.min(time, market.now() + step));
+            awaitReaders();
+        }
+    }
+
     /** The market's time in microseconds since 1970. */
     public long now() {
         return now;
@@ -167,7 +205,9 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
 
     /** Sets the market seconds per wall-clock second. A paused market stays paused. */
     public Future<Void> speed(BigDecimal factor) {
-        return change(() -> setPace(new MarketPace(pace.paused(), factor)));
+        return shared != null
+                ? Future.failedFuture(Problem.of(ErrorCode.CONFLICT, "The speed is fixed while a program has the clock"))
+                : change(() -> setPace(new MarketPace(pace.paused(), factor)));
     }
 
     /** Advances the market's time by a duration, as fast as possible. */
@@ -404,9 +444,15 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         if (pace.paused()) {
             return false;
         }
-        long due = anchorMicros + pace.micros(wall.monotonicNanos() - anchorNanos);
+        SandboxClock clock = shared;
+        long due = clock != null ? clock.micros() : anchorMicros + pace.micros(wall.monotonicNanos() - anchorNanos);
         market.advance(due);
-        if (due - market.now() > pace.micros(MAX_LAG_NANOS)) {
+        long lag = due - market.now();
+        if (clock != null
+                && lag > pace.micros(MAX_SHARED_LAG_NANOS)
+                && !market.blueprint().isRecorded()) {
+            skipTo(due);
+        } else if (lag > pace.micros(MAX_LAG_NANOS)) {
             setPace(pace);
         }
         return market.now() < due;

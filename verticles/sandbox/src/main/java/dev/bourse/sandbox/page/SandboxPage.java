@@ -47,7 +47,7 @@ public final class SandboxPage {
 
     private final PrometheusTelemetry telemetry = new PrometheusTelemetry();
     private final Vertx vertx = DedicatedVertx.startWithoutFiles(NAME, WORKERS);
-    private final Node node = LocalNode.of(NAME, vertx, new Partitions(1), Universe.EMPTY, telemetry, Clock.SYSTEM);
+    private final Node node;
     private final SandboxMarket market;
     private final BarBackfill bars;
     private final RecentOutputs outputs;
@@ -56,7 +56,8 @@ public final class SandboxPage {
     private long headlines;
 
     /** Nothing runs before {@link #start}. */
-    public SandboxPage(SandboxMarket market, EmbeddedGateway gateway, EmbeddedMarketData marketData) {
+    public SandboxPage(SandboxMarket market, EmbeddedGateway gateway, EmbeddedMarketData marketData, Clock clock) {
+        node = LocalNode.of(NAME, vertx, new Partitions(1), Universe.EMPTY, telemetry, clock);
         this.market = market;
         bars = new BarBackfill(marketData, market.limits().calendar());
         outputs = new RecentOutputs(market);

@@ -1,4 +1,4 @@
-"""Makes certifi name the authorities of Bourse's sealed network. Python runs this file at its start."""
+"""Adapts Python to the authorities of Bourse's sealed network, and to a crash test's clock. It runs at the start."""
 
 import os
 import sys
@@ -38,6 +38,45 @@ def run_hidden_sitecustomize():
         spec.loader.exec_module(module)
 
 
+def mend_waits():
+    """Since 3.11, Python waits until absolute times, which libfaketime 0.9.10 gets wrong or does not see."""
+    import select
+    import threading
+    import time
+
+    def sleep(seconds):
+        select.select([], [], [], seconds)
+
+    class PolledLock:
+        """The lock in which conditions, events, queues and futures wait."""
+
+        def __init__(self):
+            lock = threading.Lock()
+            self.take, self.release, self.locked = lock.acquire, lock.release, lock.locked
+
+        def acquire(self, blocking=True, timeout=-1):
+            if timeout < 0:
+                return self.take(blocking)
+            end = time.monotonic() + timeout
+            while not self.take(False):
+                if time.monotonic() >= end:
+                    return False
+                sleep(0.05)
+            return True
+
+        __enter__ = acquire
+
+        def __exit__(self, *_):
+            self.release()
+
+    # Like the original, it must not become a method of a class that keeps it.
+    time.sleep = staticmethod(sleep)
+    if os.environ.get("FAKETIME_DONT_FAKE_MONOTONIC") != "1":
+        threading._allocate_lock = PolledLock
+
+
+if "FAKETIME_TIMESTAMP_FILE" in os.environ and sys.version_info >= (3, 11):
+    mend_waits()
 sys.meta_path.insert(0, CertifiFinder)
 # A .pth file of the installation runs earlier, and may have imported it.
 for imported in {"certifi", "certifi.core"} & sys.modules.keys():

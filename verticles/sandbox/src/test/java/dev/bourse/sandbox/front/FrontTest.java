@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ClosingServer;
 import dev.bourse.platform.http.HttpOptions;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.fault.FaultScript;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -82,6 +83,7 @@ class FrontTest {
                 new Front.Client("alice", 1, "a", FaultScript.NONE), new Front.Client("bob", 2, "b", FaultScript.NONE));
         front = new Front(
                 new Front.Options(Backends.HOST, 0, 0, 0, HttpOptions.from(Settings.of(Map.of())), traders),
+                new SandboxClock(Clock.SYSTEM),
                 router -> router.get("/v1/sandbox").handler(context -> context.end("control")));
         await(vertx.deployVerticle(front));
     }

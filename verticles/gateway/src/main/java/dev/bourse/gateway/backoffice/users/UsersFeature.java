@@ -71,7 +71,13 @@ public final class UsersFeature implements Feature {
         sessionStore = stores.sessions((session, number) -> sessions().apply(session, number));
         sessions = new Sessions(secret, users, options.sessions(), sessionStore::add);
         signatures = new Signatures(
-                users, secret, stores.givenSecrets(), SIGNATURE_WINDOW, options.maxNonces(), stores.signatures());
+                users,
+                secret,
+                stores.givenSecrets(),
+                SIGNATURE_WINDOW,
+                options.maxNonces(),
+                stores.signatures(),
+                gateway.clock());
         Telemetry telemetry = gateway.telemetry();
         passwords = new Passwords(
                 gateway.vertx().createSharedWorkerExecutor("gateway-passwords", PASSWORD_THREADS),

@@ -1,0 +1,76 @@
+package dev.bourse.crashtest;
+
+import dev.bourse.crashtest.verdict.Baseline;
+import dev.bourse.crashtest.verdict.ClockEvidence;
+import dev.bourse.crashtest.verdict.ClockEvidence.Trouble;
+import dev.bourse.crashtest.verdict.CrashFinding;
+import dev.bourse.crashtest.verdict.Lifetime;
+import dev.bourse.crashtest.verdict.Trial;
+import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.fault.FaultKind;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.stream.Stream;
+
+/**
+ * The run without faults, which also shows whether the program can have the market's clock.
+ *
+ * @param test the test with the clock that the program can have
+ * @param rehearsal a run without faults with that clock
+ * @param objection why the program keeps the wall clock
+ */
+public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String> objection) {
+    /** Runs the program once, and again on the wall clock if that run is of no use or in doubt. Blocks. */
+    public static ClockCheck run(CrashTest test, double speed, Trial trial, Optional<Lifetime> lifetime) {
+        if (speed < 1 || ProgramClock.library().isEmpty()) {
+            String reason = speed < 1 ? "the market is slower than the program's clock" : ProgramClock.MISSING;
+            return refused(test, test.runWithoutFaults(trial, lifetime), reason);
+        }
+        CrashTest following = withClock(
+                test,
+                OptionalDouble.of(speed),
+                kind -> test.sandboxes().lend(trial, member -> member.sandbox().timeObstacle(kind)));
+        AtomicReference<ClockEvidence> seen = new AtomicReference<>(ClockEvidence.NONE);
+        TrialResult run = following.probe(
+                trial,
+                Baseline.unknown(lifetime),
+                millis -> seen.updateAndGet(
+                        before -> before.with(new ClockEvidence.Signed(millis, Clock.SYSTEM.millis()))));
+        Optional<String> objection = seen.get().objection(speed);
+        Trouble trouble = Trouble.of(run, following.rules());
+        if (trouble == Trouble.NONE && objection.isEmpty()) {
+            return new ClockCheck(following, run, objection);
+        }
+        if (trouble == Trouble.NONE && speed == 1) {
+            return refused(test, run, objection.orElseThrow());
+        }
+        TrialResult plain = test.runWithoutFaults(trial, lifetime);
+        if (objection.isEmpty() && Trouble.of(plain, following.rules()) == trouble) {
+            return new ClockCheck(following, run, objection);
+        }
+        String ofTrouble = trouble == Trouble.SILENT
+                ? "the program fell silent with the market's clock, so its timers do not follow"
+                : "with the market's clock, "
+                        + run.findings().stream().map(CrashFinding::phrase).findFirst().orElse("nothing connected");
+        return refused(test, plain, objection.orElse(ofTrouble));
+    }
+
+    private static ClockCheck refused(CrashTest test, TrialResult rehearsal, String reason) {
+        return new ClockCheck(
+                withClock(test, OptionalDouble.empty(), _ -> Optional.of(reason)), rehearsal, Optional.of(reason));
+    }
+
+    private static CrashTest withClock(
+            CrashTest test, OptionalDouble speed, Function<FaultKind, Optional<String>> obstacle) {
+        Map<FaultKind, String> obstacles = new EnumMap<>(FaultKind.class);
+        Stream.of(FaultKind.values())
+                .filter(FaultKind::movesClock)
+                .forEach(kind -> obstacle.apply(kind).ifPresent(reason -> obstacles.put(kind, reason)));
+        return new CrashTest(test.sandboxes(), test.command(), test.rules().withClock(speed, obstacles), test.jobs());
+    }
+}
