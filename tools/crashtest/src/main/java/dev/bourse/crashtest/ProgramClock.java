@@ -37,7 +37,7 @@ public final class ProgramClock implements AutoCloseable {
     private final SandboxClock clock;
     private final Duration lead;
     private final Path library = library().orElseThrow(() -> new IllegalArgumentException(MISSING));
-    private final String name = "bourse-clock-" + UUID.randomUUID();
+    private final String name = "faketime_bourse_" + UUID.randomUUID();
     private final Path semaphore = SHARED_MEMORY.resolve("sem." + name);
     private final Path start = SHARED_MEMORY.resolve(name);
     private final Path setting = SHARED_MEMORY.resolve(name + ".setting");
