@@ -1,6 +1,7 @@
 package dev.bourse.chaos;
 
 import dev.bourse.crashtest.CrashTest;
+import dev.bourse.crashtest.ProgramClock;
 import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
 import dev.bourse.crashtest.search.SearchPlan;
@@ -27,6 +28,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -43,6 +45,7 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
 
     static final List<BotPair> ALL = List.of(
             new BotPair("chase", Map.of("fault", "fill-crosses-cancel"), Kind.EXPECTATION, List.of("position <= 1")),
+            new BotPair("daily", Map.of("fault", "midnight"), Kind.EXPECTATION, List.of("position <= 1")),
             new BotPair("retry", Map.of("fault", "lost-answer"), Kind.SENT_TWICE, List.of()),
             new BotPair("quote", Map.of("fault", "refusal", "on", "cancel"), Kind.FORGOTTEN, List.of()),
             new BotPair("count", Map.of("fault", "doubled-report"), Kind.WRONG_BELIEF, List.of()),
@@ -55,6 +58,9 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
 
     /** The reason why the bots cannot run on this machine, empty if they can. */
     static Optional<String> impossible() {
+        if (ProgramClock.library().isEmpty()) {
+            return Optional.of(ProgramClock.MISSING);
+        }
         return Program.run("node", "--version").code() == 0 ? Optional.empty() : Optional.of("Node.js is missing");
     }
 
@@ -114,7 +120,16 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
                 times.startup(),
                 times.duration(),
                 times.grace());
+        if (movesClock()) {
+            String reason = "the market never closes";
+            rules = rules.withClock(OptionalDouble.of(1), Map.of(FaultKind.CLOSE, reason, FaultKind.WEEKEND, reason));
+        }
         return new CrashTest(sandboxes, List.of("node", bot.toString()), rules, jobs);
+    }
+
+    /** Whether its fault needs libfaketime. */
+    boolean movesClock() {
+        return FaultScript.read(List.of(fault)).faults().getFirst().kind().movesClock();
     }
 
     private boolean isReliable(ShrunkFailure failure, CrashTest test, Baseline baseline, RunContext context) {

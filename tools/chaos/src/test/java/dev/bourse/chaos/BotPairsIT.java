@@ -1,7 +1,9 @@
 package dev.bourse.chaos;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.bourse.crashtest.ProgramClock;
 import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
 import dev.bourse.crashtest.verdict.Baseline;
@@ -43,6 +45,7 @@ class BotPairsIT {
     @ParameterizedTest
     @MethodSource("pairs")
     void oneFaultCatchesTheBotAndSparesItsTwin(BotPair pair) {
+        assumeTrue(!pair.movesClock() || ProgramClock.library().isPresent(), ProgramClock.MISSING);
         Trial trial = new Trial(1, FaultScript.read(List.of(pair.fault())).faults(), true);
 
         TrialResult twin = pair.test(SANDBOXES, "-fixed.js", PATIENT, 1).run(trial, FINITE);

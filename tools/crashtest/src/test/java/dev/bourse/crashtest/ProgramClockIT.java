@@ -71,6 +71,7 @@ class ProgramClockIT {
     @Test
     void aFastProgramAndItsChildrenAgreeWithTheVenueAfterARestartAndAcrossMidnight() throws IOException {
         passes(SandboxOptions.DEFAULTS, 20, false, """
+                await get('depth?symbol=ETHUSDT');
                 await agree();
                 const midnight = new Date().setUTCHours(24, 0, 0, 0);
                 await buy('ETHUSDT');
@@ -79,7 +80,7 @@ class ProgramClockIT {
                 assert((await buy('ETHUSDT')).transactTime >= midnight);
                 const candles = await get('klines?symbol=ETHUSDT&interval=5m&limit=3');
                 assert(candles.slice(0, 2).every((candle) => candle[8] > 0), 'the crowd has traded on the way');
-                """, Map.of("fault", "kill"), Map.of("fault", "midnight", "nth", 2));
+                """, Map.of("fault", "kill", "on", "market-query"), Map.of("fault", "midnight"));
     }
 
     @Tag("long")
