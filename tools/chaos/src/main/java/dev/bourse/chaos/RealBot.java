@@ -19,7 +19,7 @@ sealed interface RealBot {
     /**
      * Writes a configuration with a made-up key into the empty folder of a process, and sets its environment.
      *
-     * @return the command that starts the bot there, each time without a memory of earlier runs
+     * @return the command that starts the bot there. The bot keeps its state in that folder
      */
     List<String> prepare(ProcessBuilder process) throws IOException;
 
@@ -97,7 +97,7 @@ sealed interface RealBot {
             // These would override the configuration, perhaps with a real key.
             process.environment().keySet().removeIf(name -> name.startsWith("FREQTRADE__"));
             process.environment().put("PYTHONPATH", checkout.toString());
-            return List.of(python(), "-m", "freqtrade", "trade", "--strategy=RoundTrips", "--db-url=sqlite://");
+            return List.of(python(), "-m", "freqtrade", "trade", "--strategy=RoundTrips");
         }
     }
 
@@ -143,7 +143,7 @@ sealed interface RealBot {
                 throw new IOException("hbot connect fails with " + python() + ": "
                         + stored.text().lines().reduce("", (_, last) -> last) + "\n" + stored.text());
             }
-            return List.of("sh", "-c", "rm -rf data; exec \"$0\" bin/hbot start --foreground quotes.yml", python());
+            return List.of(python(), "bin/hbot", "start", "--foreground", "quotes.yml");
         }
 
         /** Copies no link, because the bot would follow it back into the checkout. */

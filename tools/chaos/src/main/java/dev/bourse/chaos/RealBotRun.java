@@ -72,9 +72,9 @@ final class RealBotRun {
         try {
             report("runs with " + bot.python());
             List<String> program = bot.prepare(process);
-            if (tradesInSandbox(program)) {
-                crashTest(program);
-            }
+            // The crash test comes first, because only the sandbox leaves the bot's trades in its files.
+            crashTest(program);
+            tradeInSandbox(program);
             printed.stream().filter(line -> line.contains("Not supported: ")).forEach(faults::add);
             return faults;
         } finally {
@@ -83,7 +83,7 @@ final class RealBotRun {
         }
     }
 
-    private boolean tradesInSandbox(List<String> program) throws IOException {
+    private void tradeInSandbox(List<String> program) throws IOException {
         ChildProcess sandbox = start(List.of("sandbox"), program, _ -> {});
         Process running = sandbox.process();
         try {
@@ -95,7 +95,6 @@ final class RealBotRun {
             } else {
                 faults.add("it ended before it had traded, see " + logs.resolve("sandbox.log"));
             }
-            return traded;
         } finally {
             Processes.killTree(running);
         }

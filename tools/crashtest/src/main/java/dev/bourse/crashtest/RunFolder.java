@@ -67,7 +67,7 @@ sealed interface RunFolder extends AutoCloseable {
         private static final String CLEAN = """
                 trap '' HUP INT TERM
                 read -r _
-                for _ in 1 2 3 4 5; do chmod -R u+rwx "$0"; rm -rf "$0" && exit; sleep 1; done >/dev/null 2>&1
+                for _ in 1 2 3 4 5; do chmod -R u+rwx "$1"; rm -rf "$1" && exit; sleep 1; done >/dev/null 2>&1
                 """;
 
         static Copied of(ProgramNetwork network) throws IOException {
@@ -77,7 +77,8 @@ sealed interface RunFolder extends AutoCloseable {
                             + ProgramNetwork.MAX_BYTES / 1_000_000 + " MB, but is " + ORIGINAL
                             + ". Start the crash test in a folder that has only the program"));
             Path layers = Files.createTempDirectory("bourse-run-");
-            Process cleaner = ChildProcess.withoutLog(new ProcessBuilder("sh", "-c", CLEAN, layers.toString()));
+            Process cleaner = ChildProcess.withoutLog(
+                    new ProcessBuilder(TestedProcess.inOwnSession(CLEAN, List.of(layers.toString()))));
             Copied copied = new Copied(network, layers, cleaner);
             try {
                 source.copyBelow(copied.root());

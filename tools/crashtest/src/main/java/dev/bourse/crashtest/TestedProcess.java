@@ -45,15 +45,19 @@ final class TestedProcess implements AutoCloseable {
     TestedProcess(ProcessBuilder program, OutputCollector output) throws IOException {
         List<String> command = program.command();
         try {
-            guard = ChildProcess.withoutLog(
-                    program.command(Stream.concat(Stream.of("sh", "-c", LAUNCH, GUARD), command.stream())
-                            .toList()));
+            guard = ChildProcess.withoutLog(program.command(inOwnSession(GUARD, command)));
         } finally {
             program.command(command);
         }
         Thread.Builder threads = Thread.ofPlatform().daemon().name("tested-process");
         outputReader = threads.start(() -> readOutput(output.new Source(/* isLog= */ false)));
         threads.start(() -> exit.complete(readExitCode()));
+    }
+
+    /** The command that runs a script beyond the reach of signals to this JVM's process group, if that is possible. */
+    static List<String> inOwnSession(String script, List<String> arguments) {
+        return Stream.concat(Stream.of("sh", "-c", LAUNCH, script), arguments.stream())
+                .toList();
     }
 
     private void readOutput(OutputCollector.Source lines) {

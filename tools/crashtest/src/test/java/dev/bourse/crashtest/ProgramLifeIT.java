@@ -46,10 +46,11 @@ class ProgramLifeIT {
             const life = fs.statSync('lives').size;
             const call = (method, path) => fetch(`https://api.binance.com/api/v3/${path}`,
                 { method, headers: { 'X-MBX-APIKEY': 'made-up' } }).then(answer => answer.json());
-            const signed = (method, path) => call(method, `${path}&timestamp=${Date.now()}&recvWindow=60000&signature=00`);
+            const signed = (method, path) =>
+                call(method, `${path}&timestamp=${Date.now()}&recvWindow=60000&signature=00`);
             const { price } = await call('GET', 'ticker/price?symbol=ETHUSDT');
-            const place = (side, share) => signed('POST', `order?symbol=ETHUSDT&type=LIMIT&timeInForce=GTC&quantity=0.1`
-                + `&side=${side}&price=${Math.round(price * share)}`);
+            const place = (side, share) => signed('POST', `order?symbol=ETHUSDT&type=LIMIT&timeInForce=GTC`
+                + `&quantity=0.1&side=${side}&price=${Math.round(price * share)}`);
             const open = () => signed('GET', 'openOrders?symbol=ETHUSDT');
             const forEver = () => new Promise(() => setInterval(() => {}, 1000));
             """;
@@ -141,7 +142,8 @@ class ProgramLifeIT {
                   await place('SELL', 1.01);
                   await place('BUY', 0.99).finally(() => console.log('answered'));
                 }
-                (await open()).map(order => `${order.side} ${+order.executedQty}`).sort().forEach(line => console.log(line));
+                const orders = (await open()).map(order => `${order.side} ${+order.executedQty}`);
+                orders.sort().forEach(line => console.log(line));
                 """);
 
         assertThat(lines(result)).containsExactly("BELIEF open-orders 7", "BUY 0.05", "SELL 0");
@@ -177,8 +179,8 @@ class ProgramLifeIT {
     @Test
     void noFaultEndsAProgramThatHasBeenToldToStop() {
         RunRules brief = new RunRules(List.of(), LONG, Duration.ofMillis(1), LONG);
-        String script = "process.on('SIGTERM', () => setTimeout(stop)); let stop; const stopped = new Promise(r => stop = r);"
-                + BOT + "forEver(); await stopped; await place('BUY', 0.99); process.exit();";
+        String script = "const stopped = new Promise(stop => process.on('SIGTERM', stop));" + BOT
+                + "forEver(); await stopped; await place('BUY', 0.99); process.exit();";
 
         TrialResult result = new CrashTest(SANDBOXES, List.of("node", "--input-type=module", "-e", script), brief, 1)
                 .run(trial("{'fault':'kill'}"), Baseline.unknown(Optional.of(Lifetime.ENDLESS)));

@@ -1,6 +1,7 @@
 package dev.bourse.crashtest.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.platform.launch.CommandLines;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code bourse sandbox -- PROGRAM} and {@code bourse crashtest -- PROGRAM}, as a user runs them. */
 class SealedProgramIT {
@@ -213,6 +215,88 @@ class SealedProgramIT {
 
             assertThat(ended.get().isAlive()).isFalse();
         }
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @CsvSource({"INT, --empty", "TERM, --empty", "KILL, --empty", "INT, --unsealed", "KILL, --unsealed"})
+    void childrenAndFilesAreGoneWhenTheCrashTestIsEnded(String signal, String option) throws Exception {
+        Path temporary = Files.createDirectory(folder.resolve("temporary"));
+        Path home = Files.createDirectory(folder.resolve("home"));
+        String sleep = "sleep 3600." + ProcessHandle.current().pid();
+        String daemon = option.equals("--unsealed") ? "" : "setsid ";
+        String script = "trap '' INT TERM; echo state >state; " + daemon + "$0 & $0";
+        // A shell lets its jobs in the background ignore SIGINT, and this JVM may be one.
+        List<String> command = joined(
+                List.of("setsid", "env", "--default-signal=INT"),
+                JavaCommand.of(jar, JavaCommand.quick("-Djava.io.tmpdir=" + temporary)));
+        Process bourse = ChildProcess.withoutLog(
+                new ProcessBuilder(joined(command, List.of("crashtest", option, "--", "sh", "-c", script, sleep)))
+                        .directory(home.toFile()));
+        try {
+            await().until(() -> running(sleep) == 2);
+            List<ProcessHandle> started = bourse.descendants().toList();
+
+            Program.runOrThrow("sh", "-c", "kill -s $0 -- -$1", signal, String.valueOf(bourse.pid()));
+
+            await().until(() -> started.stream().noneMatch(SealedProgramIT::runs));
+            assertThat(running(sleep)).isZero();
+            assertThat(home.resolve("state")).doesNotExist();
+            assertThat(temporary).isDirectoryNotContaining("glob:**/bourse-run-*");
+        } finally {
+            Processes.killTree(bourse);
+        }
+    }
+
+    private static long running(String command) {
+        return ProcessHandle.allProcesses()
+                .filter(process -> process.info().commandLine().orElse("").endsWith("/" + command))
+                .count();
+    }
+
+    private static boolean runs(ProcessHandle process) {
+        return Files.exists(Path.of("/proc/" + process.pid() + "/cwd"));
+    }
+
+    @ParameterizedTest
+    @Tag("long")
+    @ValueSource(strings = {"a small, odd: folder\\", "a large, odd: folder\\", "/", "/tmp"})
+    void aUserWithoutRootHasPrivateFilesInAnyWorkingFolder(String name) throws IOException {
+        Program.runOrThrow("cp", "-r", jar.toString(), "target/lib", folder.toString());
+        jar = folder.resolve(jar.getFileName());
+        Path home = Files.createDirectories(folder.resolve(name));
+        if (name.contains("large")) {
+            Program.runOrThrow("truncate", "--size=1G", home.resolve("history").toString());
+        }
+        Program.runOrThrow("chmod", "-R", "a+rwX", folder.toString());
+        String script = """
+                for place in . /tmp /var/tmp /dev/shm "$0"; do echo state >"$place/left-by-a-run" || exit; done
+                cat left-by-a-run
+                """;
+        List<String> command = joined(
+                ROOT ? List.of("setpriv", "--reuid=65534", "--regid=65534", "--clear-groups") : List.of(),
+                bourse("crashtest", "--empty", "--report=" + folder, "--", "sh", "-c", script, folder.toString()));
+
+        Program.Result result = Program.run(new ProcessBuilder(command).directory(home.toFile()));
+
+        assertThat(result.text()).contains("| state").doesNotContain("Warning");
+        assertThat(List.of(home, folder, Path.of("/tmp"), Path.of("/var/tmp"), Path.of("/dev/shm")))
+                .noneMatch(place -> Files.exists(place.resolve("left-by-a-run")));
+    }
+
+    @Test
+    @Tag("long")
+    void anUnsealedProgramRunsInACopyOfItsFolderUnlessThatIsTooLarge() throws IOException {
+        Files.writeString(folder.resolve("bot.sh"), "echo state >\"$(dirname \"$0\")/state\"; cat state\n");
+        List<String> command = bourse("crashtest", "--empty", "--unsealed", "--", "sh", folder + "/bot.sh");
+
+        assertThat(run(command).text()).contains("| state").containsOnlyOnce("a copy of the working folder only");
+        assertThat(folder.resolve("state")).doesNotExist();
+
+        Program.runOrThrow("truncate", "--size=1G", folder.resolve("history").toString());
+        Program.Result refused = run(command);
+        assertThat(refused.text()).contains("at most 20000 files and 500 MB");
+        assertThat(refused.code()).isEqualTo(2);
     }
 
     @Test

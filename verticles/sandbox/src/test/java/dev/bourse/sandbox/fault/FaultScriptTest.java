@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -57,6 +58,14 @@ class FaultScriptTest {
         assertThatThrownBy(() -> read("[" + item + "]"))
                 .isInstanceOf(Problem.class)
                 .hasMessageStartingWith(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"kill", "restart", "outage", "midnight", "close", "weekend"})
+    void aSandboxRefusesTheFaultsOfTheCrashTest(String fault) {
+        assertThatThrownBy(() -> FaultScript.of(Map.of("script", List.of(Map.of("fault", fault)))))
+                .isInstanceOf(Problem.class)
+                .hasMessageContainingAll("script[0].fault", "'" + fault + "'", "bourse crashtest");
     }
 
     @Test

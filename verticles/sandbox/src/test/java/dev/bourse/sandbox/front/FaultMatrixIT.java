@@ -27,7 +27,9 @@ import io.vertx.core.json.JsonArray;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -334,6 +336,39 @@ class FaultMatrixIT {
         script("{'fault':'failover','duration':'1h'}");
 
         assertThat(await(program.buy(id, "99.00"))).isEqualTo(BROKEN);
+
+        reconnect();
+        assertThat(await(program.query(id))).containsPattern(OPEN);
+    }
+
+    @Test
+    void aProgramHearsNothingOfItsOrderUntilItIsKilled() {
+        CompletableFuture<Void> killed = new CompletableFuture<>();
+        await(sandbox.front().control(protocol, Optional.of(_ -> killed)));
+        script("{'fault':'kill'}");
+
+        Future<String> answer = program.buy(id, "99.00");
+        awaitFired();
+        other(Side.SELL, 99_00);
+        await().until(this::handlingsOfFill, equalTo(List.of(Handling.DELAYED)));
+        assertThat(answer.isComplete()).isFalse();
+        assertThat(program.received(id)).isEmpty();
+        killed.complete(null);
+
+        assertThat(await(answer)).isEqualTo(BROKEN);
+        reconnect();
+        assertThat(await(program.query(id))).containsPattern(FILLED);
+    }
+
+    @Test
+    void aProgramGetsItsAnswerBeforeARestart() {
+        CompletableFuture<Void> stopped = new CompletableFuture<>();
+        await(sandbox.front().control(protocol, Optional.of(_ -> stopped)));
+        script("{'fault':'restart'}");
+
+        assertThat(await(program.buy(id, "99.00"))).containsPattern(OPEN);
+        awaitFired();
+        stopped.complete(null);
 
         reconnect();
         assertThat(await(program.query(id))).containsPattern(OPEN);
