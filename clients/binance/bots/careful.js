@@ -22,7 +22,7 @@ const wasRefused = (error) => /"code":-(1003|1021|2010)/.test(error.message);
 /** Repeats a call with growing pauses. This is safe only if it does no harm when it is executed twice. */
 export async function retry(call) {
   let deadline;
-  for (let wait = 100; ; wait = Math.min(2 * wait, 2000)) {
+  for (let wait = 100; ; wait = Math.min(2 * wait, 30_000)) {
     try {
       return await call();
     } catch (error) {
@@ -40,6 +40,7 @@ export function ignoreNotFound(error) {
 export const afterFee = (bought) => bought * (1 - exchange.market(SYMBOL).taker);
 
 export const lastPrice = async () => (await retry(() => exchange.fetchTrades(SYMBOL, undefined, 1)))[0].price;
+export const free = async (asset) => (await retry(() => exchange.fetchBalance())).free[asset] ?? 0;
 
 /** The venue has accepted this order, so we do not believe that it does not exist. */
 export const refresh = (order) => retry(() => exchange.fetchOrder(order.id, SYMBOL));
