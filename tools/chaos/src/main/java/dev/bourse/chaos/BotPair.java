@@ -50,6 +50,11 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
             new BotPair("quote", Map.of("fault", "refusal", "on", "cancel"), Kind.FORGOTTEN, List.of()),
             new BotPair("count", Map.of("fault", "doubled-report"), Kind.WRONG_BELIEF, List.of()),
             new BotPair("wait", Map.of("fault", "stream-gap", "on", "fill", "duration", "1m"), Kind.HUNG, List.of()),
+            new BotPair("recheck", Map.of("fault", "late-execution"), Kind.SENT_TWICE, List.of()),
+            new BotPair("resume", Map.of("fault", "kill"), Kind.EXPOSURE, List.of()),
+            new BotPair("renew", Map.of("fault", "foreign-orders"), Kind.STOPPED, List.of()),
+            new BotPair("guard", Map.of("fault", "manual-cancel", "nth", 2), Kind.LOST_STOP, List.of()),
+            new BotPair("unwind", Map.of("fault", "manual-trade"), Kind.REFUSED_AGAIN, List.of()),
             new BotPair("track", Map.of("fault", "fill-before-answer", "duration", "3s"), Kind.ENDED, List.of()));
 
     private static final int SEEDS = 100;

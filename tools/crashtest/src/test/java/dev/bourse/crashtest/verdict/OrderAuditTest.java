@@ -67,6 +67,21 @@ class OrderAuditTest {
     }
 
     @Test
+    void listsTellNothingOfADeniedOrderUntilTheLagSinceItsPlacementHasPassed() {
+        run.buys("99", "lost-answer").missesInAList("1", "2500ms").asks("openOrders");
+        assertThat(audit().forgotten(Long.MAX_VALUE)).isPresent();
+
+        run.asks("openOrders");
+        assertThat(audit().forgotten(Long.MAX_VALUE)).isEmpty();
+    }
+
+    @Test
+    void aListThatLacksOneOrderStillShowsTheOthers() {
+        run.buys("99", "lost-answer").buys("98").missesInAList("2", "1h");
+        assertThat(audit().forgotten(Long.MAX_VALUE)).isEmpty();
+    }
+
+    @Test
     void anOrderWhoseCancelWasLostIsForgottenUnlessTheSignalToStopCameFirst() {
         long signal = run.buys("99").evidence().micros();
         run.cancels("1", "lost-request");

@@ -153,6 +153,14 @@ public final class ScriptedRun {
         return call(new ClientRequest(Action.QUERY, name, "", "", "", "", "", "", ""), "", faults);
     }
 
+    /** Asks for its open orders, and the venue's list lacks one for the first time. */
+    ScriptedRun missesInAList(String id, String duration) {
+        call(new ClientRequest(Action.QUERY, "openOrders", "", "", "", "", "", "", ""), id);
+        FaultScript script = FaultScript.read(List.of(Map.of("fault", "unknown-order", "duration", duration)));
+        transcript.add(new Fired(now, calls, script.faults().getFirst()));
+        return this;
+    }
+
     private ScriptedRun call(ClientRequest request, String orderId, String... faults) {
         long call = ++calls;
         tick();
