@@ -3,11 +3,13 @@ package dev.bourse.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import dev.bourse.crashtest.CrashTest;
 import dev.bourse.crashtest.ProgramClock;
 import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.CrashFinding;
+import dev.bourse.crashtest.verdict.CrashFinding.Kind;
 import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.Trial;
@@ -17,6 +19,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -25,10 +28,10 @@ class BotPairsIT {
     private static final SandboxPool SANDBOXES = BotPair.sandboxes(_ -> {});
     private static final Baseline FINITE = Baseline.unknown(Optional.of(Lifetime.FINITE));
     private static final Duration LONG = Duration.ofMinutes(2);
-    private static final RunRules PATIENT = new RunRules(List.of(), LONG, LONG, LONG);
+    private static final Duration USUAL = RunRules.DEFAULTS.duration();
 
-    /** For the bot that would wait for ever. */
-    private static final RunRules BRIEF = new RunRules(List.of(), LONG, Duration.ofSeconds(1), Duration.ofSeconds(2));
+    /** The findings of the bots that run until they are stopped. */
+    private static final Set<Kind> ENDLESS = Set.of(Kind.LOST_STOP, Kind.STOPPED);
 
     @AfterAll
     static void stop() throws IOException {
@@ -47,19 +50,38 @@ class BotPairsIT {
     void oneFaultCatchesTheBotAndSparesItsTwin(BotPair pair) {
         assumeTrue(!pair.movesClock() || ProgramClock.library().isPresent(), ProgramClock.MISSING);
         Trial trial = new Trial(1, FaultScript.read(List.of(pair.fault())).faults(), true);
+        boolean endless = ENDLESS.contains(pair.finding());
+        CrashTest fixed = pair.test(SANDBOXES, "-fixed.js", endless ? rules(USUAL, LONG) : rules(LONG, LONG), 1);
+        Baseline baseline = endless || pair.finding() == Kind.EXPOSURE
+                ? fixed.runWithoutFaults(trial, Optional.of(endless ? Lifetime.ENDLESS : Lifetime.FINITE))
+                        .baseline()
+                : FINITE;
 
-        TrialResult twin = pair.test(SANDBOXES, "-fixed.js", PATIENT, 1).run(trial, FINITE);
-        TrialResult bot = pair.test(SANDBOXES, ".js", pair.finding() == CrashFinding.Kind.HUNG ? BRIEF : PATIENT, 1)
-                .run(trial, FINITE);
+        TrialResult twin = fixed.run(trial, baseline);
+        TrialResult bot = pair.test(SANDBOXES, ".js", rulesOfBot(pair), 1).run(trial, baseline);
 
         assertThat(twin.findings()).as(CrashReport.lastOutput(twin)).isEmpty();
+        assertThat(twin.suspicions()).as(CrashReport.lastOutput(twin)).isEmpty();
         assertThat(twin.evidence().faultsMet()).isEqualTo(trial.faults());
         assertThat(bot.findings())
                 .as(CrashReport.lastOutput(bot))
                 .extracting(CrashFinding::kind)
                 .startsWith(pair.finding());
-        if (pair.finding() != CrashFinding.Kind.HUNG) {
+        if (pair.finding() != Kind.HUNG) {
             assertThat(bot.evidence().faultsMet()).isEqualTo(trial.faults());
         }
+    }
+
+    /** A bot that never recovers uses up all the time that it gets. */
+    private static RunRules rulesOfBot(BotPair pair) {
+        return switch (pair.finding()) {
+            case HUNG -> rules(Duration.ofSeconds(1), Duration.ofSeconds(2));
+            case LOST_STOP, STOPPED, REFUSED_AGAIN -> rules(USUAL, USUAL);
+            default -> rules(LONG, LONG);
+        };
+    }
+
+    private static RunRules rules(Duration duration, Duration grace) {
+        return new RunRules(List.of(), LONG, duration, grace);
     }
 }
