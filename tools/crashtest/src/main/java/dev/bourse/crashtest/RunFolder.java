@@ -1,8 +1,8 @@
 package dev.bourse.crashtest;
 
 import dev.bourse.platform.process.ChildProcess;
-import dev.bourse.sandbox.seal.FolderCopy;
 import dev.bourse.sandbox.seal.ProgramNetwork;
+import dev.bourse.sandbox.seal.SmallFolder;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -71,7 +71,7 @@ sealed interface RunFolder extends AutoCloseable {
                 """;
 
         static Copied of(ProgramNetwork network) throws IOException {
-            FolderCopy source = FolderCopy.of(ORIGINAL, MAX_ENTRIES, ProgramNetwork.MAX_BYTES)
+            SmallFolder source = SmallFolder.of(ORIGINAL, MAX_ENTRIES, ProgramNetwork.MAX_BYTES)
                     .orElseThrow(() -> new IllegalArgumentException("each run needs a copy of the working folder, so"
                             + " it must be readable and have at most " + MAX_ENTRIES + " files and "
                             + ProgramNetwork.MAX_BYTES / 1_000_000 + " MB, but is " + ORIGINAL
@@ -100,7 +100,7 @@ sealed interface RunFolder extends AutoCloseable {
 
         @Override
         public ProcessBuilder program(List<String> command) throws IOException {
-            Path copy = FolderCopy.below(root(), ORIGINAL);
+            Path copy = SmallFolder.below(root(), ORIGINAL);
             ProcessBuilder builder = network.program(command.stream()
                     .map(word -> word.startsWith(ORIGINAL + "/") ? root() + word : word)
                     .map(word -> word.startsWith("../") ? ORIGINAL + "/" + word : word)

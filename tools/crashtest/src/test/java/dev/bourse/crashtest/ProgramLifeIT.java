@@ -91,6 +91,17 @@ class ProgramLifeIT {
     }
 
     @Test
+    void aProgramCanRenameAFolderBesideItsScript() throws IOException {
+        Files.createDirectory(folder.resolve("data"));
+        Path script = Files.writeString(folder.resolve("bot.cjs"), """
+                require('fs').renameSync(`${__dirname}/data`, `${__dirname}/backup`);
+                """);
+
+        assertThat(run("", "node", script.toString()).findings()).isEmpty();
+        assertThat(folder.resolve("data")).isDirectory();
+    }
+
+    @Test
     void aSocketOfTheMachineDoesNotAnswerEvenIfNobodyCanFindIt() throws IOException {
         Path socket = Files.createDirectories(folder.resolve("far/down")).resolve("renamed");
         try (ServerSocketChannel server = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {

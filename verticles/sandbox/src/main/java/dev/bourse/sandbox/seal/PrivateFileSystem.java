@@ -1,6 +1,6 @@
 package dev.bourse.sandbox.seal;
 
-import static dev.bourse.sandbox.seal.FolderCopy.below;
+import static dev.bourse.sandbox.seal.SmallFolder.below;
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 import static java.nio.file.StandardCopyOption.COPY_ATTRIBUTES;
 
@@ -9,10 +9,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.BasicFileAttributes;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -61,7 +61,7 @@ final class PrivateFileSystem {
      * @param places where the program is likely to write
      */
     Path mount(Path workingFolder, List<Path> places) throws IOException {
-        Optional<FolderCopy> small = FolderCopy.of(workingFolder, MAX_COPIED_ENTRIES, MAX_COPIED_BYTES);
+        List<SmallFolder> small = smallFolders(workingFolder, places);
         boolean writable = Files.isWritable(workingFolder);
         Namespaces.makeMountsReadOnly();
         Namespaces.mountNew("tmpfs", store, CAPACITY);
@@ -73,14 +73,32 @@ final class PrivateFileSystem {
         for (Path folder : needingOverlays(places)) {
             show(folder, newLayer());
         }
-        if (small.isPresent()) {
-            // An overlay cannot rename a folder of the original, nor change a file of another owner.
-            bind(small.get().copyBelow(newLayer()), workingFolder);
-        } else if (writable && !Files.isWritable(below(root, workingFolder))) {
+        for (SmallFolder folder : small) {
+            bind(folder.copyBelow(newLayer()), folder.folder());
+        }
+        if (writable && !Files.isWritable(below(root, workingFolder))) {
             throw new IOException("the file system of " + workingFolder + " takes no overlay");
         }
         bind(store.resolve(LAYERS), store);
         return root;
+    }
+
+    /**
+     * An overlay cannot rename a folder of the original. So the working folder and those of the program's own files are
+     * copied, as long as they are small.
+     */
+    private static List<SmallFolder> smallFolders(Path workingFolder, List<Path> places) {
+        Stream<Path> ofFiles = places.stream().filter(Files::isRegularFile).map(Path::getParent);
+        List<SmallFolder> small = new ArrayList<>();
+        for (Path folder : Stream.concat(Stream.of(workingFolder), ofFiles).distinct().toList()) {
+            if (OF_THE_KERNEL.stream().noneMatch(folder::startsWith)
+                    && small.stream().map(SmallFolder::folder).noneMatch(folder::startsWith)) {
+                long copied = small.stream().mapToLong(SmallFolder::bytes).sum();
+                SmallFolder.of(folder, MAX_COPIED_ENTRIES, MAX_COPIED_BYTES - copied)
+                        .ifPresent(small::add);
+            }
+        }
+        return small;
     }
 
     /** An overlay cannot change anything below a folder of another owner, unless that folder is its top. */

@@ -244,7 +244,7 @@ public final class SealedNetwork implements ProgramNetwork {
                 .flatMap(Function.identity());
         ask(Request.OPEN_PRIVATE_FILES, places.flatMap(SealedNetwork::nearestFile));
         Path store = trust.folder().toRealPath().resolve(RelayApplication.STORE);
-        Path layers = FolderCopy.below(namespaces.resolveSibling("root"), store);
+        Path layers = SmallFolder.below(namespaces.resolveSibling("root"), store);
         try (Stream<Path> each = Files.list(layers)) {
             return each.findAny().map(_ -> layers);
         }

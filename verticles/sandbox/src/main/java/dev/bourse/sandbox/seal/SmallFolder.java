@@ -15,19 +15,21 @@ import java.util.stream.Stream;
  * A folder that is small enough to be copied.
  *
  * @param entries itself and all below it, parents first, without sockets, pipes and devices
+ * @param bytes the size of its files
  */
-public record FolderCopy(Path folder, List<Path> entries) {
+public record SmallFolder(Path folder, List<Path> entries, long bytes) {
     /** Empty if the folder exceeds a limit, or if a part of it cannot be read. */
-    public static Optional<FolderCopy> of(Path folder, int maxEntries, long maxBytes) {
+    public static Optional<SmallFolder> of(Path folder, int maxEntries, long maxBytes) {
         try (Stream<Path> all = Files.find(folder, Integer.MAX_VALUE, (_, entry) -> !entry.isOther())) {
             List<Path> entries = all.limit(maxEntries + 1L).toList();
             List<Path> files = entries.stream()
                     .filter(entry -> Files.isRegularFile(entry, NOFOLLOW_LINKS))
                     .toList();
+            long bytes = files.stream().mapToLong(file -> file.toFile().length()).sum();
             boolean fits = entries.size() <= maxEntries
-                    && files.stream().allMatch(Files::isReadable)
-                    && files.stream().mapToLong(file -> file.toFile().length()).sum() <= maxBytes;
-            return fits ? Optional.of(new FolderCopy(folder, entries)) : Optional.empty();
+                    && bytes <= maxBytes
+                    && files.stream().allMatch(Files::isReadable);
+            return fits ? Optional.of(new SmallFolder(folder, entries, bytes)) : Optional.empty();
         } catch (IOException | UncheckedIOException unreadable) {
             return Optional.empty();
         }
