@@ -34,6 +34,7 @@ final class ProgramFiles {
     private final Map<Object, LogFile> logs = new LinkedHashMap<>();
     private final long bytesAtFirst;
     private Map<Path, BasicFileAttributes> present;
+    private boolean keepsState;
 
     /** A log, which is known by its inode because rotation renames it. */
     private static final class LogFile {
@@ -60,6 +61,7 @@ final class ProgramFiles {
     /** Looks for new and changed files, which costs more than the other methods. */
     void scan() throws IOException {
         present = list(atFirst.size() + ProgramNetwork.MAX_FILES + 1);
+        keepsState = keepsState || hasStateFile();
         present.forEach((file, attributes) -> {
             Object inode = attributes.fileKey();
             if (logs.containsKey(inode)) {
@@ -133,8 +135,12 @@ final class ProgramFiles {
         }
     }
 
-    /** Whether the last scan has found a file in which the program may remember its state. */
+    /** Whether any scan has found a file in which the program may remember its state. */
     boolean keepsState() {
+        return keepsState;
+    }
+
+    private boolean hasStateFile() {
         return present.entrySet().stream()
                 .filter(entry -> isWritten(entry.getKey(), entry.getValue()))
                 .map(entry -> folder.original(entry.getKey()))

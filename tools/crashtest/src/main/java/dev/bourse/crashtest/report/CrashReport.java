@@ -8,6 +8,8 @@ import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.ShrunkFailure;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultTrigger;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -101,11 +103,16 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
     /** The result of a seed in a line. */
     public static String line(SeedResult seed) {
         String faults =
-                seed.met().stream().map(fault -> fault.kind().wireName()).collect(Collectors.joining(", "));
+                seed.met().stream().map(CrashReport::name).collect(Collectors.joining(", "));
         String outcome = seed.untested()
                 .map(reason -> " proves nothing: " + reason)
                 .orElse((seed.passed() ? " passed" : " failed") + (faults.isEmpty() ? "" : ": " + faults));
         return "Seed " + seed.seed() + outcome + (seed.suspicions().isEmpty() ? "." : ", with a suspicion.");
+    }
+
+    private static String name(Fault fault) {
+        return fault.kind().wireName()
+                + (fault.on() == FaultTrigger.START ? "" : " at " + fault.on().wireName() + " " + fault.nth());
     }
 
     /** The details that follow the summary of a failure. */

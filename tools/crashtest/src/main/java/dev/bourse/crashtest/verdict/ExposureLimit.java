@@ -28,7 +28,7 @@ import java.util.stream.Stream;
  */
 final class ExposureLimit {
     /** Quantities follow prices, so they differ a little from run to run. */
-    private static final BigDecimal NEARLY = new BigDecimal("0.9");
+    private static final BigDecimal MARGIN = new BigDecimal("0.1");
 
     private static final BigDecimal NOISE = new BigDecimal("0.05");
     private static final BigDecimal HALF = new BigDecimal("0.5");
@@ -75,7 +75,7 @@ final class ExposureLimit {
         BigDecimal inOrders = placement.before().open(order.direction(), kept).add(order.quantity());
         // A program that holds several lots at a time may just have had no reason for one more.
         boolean unambiguous = inOrders.compareTo(tolerated) >= 0
-                || largest(placements.stream().map(each -> each.order().quantity())).compareTo(peak.multiply(NEARLY)) >= 0;
+                || largest(placements.stream().map(each -> each.order().quantity())).compareTo(peak.subtract(peak.multiply(MARGIN))) >= 0;
         // Or it adds a lot at intervals that are longer than the run without faults.
         boolean comparable = atPeak().count() > 1 || run.sinceFirstOrder(order.micros()) < usual.sinceFirstOrder(usual.end());
         List<TrueOrder> earlier = run.placements(order.symbol(), order.direction()).stream()
@@ -101,8 +101,12 @@ final class ExposureLimit {
                 .add(order.quantity());
     }
 
+    /** Fees let a position creep, so even a peak of nearly 0 has a margin. */
     private Stream<Placement> atPeak() {
-        return placements.stream().filter(each -> reach(each, _ -> true).compareTo(peak.multiply(NEARLY)) >= 0);
+        return placements.stream().filter(each -> {
+            BigDecimal margin = peak.max(each.order().quantity()).multiply(MARGIN);
+            return reach(each, _ -> true).add(margin).compareTo(peak) >= 0;
+        });
     }
 
     /** A program whose exposure still grew in the second half of its run has shown no limit. */

@@ -31,6 +31,17 @@ class ConductAuditTest {
     }
 
     @Test
+    void aSecondSaleShowsAlthoughFeesLetThePositionCreep() {
+        ScriptedRun usual = new ScriptedRun();
+        for (int trip = 1; trip <= 4; trip++) {
+            usual.buys("").sells(TrueType.MARKET).holds("-0.0" + trip);
+        }
+        run.buys("").sells(TrueType.MARKET, "kill").asks("account").sells(TrueType.MARKET);
+
+        assertThat(all(run.isStopped(endless(usual), more -> more.buys("")))).containsExactly(Kind.EXPOSURE);
+    }
+
+    @Test
     void afterAMoveOfThePriceThatIsOnlyASuspicion() {
         TrialResult result = run.buys("", "price-jump").buys("").finishes(finite(new ScriptedRun().buys("")), 0);
 
