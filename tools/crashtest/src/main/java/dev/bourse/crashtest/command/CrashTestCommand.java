@@ -58,8 +58,8 @@ import picocli.CommandLine.Spec;
         exitCodeOnExecutionException = CrashReport.UNTESTED,
         description = {
             "Finds the races in which a trading program loses money.",
-            "It runs the program against a sandbox with faults for each seed, in a sealed network in which Binance's"
-                    + " addresses lead to the sandbox and nothing else answers.",
+            "It runs the program without faults, and then with each fault that can hit it. Each run has its own files, and"
+                    + " a sealed network in which Binance's addresses lead to a sandbox and nothing else answers.",
             "The exit code is 1 if the program has failed, and 2 if it could not be tested."
         })
 public final class CrashTestCommand implements Callable<Integer> {
@@ -82,7 +82,7 @@ public final class CrashTestCommand implements Callable<Integer> {
     @Option(
             names = "--expect",
             paramLabel = "RULE",
-            description = "Such as 'position <= 10', 'loss ACME < 500' or 'final open-orders == 0'.")
+            description = "Such as 'exposure <= 10', 'loss ACME < 500' or 'final open-orders == 0'.")
     private List<String> expectations = List.of();
 
     @Option(
@@ -100,7 +100,7 @@ public final class CrashTestCommand implements Callable<Integer> {
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Runs that go side by side (default: two for each processor, or 1 with --allow or --unsealed).")
+            description = "Runs that go side by side (default: by the processors, or 1 with --allow or --unsealed).")
     private @Nullable Integer jobs;
 
     @Option(names = "--max-failures", paramLabel = "N", description = "Stops after so many failures (default: 1).")
@@ -148,7 +148,7 @@ public final class CrashTestCommand implements Callable<Integer> {
             RunRules rules = rules();
             Optional<FaultScript> script = Optional.ofNullable(faults).map(CrashTestCommand::script);
             requireUpTo(watch ? "--seeds with --watch" : "--seeds", seeds(SearchPlan.NONE), watch ? 1 : MAX_SEEDS);
-            requireUpTo("--jobs", jobs(), MAX_JOBS);
+            requireUpTo("--jobs", Objects.requireNonNullElse(jobs, 1), MAX_JOBS);
             requireUpTo("--max-failures", maxFailures, MAX_FAILURES);
             ProgramNetwork.Opener networks = network.read(this::print);
             if (networks.equals(ProgramNetwork.UNSEALED)) {
@@ -161,7 +161,7 @@ public final class CrashTestCommand implements Callable<Integer> {
             // The market is faster only in runs whose program has its clock.
             BigDecimal speed = options.pace().speed();
             try (SandboxPool sandboxes = new SandboxPool(options.withSpeed(speed.min(BigDecimal.ONE)), networks)) {
-                ClockCheck check = rehearse(new CrashTest(sandboxes, program, rules, jobs()), speed.doubleValue(), script);
+                ClockCheck check = rehearse(new CrashTest(sandboxes, program, rules, jobs(speed)), speed.doubleValue(), script);
                 return report(test(check.test(), check.rehearsal(), script), sandboxes);
             }
         } catch (IOException
@@ -246,10 +246,11 @@ public final class CrashTestCommand implements Callable<Integer> {
         return Objects.requireNonNullElse(seeds, faults != null || watch ? 1 : plan.size() + USUAL_COMBINATIONS);
     }
 
-    /** A run mostly waits. But runs that reach a server outside are not sealed off from each other. */
-    private int jobs() {
+    /** A run mostly waits, unless its clock is fast. Runs that reach a server outside could disturb each other. */
+    private int jobs(BigDecimal speed) {
         int processors = Runtime.getRuntime().availableProcessors();
-        return Objects.requireNonNullElse(jobs, network.isGiven() ? 1 : Math.min(MAX_USUAL_JOBS, 2 * processors));
+        int affordable = speed.compareTo(BigDecimal.ONE) > 0 ? processors / 2 : 2 * processors;
+        return Objects.requireNonNullElse(jobs, network.isGiven() ? 1 : Math.clamp(affordable, 1, MAX_USUAL_JOBS));
     }
 
     private static FaultScript script(String json) {
