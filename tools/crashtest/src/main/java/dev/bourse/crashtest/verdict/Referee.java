@@ -164,7 +164,10 @@ public final class Referee {
                 || evidence.met(isEndless() ? Set.of(FaultKind.FOREIGN_ORDERS) : FaultEffects.ON_ORDERS);
         return Stream.of(
                         new OrderAudit(evidence).forgotten(conduct.end()).stream(),
-                        new ConductAudit(evidence, conduct, baseline).lasting(isEndless() ? dueMicros : conduct.end()),
+                        new ConductAudit(evidence, conduct, baseline)
+                                .lasting(isEndless() ? dueMicros : conduct.end())
+                                // One that has ended or hangs is told that.
+                                .filter(finding -> isEndless() || finding.kind() != Kind.STOPPED),
                         evidence.output()
                                 .wrongBeliefs(evidence.history(), belief -> trueSince(belief, evidence))
                                 .filter(_ -> !ambiguous))

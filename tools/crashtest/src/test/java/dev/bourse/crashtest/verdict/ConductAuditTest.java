@@ -128,6 +128,7 @@ class ConductAuditTest {
         assertThat(roundTrips(1).idles(6).isStopped(ROUND_TRIPS, more -> more.idles(15)).findings())
                 .extracting(CrashFinding::kind)
                 .containsExactly(Kind.STOPPED);
+        assertThat(all(roundTrips(1).idles(6).finishes(ROUND_TRIPS, 1))).containsExactly(Kind.ENDED);
         assertThat(all(roundTrips(1).idles(6).isStopped(ROUND_TRIPS, more -> more.idles(9).buys("")))).isEmpty();
     }
 
