@@ -74,7 +74,7 @@ public final class EmbeddedMarketData extends VerticleBase {
     public Future<?> start() {
         MarketDataServer.Market started = starter.get();
         market = started;
-        SessionReader sessions = new SessionReader(Optional.empty());
+        SessionReader sessions = new SessionReader(Optional.empty(), clock::ageMillis);
         Router router = new MarketDataServer(vertx, vertx.eventBus(), clock, telemetry, options, started, sessions)
                 .router(contract);
         return SessionFollower.start(vertx, gateway, sessions, clock)

@@ -5,6 +5,7 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.LongBinaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +25,7 @@ public final class SessionReader {
     private static final String BEARER = "Bearer ";
 
     private final Optional<VerifyingKey> pinned;
+    private final LongBinaryOperator age;
     private final LinkedHashMap<String, Long> ended = new LinkedHashMap<>();
     /** Tokens with a valid signature. Checking a signature takes 100 us, and clients send the same token many times. */
     private final Map<String, AccessToken> verified = new LinkedHashMap<>() {
@@ -59,6 +61,12 @@ public final class SessionReader {
      *     trusted
      */
     public SessionReader(Optional<VerifyingKey> pinned) {
+        this(pinned, (then, now) -> now - then);
+    }
+
+    /** @param age how old a time of day is at another, in milliseconds. A sandbox with a fast clock has its own rule */
+    public SessionReader(Optional<VerifyingKey> pinned, LongBinaryOperator age) {
+        this.age = age;
         this.pinned = pinned;
         key = pinned.orElse(null);
     }
@@ -87,7 +95,7 @@ public final class SessionReader {
         }
         EndedSessions list = EndedSessions.read(signedList, known)
                 .orElseThrow(() -> new IllegalArgumentException("the list of ended sessions has a wrong signature"));
-        long ageMillis = nowMillis - list.timeMillis();
+        long ageMillis = age.applyAsLong(list.timeMillis(), nowMillis);
         if (Math.abs(ageMillis) > MAX_CLOCK_DIFFERENCE.toMillis()) {
             throw new IllegalArgumentException("the list of ended sessions is " + ageMillis
                     + " ms old: the clocks differ, or an old list was sent again");
@@ -160,7 +168,8 @@ public final class SessionReader {
 
     /** Whether the newest list is recent enough to check tokens. */
     public boolean isCurrent(long nowMillis) {
-        return receivedMillis != Long.MIN_VALUE && Math.abs(nowMillis - receivedMillis) <= MAX_AGE.toMillis();
+        return receivedMillis != Long.MIN_VALUE
+                && Math.abs(age.applyAsLong(receivedMillis, nowMillis)) <= MAX_AGE.toMillis();
     }
 
     private void removeExpired(long nowMillis) {

@@ -71,7 +71,7 @@ public abstract class ServiceGroup implements Group {
             SessionSource.Options gateway,
             Function<SessionReader, Future<Router>> routes) {
         SessionSource source = localGateway.orElseGet(() -> gateway.source(vertx));
-        SessionReader sessions = new SessionReader(gateway.key());
+        SessionReader sessions = new SessionReader(gateway.key(), clock::ageMillis);
         return vertx.deployVerticle(context -> SessionFollower.start(vertx, source, sessions, clock)
                 .compose(asked -> routes.apply(sessions))
                 .compose(router -> new HttpListener(

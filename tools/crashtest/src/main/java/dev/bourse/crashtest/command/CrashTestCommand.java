@@ -195,7 +195,7 @@ public final class CrashTestCommand implements Callable<Integer> {
         if (speed > 1) {
             print(check.objection()
                     .map(reason -> "Using the wall clock at speed 1, because " + reason + ".")
-                    .orElse("The program follows the market's clock."));
+                    .orElse("The program follows the market's clock. If its requests time out, lower --speed."));
         }
         return check;
     }

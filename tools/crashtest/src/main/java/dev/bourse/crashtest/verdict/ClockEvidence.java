@@ -64,7 +64,8 @@ public record ClockEvidence(Optional<Signed> first, Optional<Signed> last, boole
     /** Why the program cannot be taken to follow a clock with this speed, empty if it can. */
     public Optional<String> objection(double speed) {
         if (first.isEmpty() || last.isEmpty()) {
-            return Optional.of("the program has signed no request, so nothing shows that it follows the market's clock");
+            return Optional.of(
+                    "the program has signed no request, so nothing shows that it follows the market's clock");
         }
         long span = last.get().wallMillis() - first.get().wallMillis();
         // A program that has asked the server for the time once is shifted too, but not faster.

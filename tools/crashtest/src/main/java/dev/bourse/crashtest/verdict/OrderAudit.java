@@ -3,8 +3,8 @@ package dev.bourse.crashtest.verdict;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.StreamReport;
-import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
@@ -223,6 +223,7 @@ final class OrderAudit {
                 .filter(call -> call.micros() <= untilMicros)
                 .toList();
         return evidence.transcript().fired().stream()
+                .filter(fault -> !fault.fault().kind().movesClock())
                 .anyMatch(fault -> placed.stream()
                         .filter(call -> call.micros() <= fault.micros())
                         .reduce((_, later) -> later)

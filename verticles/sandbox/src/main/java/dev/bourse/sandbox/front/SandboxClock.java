@@ -86,7 +86,7 @@ public final class SandboxClock implements Clock {
 
     @Override
     public long nanos() {
-        return isShared() ? microsAt(wall.micros()) * 1_000 : wall.nanos();
+        return microsAt(wall.micros()) * 1_000;
     }
 
     @Override

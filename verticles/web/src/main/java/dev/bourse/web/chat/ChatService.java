@@ -92,7 +92,7 @@ public final class ChatService {
         this.clock = node.clock();
         this.chat = new Chat(node.chat().on(context), clock, MAX_ROOMS);
         this.gateway = gateway;
-        this.sessions = new SessionReader(options.gatewayKey());
+        this.sessions = new SessionReader(options.gatewayKey(), clock::ageMillis);
         this.sent = node.telemetry().counter("chat.messages", "Texts of users that this process has confirmed");
         this.failures =
                 node.telemetry().counter("chat.failures", "Calls that found the chat full or its cache unavailable");
