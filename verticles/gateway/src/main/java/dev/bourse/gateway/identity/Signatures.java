@@ -5,7 +5,6 @@ import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
-import dev.bourse.platform.time.Clock;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
@@ -14,6 +13,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.Map;
+import java.util.function.LongBinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -31,7 +31,7 @@ public final class Signatures {
     private final Secret secret;
     private final Map<String, Secret> given;
     private final long windowMillis;
-    private final Clock clock;
+    private final LongBinaryOperator ages;
     private final Nonces nonces;
     private final SeenSignatures seen;
 
@@ -51,6 +51,7 @@ public final class Signatures {
      * @param window largest difference between a request's timestamp and the clock
      * @param maxNonces maximum number of nonces in memory
      * @param seen signatures that other gateways or earlier runs have accepted
+     * @param ages how old a timestamp is at a time of day, all in milliseconds
      */
     public Signatures(
             Users users,
@@ -59,7 +60,7 @@ public final class Signatures {
             Duration window,
             int maxNonces,
             SeenSignatures seen,
-            Clock clock) {
+            LongBinaryOperator ages) {
         this.users = users;
         this.secret = secret;
         this.given = given;
@@ -67,7 +68,7 @@ public final class Signatures {
         // A timestamp can be one window ahead of the clock, so the request is valid for two windows.
         nonces = new Nonces(2 * windowMillis, maxNonces);
         this.seen = seen;
-        this.clock = clock;
+        this.ages = ages;
     }
 
     /** The secret of a key. Its owner gets it once. */
@@ -94,7 +95,7 @@ public final class Signatures {
             throw invalid("Bourse-Nonce", "Bourse-Nonce must have 8 to 64 letters, digits, - and _");
         }
         long signedMillis = Long.parseLong(signed.timestamp()) / 1_000;
-        long age = clock.ageMillis(signedMillis, nowMillis);
+        long age = ages.applyAsLong(signedMillis, nowMillis);
         if (Math.abs(age) > windowMillis) {
             throw invalid(
                     "Bourse-Timestamp",

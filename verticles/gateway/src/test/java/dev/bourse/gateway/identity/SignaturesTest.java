@@ -12,7 +12,6 @@ import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Network;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
-import dev.bourse.platform.time.Clock;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
@@ -55,7 +54,7 @@ class SignaturesTest {
     }
 
     private Signatures signatures() {
-        return new Signatures(users, Secret.of(new byte[32]), Map.of(), Duration.ofSeconds(10), 100, seen, Clock.SYSTEM);
+        return new Signatures(users, Secret.of(new byte[32]), Map.of(), Duration.ofSeconds(10), 100, seen, (then, now) -> now - then);
     }
 
     @Test

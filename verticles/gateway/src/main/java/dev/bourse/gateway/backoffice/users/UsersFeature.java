@@ -77,7 +77,7 @@ public final class UsersFeature implements Feature {
                 SIGNATURE_WINDOW,
                 options.maxNonces(),
                 stores.signatures(),
-                gateway.clock());
+                gateway.clock()::ageMillis);
         Telemetry telemetry = gateway.telemetry();
         passwords = new Passwords(
                 gateway.vertx().createSharedWorkerExecutor("gateway-passwords", PASSWORD_THREADS),
