@@ -1,6 +1,7 @@
 package dev.bourse.chaos;
 
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.Program;
 import java.io.IOException;
 import java.nio.file.FileVisitOption;
@@ -29,6 +30,11 @@ sealed interface RealBot {
         return Files.isExecutable(own) ? own.toString() : "python3";
     }
 
+    /** One of our own files for this bot. */
+    default Path example(String file) {
+        return Application.root().resolve("docs/examples/bots").resolve(name()).resolve(file);
+    }
+
     private static Path requireCheckout(String option, Path folder, String file) {
         if (!Files.isRegularFile(folder.resolve(file))) {
             throw new StartFailure(option + " must be a checkout that has " + file + ", but is '" + folder + "'");
@@ -38,47 +44,6 @@ sealed interface RealBot {
 
     /** Buys, protects its position with a stop at the venue, and sells it a few seconds later. */
     record Freqtrade(Path checkout) implements RealBot {
-        private static final String CONFIGURATION = """
-            {
-              "dry_run": false,
-              "initial_state": "running",
-              "max_open_trades": 1,
-              "stake_currency": "USDT",
-              "stake_amount": 100,
-              "unfilledtimeout": {"entry": 5, "exit": 5, "unit": "seconds"},
-              "entry_pricing": {"price_side": "other", "use_order_book": true},
-              "exit_pricing": {"price_side": "other", "use_order_book": true},
-              "exchange": {"name": "binance", "key": "made-up", "secret": "made-up", "pair_whitelist": ["ETH/USDT"]},
-              "pairlists": [{"method": "StaticPairList"}],
-              "internals": {"process_throttle_secs": 1}
-            }
-            """;
-
-        private static final String STRATEGY = """
-            from freqtrade.strategy import IStrategy
-
-
-            class RoundTrips(IStrategy):
-                timeframe = "1m"
-                stoploss = -0.05
-                order_types = {"entry": "limit", "exit": "limit", "stoploss": "limit", "stoploss_on_exchange": True}
-
-                def populate_indicators(self, candles, metadata):
-                    return candles
-
-                def populate_entry_trend(self, candles, metadata):
-                    return candles.assign(enter_long=1)
-
-                def populate_exit_trend(self, candles, metadata):
-                    return candles
-
-                def custom_exit(self, trade, current_time, **others):
-                    return (current_time - trade.open_date_utc).total_seconds() > 3
-
-                def bot_loop_start(self, **others):
-                    self.unlock_pair("ETH/USDT")  # A sale locks the pair until the next candle.
-            """;
-
         public Freqtrade {
             checkout = requireCheckout("--freqtrade", checkout, "freqtrade/__main__.py");
         }
@@ -91,9 +56,10 @@ sealed interface RealBot {
         @Override
         public List<String> prepare(ProcessBuilder process) throws IOException {
             Path home = process.directory().toPath();
-            Files.writeString(home.resolve("config.json"), CONFIGURATION);
-            Path strategies = Files.createDirectories(home.resolve("user_data/strategies"));
-            Files.writeString(strategies.resolve("round_trips.py"), STRATEGY);
+            Files.createDirectories(home.resolve("user_data/strategies"));
+            for (String file : List.of("config.json", "user_data/strategies/round_trips.py")) {
+                Files.writeString(home.resolve(file), Files.readString(example(file)));
+            }
             // These would override the configuration, perhaps with a real key.
             process.environment().keySet().removeIf(name -> name.startsWith("FREQTRADE__"));
             process.environment().put("PYTHONPATH", checkout.toString());
@@ -104,19 +70,6 @@ sealed interface RealBot {
     /** Quotes on both sides. It keeps its keys and trades beside its package, so a copy of the package runs. */
     record Hummingbot(Path checkout) implements RealBot {
         private static final String KEYS = "{\"binance_api_key\": \"made-up\", \"binance_api_secret\": \"made-up\"}";
-
-        private static final String STRATEGY = """
-            template_version: 24
-            strategy: pure_market_making
-            exchange: binance
-            market: ETH-USDT
-            order_amount: 0.02
-            bid_spread: 0.001
-            ask_spread: 0.001
-            order_refresh_time: 2
-            order_refresh_tolerance_pct: -1
-            filled_order_delay: 1
-            """;
 
         public Hummingbot {
             checkout = requireCheckout("--hummingbot", checkout, "bin/hbot");
@@ -134,7 +87,9 @@ sealed interface RealBot {
             copy("hummingbot", home);
             Files.createDirectories(home.resolve("conf/connectors"));
             Path strategies = Files.createDirectories(home.resolve("conf/strategies"));
-            Files.writeString(strategies.resolve("quotes.yml"), STRATEGY);
+            // The example's quotes are too wide to trade soon.
+            String strategy = Files.readString(example("quotes.yml")).replaceAll("spread: .*", "spread: 0.001");
+            Files.writeString(strategies.resolve("quotes.yml"), strategy);
             Files.createDirectories(home.resolve("logs"));
             process.environment().put("PYTHONPATH", home.toString());
             process.environment().put("HBOT_PASSWORD", "made-up");

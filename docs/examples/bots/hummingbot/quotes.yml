@@ -1,0 +1,10 @@
+template_version: 24
+strategy: pure_market_making
+exchange: binance
+market: ETH-USDT
+order_amount: 0.02
+bid_spread: 0.5
+ask_spread: 0.5
+order_refresh_time: 2
+order_refresh_tolerance_pct: -1
+filled_order_delay: 1

@@ -1,0 +1,3 @@
+prod:
+  access_key: made-up
+  secret_key: made-up
