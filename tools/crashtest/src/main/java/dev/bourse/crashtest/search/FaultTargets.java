@@ -99,6 +99,10 @@ final class FaultTargets {
         };
     }
 
+    Fault killWithoutFills(ProgramAction action) {
+        return read(Map.of("fault", "kill", "on", action.on().wireName(), "nth", action.nth(), "percent", 0));
+    }
+
     Fault fault(FaultKind kind, FaultTrigger on, int nth) {
         Map<String, Object> item = new HashMap<>(Map.of("fault", kind.wireName(), "on", on.wireName(), "nth", nth));
         if (LENGTHENED.contains(kind)) {
@@ -112,6 +116,10 @@ final class FaultTargets {
             item.put("quantity", AccountHistory.text(
                     kind == FaultKind.LITTLE_MONEY ? quantity.divide(BigDecimal.TWO) : quantity));
         }
+        return read(item);
+    }
+
+    private static Fault read(Map<String, Object> item) {
         return FaultScript.read(List.of(item)).faults().getFirst();
     }
 }

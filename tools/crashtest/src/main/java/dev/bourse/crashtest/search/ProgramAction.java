@@ -132,6 +132,11 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
         return traits.keySet().stream().filter(traits::get).collect(Collectors.toUnmodifiableSet());
     }
 
+    /** The same action under a name of its own in the report. */
+    ProgramAction with(String circumstance) {
+        return new ProgramAction(name + " " + circumstance, on, nth, total, traits);
+    }
+
     boolean is(Trait trait) {
         return traits.contains(trait);
     }

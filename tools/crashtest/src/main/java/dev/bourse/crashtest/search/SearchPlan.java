@@ -62,6 +62,13 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
             for (ProgramAction action : actions) {
                 ranked.add(new Ranked(round++, new Single(targets.fault(kind, action.on(), action.nth()), action)));
             }
+            if (kind == FaultKind.KILL) {
+                // An order that is filled while the program is down cannot be left behind.
+                actions.stream()
+                        .filter(action -> action.is(ProgramAction.Trait.RESTING))
+                        .map(action -> new Single(targets.killWithoutFills(action), action.with("while nothing trades")))
+                        .forEach(single -> ranked.add(new Ranked(HEAD_START, single)));
+            }
             if (actions.isEmpty()) {
                 leftOut.put(kind, targets.obstacle(kind).orElse("the program does nothing that they could hit"));
             }

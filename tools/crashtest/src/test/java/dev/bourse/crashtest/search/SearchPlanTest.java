@@ -31,7 +31,15 @@ class SearchPlanTest {
                         "market buy 1", "stop sell 3", "limit sell 4", "cancel of a stop sell 1", "cancel of a limit sell 2");
         assertThat(actions(FaultKind.FILL_CROSSES_CANCEL)).containsExactly("cancel of a limit sell 2");
         assertThat(actions(FaultKind.STOP_FIRES)).containsExactly("stop sell 3");
-        assertThat(actions(FaultKind.KILL)).hasSize(5);
+        assertThat(actions(FaultKind.KILL)).hasSize(7);
+    }
+
+    @Test
+    void aProgramWithRestingOrdersIsAlsoKilledWhileTheyStayOpen() {
+        assertThat(plan.singles())
+                .filteredOn(single -> single.fault().kind() == FaultKind.KILL && single.fault().percent() == 0)
+                .extracting(single -> single.action().name())
+                .containsExactly("limit sell while nothing trades", "cancel of a limit sell while nothing trades");
     }
 
     @Test
