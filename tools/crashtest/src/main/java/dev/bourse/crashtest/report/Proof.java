@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -25,6 +26,7 @@ final class Proof {
     private static final int MAX_ROWS = 12;
     private static final int MAX_PRINTED = 2;
     private static final int AFTERMATH = 4;
+    private static final long LOG_DELAY_MICROS = 2_000_000;
     private static final Pattern TROUBLE = Pattern.compile("(?i)error|exception|warn|fail|unable|could not");
 
     private Proof() {}
@@ -37,6 +39,9 @@ final class Proof {
         evidence.transcript().fired().forEach(fired -> calls.add(fired.call()));
         calls.remove(0L);
         List<RecordedCall> all = RecordedCall.allOf(evidence);
+        if (finding.kind() == CrashFinding.Kind.FORGOTTEN) {
+            successor(all, finding.orders().getFirst()).ifPresent(call -> calls.add(call.number()));
+        }
         List<TrueOrder> hit = all.stream()
                 .filter(call -> calls.contains(call.number()))
                 .flatMap(call -> evidence.history().orders().stream().filter(call::concerns))
@@ -68,7 +73,7 @@ final class Proof {
         return Stream.of(
                         nearest,
                         faults.stream().limit(MAX_ROWS),
-                        complaints(evidence, first),
+                        complaints(evidence, first, finding.micros() + LOG_DELAY_MICROS),
                         timeline.stream().filter(line -> line.lane() == Lane.FINDING))
                 .flatMap(Function.identity())
                 .distinct()
@@ -76,9 +81,19 @@ final class Proof {
                 .toList();
     }
 
-    private static Stream<Line> complaints(Evidence evidence, long sinceMicros) {
+    /** The next order on the same side, which shows that the program has gone on without this one. */
+    private static Optional<RecordedCall> successor(List<RecordedCall> calls, TrueOrder forgotten) {
+        return calls.stream()
+                .filter(call -> call.is(Action.ORDER) && call.micros() > forgotten.micros() && !call.concerns(forgotten))
+                .filter(call -> call.request().symbol().equals(forgotten.symbol())
+                        && call.request().side().equals(forgotten.side()))
+                .findFirst();
+    }
+
+    private static Stream<Line> complaints(Evidence evidence, long sinceMicros, long untilMicros) {
         return evidence.output().lines().stream()
-                .filter(line -> line.micros() >= sinceMicros && TROUBLE.matcher(line.text()).find())
+                .filter(line -> line.micros() >= sinceMicros && line.micros() <= untilMicros)
+                .filter(line -> TROUBLE.matcher(line.text()).find())
                 .limit(MAX_PRINTED)
                 .map(line -> new Line(line.micros(), Lane.PRINTED, line.text(), ""));
     }

@@ -152,6 +152,14 @@ final class OrderAudit {
         return Optional.empty();
     }
 
+    /** Whether a cancel of an open order has not got through, and the program has sent no order since. */
+    boolean waitsForCancel() {
+        return List.copyOf(calls.values()).reversed().stream()
+                .takeWhile(call -> !call.is(Action.ORDER) && !call.is(Action.REPLACE))
+                .filter(call -> call.is(Action.CANCEL) && call.answer().isEmpty())
+                .anyMatch(cancel -> placements.keySet().stream().filter(TrueOrder::open).anyMatch(cancel::covers));
+    }
+
     private CrashFinding forgot(TrueOrder order, String reason) {
         return CrashFinding.of(
                 CrashFinding.Kind.FORGOTTEN,

@@ -33,6 +33,9 @@ public final class Referee {
     /** A program is steady if it has sent a request in each of this many parts of its run. */
     private static final int PARTS = 5;
 
+    /** A program that holds still after a failed cancel may wait to repeat it, and gets this many times the grace. */
+    private static final int GRACES_FOR_A_CANCEL = 5;
+
     /** The stages of a run, in their order. */
     public enum Stage {
         /** The program has not connected yet. */
@@ -56,6 +59,7 @@ public final class Referee {
     private long connectedMicros;
     private long dueMicros;
     private boolean settled;
+    private boolean waitedForCancel;
     private OptionalLong stoppedMicros = OptionalLong.empty();
 
     public Referee(RunRules rules, Baseline baseline, Trial trial) {
@@ -141,11 +145,17 @@ public final class Referee {
         Conduct conduct = Conduct.of(evidence, evidence.micros());
         settled = doubts(evidence, conduct).findAny().isEmpty()
                 && RefusalStreak.ongoing(conduct).isEmpty();
-        if (!settled && spent.compareTo(rules.grace()) < 0) {
+        if (!settled && spent.compareTo(timeToSettle(evidence)) < 0) {
             return stage;
         }
         stoppedMicros = OptionalLong.of(evidence.micros());
         return Stage.STOPPING;
+    }
+
+    /** The longer time stays once the cancel has got through, so that the program can go back to its work. */
+    private Duration timeToSettle(Evidence evidence) {
+        waitedForCancel = waitedForCancel || new OrderAudit(evidence).waitsForCancel();
+        return rules.grace().multipliedBy(waitedForCancel ? GRACES_FOR_A_CANCEL : 1);
     }
 
     private static String text(Duration duration) {
@@ -208,7 +218,12 @@ public final class Referee {
                 .map(finding -> finding.certainIf(!evidence.met(FaultEffects.DEPRIVING)))
                 .ifPresent(findings::add);
         if (isEndless() || !hangs.isEmpty()) {
-            RefusalStreak.ongoing(conduct).flatMap(RefusalStreak::finding).ifPresent(findings::add);
+            // A delisting looks like a break in trading, after which the program wants to be out at once.
+            boolean closed = evidence.met(Set.of(FaultKind.DELISTING));
+            RefusalStreak.ongoing(conduct)
+                    .flatMap(streak -> streak.finding()
+                            .map(finding -> finding.certainIf(!closed || !streak.isPatientExit(conduct))))
+                    .ifPresent(findings::add);
         }
         doubts(evidence, conduct).forEach(findings::add);
         general.selfTrade().ifPresent(findings::add);

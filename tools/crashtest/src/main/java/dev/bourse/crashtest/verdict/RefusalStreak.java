@@ -21,6 +21,7 @@ record RefusalStreak(List<RecordedCall> calls) {
     private static final int SUSPECT = 6;
     private static final int CERTAIN = 10;
     private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
+    private static final long PATIENT_PAUSE = SECOND / 4;
 
     /** The longest streak that still went on at the end. The temporary refusals of faults do not count. */
     static Optional<RefusalStreak> ongoing(Conduct run) {
@@ -43,6 +44,15 @@ record RefusalStreak(List<RecordedCall> calls) {
                 .map(RefusalStreak::new)
                 .filter(streak -> run.end() - streak.last() < 3 * streak.span() / (streak.calls.size() - 1) + SECOND)
                 .max(Comparator.comparingInt(streak -> streak.calls.size()));
+    }
+
+    /** Whether it tries to get out of a position, and not in a tight loop. */
+    boolean isPatientExit(Conduct run) {
+        ClientRequest request = calls.getLast().request();
+        int held = Conduct.in(run.moments().getLast(), request.symbol()).position().signum();
+        return calls.getLast().is(Action.ORDER)
+                && held == ("buy".equals(request.side()) ? -1 : 1)
+                && span() >= (calls.size() - 1) * PATIENT_PAUSE;
     }
 
     /** A program whose pauses grow is waiting for the venue, as it should. */

@@ -70,11 +70,15 @@ final class StopCover {
                 .map(Placement::order)
                 .filter(order -> order.symbol().equals(smallest.symbol()))
                 .toList();
-        BigDecimal position = Conduct.in(run.moments().getLast(), smallest.symbol()).position();
+        Exposure last = Conduct.in(run.moments().getLast(), smallest.symbol());
+        BigDecimal covered = last.open(smallest.direction(), covers);
         return Optional.of(CrashFinding.of(
                         CrashFinding.Kind.LOST_STOP,
                         run.end(),
-                        "your position of " + text(position) + " " + smallest.symbol() + " is left without its stop")
+                        "your position of " + text(last.position()) + " " + smallest.symbol()
+                                + (covered.signum() == 0
+                                        ? " is left without its stop"
+                                        : " is protected only up to " + text(covered)))
                 .about(orders.subList(Math.max(0, orders.size() - 2), orders.size()))
                 .certainIf(finite || spans.getLast().length() > PATIENCE * usualLongest));
     }

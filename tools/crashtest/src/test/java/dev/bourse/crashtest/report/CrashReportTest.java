@@ -67,6 +67,17 @@ class CrashReportTest {
     }
 
     @Test
+    void theProofOfAForgottenOrderHasItsSuccessorButNoLaterOne() {
+        TrialResult run = new ScriptedRun().buys("99", "lost-answer").buys("98").buys("97").ends(0);
+
+        String html = report(SeedResult.of(run)).html();
+
+        assertThat(html.substring(0, html.indexOf("class=\"fold")))
+                .containsSubsequence("is still open", "#1 buy 10", "#2 buy 10")
+                .doesNotContain("#3 buy 10");
+    }
+
+    @Test
     void itSaysWhatWasNotCoveredAndWhy() {
         SearchPlan plan = SearchPlan.of(new ScriptedRun().buys("").ends(0), RunRules.DEFAULTS);
         List<SeedResult> seeds = List.of(SeedResult.of(new ScriptedRun().buys("", "lost-answer").ends(0)), idle);

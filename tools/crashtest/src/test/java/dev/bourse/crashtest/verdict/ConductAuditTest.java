@@ -31,6 +31,17 @@ class ConductAuditTest {
     }
 
     @Test
+    void theSecondBuyComesBeforeTheStopThatIsTooSmallForIt() {
+        run.buys("", "kill").restarts().asks("account").buys("").sells(TrueType.STOP).idles(5);
+
+        assertThat(run.isStopped(ROUND_TRIPS, more -> more.idles(15).buys("98")).findings())
+                .extracting(CrashFinding::phrase)
+                .satisfiesExactly(
+                        first -> assertThat(first).contains("20 long"),
+                        second -> assertThat(second).isEqualTo("your position of 20 ACME is protected only up to 10"));
+    }
+
+    @Test
     void aSecondSaleShowsAlthoughFeesLetThePositionCreep() {
         ScriptedRun usual = new ScriptedRun();
         for (int trip = 1; trip <= 4; trip++) {
@@ -102,6 +113,23 @@ class ConductAuditTest {
                 .containsExactly("you keep sending your order to sell ACME, which was refused 10 times in a row");
         assertThat(all(patient.isStopped(UNKNOWN, _ -> {}))).isEmpty();
         assertThat(all(run.isStopped(UNKNOWN, more -> more.sells(TrueType.MARKET)))).isEmpty();
+    }
+
+    @Test
+    void aProgramMayKeepTryingToLeaveAPositionInAClosedMarketButNotInATightLoop() {
+        ScriptedRun hasty = new ScriptedRun().buys("", "delisting");
+        ScriptedRun flat = new ScriptedRun().buys("").sells(TrueType.MARKET, "delisting");
+        run.buys("", "delisting");
+        for (int attempt = 0; attempt < 10; attempt++) {
+            run.isRefusedAfter(500);
+            flat.isRefusedAfter(500);
+            hasty.isRefusedAfter(100);
+        }
+
+        assertThat(run.isStopped(UNKNOWN, _ -> {}).failed()).isFalse();
+        assertThat(all(run.isStopped(UNKNOWN, _ -> {}))).containsExactly(Kind.REFUSED_AGAIN);
+        assertThat(hasty.isStopped(UNKNOWN, _ -> {}).failed()).isTrue();
+        assertThat(flat.isStopped(UNKNOWN, _ -> {}).failed()).isTrue();
     }
 
     @Test

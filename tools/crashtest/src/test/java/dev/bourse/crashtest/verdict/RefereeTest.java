@@ -92,6 +92,15 @@ class RefereeTest {
     }
 
     @Test
+    void aProgramThatHoldsStillAfterAFailedCancelGetsMoreTimeToRepeatIt() {
+        run.buys("99").cancels("1", "lost-request");
+        assertThat(stages(referee(Lifetime.ENDLESS, false), 0, 10, 84, 85)).endsWith(Stage.SETTLING, Stage.STOPPING);
+
+        run.buys("98");
+        assertThat(stages(referee(Lifetime.ENDLESS, false), 0, 10, 24, 25)).endsWith(Stage.SETTLING, Stage.STOPPING);
+    }
+
+    @Test
     void silenceIsAHangOnlyForAProgramThatIsOtherwiseSteady() {
         run.buys("99");
         assertThat(stages(referee(Lifetime.ENDLESS, true), 0, 9, 24, 25)).endsWith(Stage.TRADING, Stage.OVER);
