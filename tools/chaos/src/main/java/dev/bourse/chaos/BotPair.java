@@ -77,7 +77,7 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
     /** Runs the scenario, and returns a sentence for each pair that was not told apart. */
     static List<String> runAll(RunContext context) throws IOException {
         Program.runOrThrow(Application.root().resolve("clients/binance/install").toString());
-        
+
         List<String> faults = new ArrayList<>();
         try (SandboxPool sandboxes = sandboxes(context::report)) {
             for (BotPair pair : ALL) {
@@ -100,7 +100,8 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
         }
         context.report(name + ".js: caught by seed number " + seeds.size());
         if (!isReliable(found.get(), bot, rehearsal.baseline(), context)) {
-            return Optional.of(name + ".js was not caught as it should be: " + found.get().sentence());
+            return Optional.of(
+                    name + ".js was not caught as it should be: " + found.get().sentence());
         }
         FaultKind caughtBy = found.get().run().trial().faults().getFirst().kind();
         CrashTest fixed = test(sandboxes, "-fixed.js", RunRules.DEFAULTS, jobs);
@@ -108,7 +109,8 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
                 fixed,
                 rehearse(fixed, context),
                 trial -> !context.size().isShort()
-                        || (trial.faults().size() == 1 && trial.faults().getFirst().kind() == caughtBy));
+                        || (trial.faults().size() == 1
+                                && trial.faults().getFirst().kind() == caughtBy));
         Files.writeString(context.folder().resolve(name + "-fixed.html"), twin.html());
         context.report(name + "-fixed.js: " + twin.summary());
         twin.findings().forEach(each -> context.report(twin.text(each)));

@@ -56,7 +56,10 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
         String ofTrouble = trouble == Trouble.SILENT
                 ? "the program fell silent with the market's clock, so its timers do not follow"
                 : "with the market's clock, "
-                        + run.findings().stream().map(CrashFinding::phrase).findFirst().orElse("nothing connected");
+                        + run.findings().stream()
+                                .map(CrashFinding::phrase)
+                                .findFirst()
+                                .orElse("nothing connected");
         return refused(test, plain, objection.orElse(ofTrouble));
     }
 

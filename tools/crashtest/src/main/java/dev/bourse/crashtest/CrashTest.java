@@ -77,7 +77,9 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
 
         SeedResult conclude(TrialResult run) {
             SeedResult seen = SeedResult.of(run);
-            if (seen.failure().filter(failure -> confirmed.contains(failure.signature())).isPresent()) {
+            if (seen.failure()
+                    .filter(failure -> confirmed.contains(failure.signature()))
+                    .isPresent()) {
                 return SeedResult.of(run, seen.failure().stream().toList());
             }
             if (run.failed()) {
@@ -88,7 +90,8 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
             boolean simplest = plan.hasSingle(run.trial().faults());
             // A suspicion is kept once, since it holds all the evidence of its run.
             List<ShrunkFailure> found = confirm(run, baseline, faults -> !simplest && !passed.contains(faults)).stream()
-                    .filter(each -> each.finding().certain() || suspected.add(each.finding().rule()))
+                    .filter(each -> each.finding().certain()
+                            || suspected.add(each.finding().rule()))
                     .toList();
             SeedResult result = SeedResult.of(run, found);
             result.failure().ifPresent(failure -> confirmed.add(failure.signature()));
@@ -99,9 +102,8 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
     /** The first finding of a run that further runs confirm, with those before it and the suspicions. */
     public List<ShrunkFailure> confirm(TrialResult run, Baseline baseline, Predicate<List<Fault>> worthTrying) {
         // Attempts side by side may turn out to be needless, which pays only if each one takes long.
-        Function<Stream<Trial>, Stream<TrialResult>> runner = trials -> baseline.is(Lifetime.ENDLESS)
-                ? runAll(trials, baseline)
-                : trials.map(trial -> run(trial, baseline));
+        Function<Stream<Trial>, Stream<TrialResult>> runner = trials ->
+                baseline.is(Lifetime.ENDLESS) ? runAll(trials, baseline) : trials.map(trial -> run(trial, baseline));
         List<ShrunkFailure> found = new ArrayList<>();
         for (CrashFinding finding : run.findings()) {
             if (found.stream().noneMatch(each -> each.finding().certain())) {
@@ -145,16 +147,20 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
     private void reset(Sandbox sandbox, Trial trial) {
         SandboxPool.await(
                 sharesClock(trial)
-                        ? sandbox.resetWithSharedClock(trial.seed(), rules.clockSpeed().orElse(1), trial.faults())
+                        ? sandbox.resetWithSharedClock(
+                                trial.seed(), rules.clockSpeed().orElse(1), trial.faults())
                         : sandbox.reset(trial.seed()));
     }
 
     /** @param lead how far the program's clock is ahead of the sandbox's, empty if it has the machine's */
     private TrialResult run(SandboxPool.Member member, Trial trial, Baseline baseline, Optional<Duration> lead) {
-        try (ProgramClock clock = lead.isEmpty() ? null : new ProgramClock(member.sandbox().clock(), lead.get())) {
+        try (ProgramClock clock =
+                lead.isEmpty() ? null : new ProgramClock(member.sandbox().clock(), lead.get())) {
             List<String> launcher = clock == null ? List.of() : clock.launcher(trial.movesClock());
             return new TrialRun(member.sandbox(), rules, baseline, trial)
-                    .run(member.network(), Stream.concat(launcher.stream(), command.stream()).toList());
+                    .run(
+                            member.network(),
+                            Stream.concat(launcher.stream(), command.stream()).toList());
         } catch (IOException unstartable) {
             throw new UncheckedIOException(unstartable);
         } catch (InterruptedException interrupted) {

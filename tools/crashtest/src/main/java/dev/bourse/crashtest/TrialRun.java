@@ -176,7 +176,9 @@ final class TrialRun {
             Duration limit = elapsed().plus(rules.grace());
             boolean over = false;
             while (!over) {
-                over = floods() || program.awaitChildren(LOOK_EVERY) || elapsed().compareTo(limit) >= 0;
+                over = floods()
+                        || program.awaitChildren(LOOK_EVERY)
+                        || elapsed().compareTo(limit) >= 0;
             }
         }
 

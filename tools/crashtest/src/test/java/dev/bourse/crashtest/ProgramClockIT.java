@@ -70,7 +70,11 @@ class ProgramClockIT {
 
     @Test
     void aFastProgramAndItsChildrenAgreeWithTheVenueAfterARestartAndAcrossMidnight() throws IOException {
-        passes(SandboxOptions.DEFAULTS, 20, false, """
+        passes(
+                SandboxOptions.DEFAULTS,
+                20,
+                false,
+                """
                 await get('depth?symbol=ETHUSDT');
                 await agree();
                 const midnight = new Date().setUTCHours(24, 0, 0, 0);
@@ -80,7 +84,9 @@ class ProgramClockIT {
                 assert((await buy('ETHUSDT')).transactTime >= midnight);
                 const candles = await get('klines?symbol=ETHUSDT&interval=5m&limit=3');
                 assert(candles.slice(0, 2).every((candle) => candle[8] > 0), 'the crowd has traded on the way');
-                """, Map.of("fault", "kill", "on", "market-query"), Map.of("fault", "midnight"));
+                """,
+                Map.of("fault", "kill", "on", "market-query"),
+                Map.of("fault", "midnight"));
     }
 
     @Tag("long")
@@ -102,9 +108,13 @@ class ProgramClockIT {
     @ParameterizedTest
     @CsvSource({"close, 1, 2", "weekend, 5, 1"})
     void theMarketClosesAndOpensAgain(String fault, int weekday, int next) throws IOException {
-        SandboxScenario stocks = SandboxScenario.parse(
-                "stocks", "{calendar: us-equities, instruments: [{symbol: ACME, price: 100}]}");
-        passes(SandboxOptions.DEFAULTS.withScenario(stocks), 1, true, """
+        SandboxScenario stocks =
+                SandboxScenario.parse("stocks", "{calendar: us-equities, instruments: [{symbol: ACME, price: 100}]}");
+        passes(
+                SandboxOptions.DEFAULTS.withScenario(stocks),
+                1,
+                true,
+                """
                 const [weekday, next, began] = [%d, %d, Date.now()];
                 assert.equal(new Date().getUTCDay(), weekday);
                 await buy('ACME');
@@ -114,7 +124,8 @@ class ProgramClockIT {
                 await until(async () => (await buy('ACME')).status === 'FILLED');
                 assert.equal(new Date().getUTCDay(), next);
                 await agree();
-                """.formatted(weekday, next), Map.of("fault", fault));
+                """.formatted(weekday, next),
+                Map.of("fault", fault));
     }
 
     @Tag("long")

@@ -291,7 +291,8 @@ final class BinanceWireFormat implements WireFormat {
     public Optional<String> without(String text, String orderId) {
         JsonArray all = text.startsWith("[") ? new JsonArray(text) : new JsonArray();
         List<Object> others = all.stream()
-                .filter(item -> !(item instanceof JsonObject order && named(order).equals(orderId)))
+                .filter(item ->
+                        !(item instanceof JsonObject order && named(order).equals(orderId)))
                 .toList();
         return others.size() == all.size() ? Optional.empty() : Optional.of(Json.encode(others));
     }

@@ -120,7 +120,13 @@ final class Generation implements Backends {
                 () -> market.now() * 1_000,
                 () -> port(Backend.PAGE).map(port -> Origin.parse("http://127.0.0.1:" + port)));
         return EmbeddedGateway.deploy(
-                        vertx, shared.gateway(), shared.gatewayContract(), from.stores(), core, shared.clock(), telemetry)
+                        vertx,
+                        shared.gateway(),
+                        shared.gatewayContract(),
+                        from.stores(),
+                        core,
+                        shared.clock(),
+                        telemetry)
                 .compose(deployed -> {
                     gateway = deployed;
                     stops.push(deployed::undeploy);

@@ -112,8 +112,8 @@ public final class Sandbox implements SandboxControl {
         Context context = vertx.getOrCreateContext();
         Promise<Sandbox> ready = Promise.promise();
         context.executeBlocking(() -> new Sandbox(options, context))
-                .compose(sandbox -> sandbox.inTurn(() -> vertx.deployVerticle(sandbox.front)
-                                .compose(listening -> sandbox.beginFirst()))
+                .compose(sandbox -> sandbox.inTurn(
+                                () -> vertx.deployVerticle(sandbox.front).compose(listening -> sandbox.beginFirst()))
                         .map(sandbox))
                 .onComplete(ready::complete, failure -> vertx.close().onComplete(closed -> ready.fail(failure)));
         return ready.future();

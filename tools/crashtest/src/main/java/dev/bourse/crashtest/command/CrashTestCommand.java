@@ -58,8 +58,8 @@ import picocli.CommandLine.Spec;
         exitCodeOnExecutionException = CrashReport.UNTESTED,
         description = {
             "Finds the races in which a trading program loses money.",
-            "It runs the program without faults, and then with each fault that can hit it. Each run has its own files, and"
-                    + " a sealed network in which Binance's addresses lead to a sandbox and nothing else answers.",
+            "It runs the program without faults, and then with each fault that can hit it. Each run has its own"
+                    + " files, and a sealed network in which Binance's addresses lead to a sandbox and nothing else answers.",
             "The exit code is 1 if the program has failed, and 2 if it could not be tested."
         })
 public final class CrashTestCommand implements Callable<Integer> {
@@ -88,7 +88,8 @@ public final class CrashTestCommand implements Callable<Integer> {
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description = "How many seeds (default: all single faults and 20 combinations, or 1 with --faults or --watch).")
+            description =
+                    "How many seeds (default: all single faults and 20 combinations, or 1 with --faults or --watch).")
     private @Nullable Integer seeds;
 
     @Option(names = "--seed", paramLabel = "N", description = "The first seed (default: 1).")
@@ -161,7 +162,8 @@ public final class CrashTestCommand implements Callable<Integer> {
             // The market is faster only in runs whose program has its clock.
             BigDecimal speed = options.pace().speed();
             try (SandboxPool sandboxes = new SandboxPool(options.withSpeed(speed.min(BigDecimal.ONE)), networks)) {
-                ClockCheck check = rehearse(new CrashTest(sandboxes, program, rules, jobs(speed)), speed.doubleValue(), script);
+                ClockCheck check =
+                        rehearse(new CrashTest(sandboxes, program, rules, jobs(speed)), speed.doubleValue(), script);
                 return report(test(check.test(), check.rehearsal(), script), sandboxes);
             }
         } catch (IOException
@@ -207,7 +209,9 @@ public final class CrashTestCommand implements Callable<Integer> {
         SearchPlan plan =
                 script.isPresent() || rehearsal.failed() ? SearchPlan.NONE : SearchPlan.of(rehearsal, test.rules());
         IntFunction<Trial> trials = index -> new Trial(
-                first + index, script.map(FaultScript::faults).orElseGet(() -> plan.faults(index, first + index)), paused);
+                first + index,
+                script.map(FaultScript::faults).orElseGet(() -> plan.faults(index, first + index)),
+                paused);
         List<SeedResult> results;
         if (!rehearsal.evidence().connected()) {
             results = List.of(SeedResult.of(rehearsal, List.of()));
@@ -216,7 +220,8 @@ public final class CrashTestCommand implements Callable<Integer> {
         } else if (rehearsal.failed()) {
             results = List.of(SeedResult.of(rehearsal, test.confirm(rehearsal, baseline, _ -> true)));
         } else {
-            results = test.search(IntStream.range(0, seeds(plan)).mapToObj(trials), plan, baseline, maxFailures, this::print);
+            results = test.search(
+                    IntStream.range(0, seeds(plan)).mapToObj(trials), plan, baseline, maxFailures, this::print);
         }
         String command = forShell(program.stream().map(test.sandboxes()::mask).toList());
         return new CrashReport(command, plan, results, trial -> repeatOptions(trial) + " -- " + command);

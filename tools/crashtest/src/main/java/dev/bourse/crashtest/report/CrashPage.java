@@ -29,9 +29,11 @@ final class CrashPage {
               overflow-wrap: anywhere }
             h1 { font-size: .9rem; font-weight: normal; color: var(--dim); margin: 0 } p { margin: .4rem 0 }
             h2 { font-size: 1.2rem; margin: .6rem 0; border-left: 4px solid var(--good); padding-left: .7rem }
-            .failure h2 { border-color: var(--bad) } .suspicion h2 { border-color: #d99a1c } section { margin-bottom: 2rem }
+            .failure h2 { border-color: var(--bad) } .suspicion h2 { border-color: #d99a1c }
+            section { margin-bottom: 2rem }
             .fold { margin: .3rem 0 } .fold > summary { display: list-item; color: var(--dim) } a { color: inherit }
-            .log div { font: .8rem/1.4 ui-monospace, monospace; white-space: pre-wrap } .log :target { background: #d99a1c50 }
+            .log div { font: .8rem/1.4 ui-monospace, monospace; white-space: pre-wrap }
+            .log :target { background: #d99a1c50 }
             .log span { color: var(--dim) } .cover td:first-child { width: 11rem } .cover ul { margin: 0 }
             small, th, .time, .gap { color: var(--dim); font-size: .8rem; font-weight: normal }
             code, pre, .printed td { font: .82rem/1.5 ui-monospace, monospace }
@@ -43,7 +45,8 @@ final class CrashPage {
             td, th { text-align: left; vertical-align: baseline; padding: .1rem .6rem; white-space: pre-wrap }
             th { border-bottom: 1px solid var(--rule); position: sticky; top: 0; background: Canvas }
             .time { width: 3.6rem; text-align: right; font-variant-numeric: tabular-nums }
-            td:nth-child(3) { border-left: 1px solid var(--rule) } td[colspan] { text-align: center } .printed td[colspan] { text-align: left }
+            td:nth-child(3) { border-left: 1px solid var(--rule) } td[colspan] { text-align: center }
+            .printed td[colspan] { text-align: left }
             summary { display: block; cursor: pointer; white-space: nowrap; overflow: hidden; text-overflow: ellipsis }
             details[open] summary { white-space: normal } .exchange small { display: block }
             .sent summary::before { content: "→ " } :is(.heard, .trouble) summary::before { content: "← " }
@@ -71,9 +74,14 @@ final class CrashPage {
         page.add("<title>Crash test of {}</title>", report.program());
         page.add("<h1>Crash test of <code>{}</code></h1>", report.program());
         if (report.failures().isEmpty()) {
-            page.add("<section class=\"{}\"><h2>{}</h2></section>", report.exitCode() == 0 ? "" : "suspicion", report.summary());
+            page.add(
+                    "<section class=\"{}\"><h2>{}</h2></section>",
+                    report.exitCode() == 0 ? "" : "suspicion",
+                    report.summary());
         }
-        report.findings().forEach(finding -> page.addFinding(finding, report.repeat().apply(finding.run().trial())));
+        report.findings()
+                .forEach(finding -> page.addFinding(
+                        finding, report.repeat().apply(finding.run().trial())));
         page.addCoverage(report);
         return page.html.append("</html>\n").toString();
     }
@@ -84,12 +92,17 @@ final class CrashPage {
         add("<details class=\"fold\"><summary>Each seed, and each fault at each action</summary><ul>");
         for (SeedResult seed : report.seeds()) {
             String fate = seed.failure().isPresent() ? "failed" : "";
-            add("<li class=\"{}\" title=\"{}\">{}</li>", seed.passed() ? "passed" : fate, CrashReport.line(seed), seed.seed());
+            add(
+                    "<li class=\"{}\" title=\"{}\">{}</li>",
+                    seed.passed() ? "passed" : fate,
+                    CrashReport.line(seed),
+                    seed.seed());
         }
         add("</ul><table class=\"cover\">");
         new SearchCoverage(report.plan(), report.seeds()).matrix().forEach((kind, fates) -> {
             add("<tr><td>{}<td><ul>", kind.wireName());
-            fates.forEach((action, fate) -> add("<li class=\"{}\" title=\"{}\">{}</li>", name(fate), name(fate), action));
+            fates.forEach(
+                    (action, fate) -> add("<li class=\"{}\" title=\"{}\">{}</li>", name(fate), name(fate), action));
             add("</ul></tr>");
         });
         add("</table></details>");
@@ -101,7 +114,11 @@ final class CrashPage {
         printed = failure.run().evidence().output().lines();
         startMicros = timeline.getFirst().micros();
         section++;
-        add("<section class=\"{}\"><h2>{}{}</h2>", certain ? "failure" : "suspicion", certain ? "" : "Suspicion. ", failure.sentence());
+        add(
+                "<section class=\"{}\"><h2>{}{}</h2>",
+                certain ? "failure" : "suspicion",
+                certain ? "" : "Suspicion. ",
+                failure.sentence());
         add(TABLE);
         Proof.of(timeline, failure).forEach(this::addRow);
         add("</table>");
@@ -122,7 +139,8 @@ final class CrashPage {
         add("<details class=\"fold\"><summary>All messages</summary>" + TABLE);
         BitSet shown = new BitSet();
         IntStream.range(0, lines.size())
-                .filter(row -> Set.of(Lane.FAULT, Lane.FINDING).contains(lines.get(row).lane()))
+                .filter(row ->
+                        Set.of(Lane.FAULT, Lane.FINDING).contains(lines.get(row).lane()))
                 .forEach(row -> shown.set(Math.max(0, row - CONTEXT), row + CONTEXT));
         for (int row = 0; row < lines.size(); row++) {
             if (shown.get(row)) {
@@ -140,7 +158,12 @@ final class CrashPage {
             add("<details class=\"fold log\"><summary>The program's log, to which the times above lead</summary>");
             for (int index = 0; index < printed.size(); index++) {
                 PrintedLine line = printed.get(index);
-                add("<div id=\"log-{}-{}\"><span>{}</span> {}</div>", section, index, seconds(line.micros()), line.text());
+                add(
+                        "<div id=\"log-{}-{}\"><span>{}</span> {}</div>",
+                        section,
+                        index,
+                        seconds(line.micros()),
+                        line.text());
             }
             add("</details>");
         }
@@ -151,7 +174,11 @@ final class CrashPage {
         long before = printed.stream().filter(line -> line.micros() < micros).count();
         return printed.isEmpty()
                 ? seconds(micros)
-                : Markup.fill("<a href=\"#log-{}-{}\">{}</a>", section, Math.min(before, printed.size() - 1), seconds(micros));
+                : Markup.fill(
+                        "<a href=\"#log-{}-{}\">{}</a>",
+                        section,
+                        Math.min(before, printed.size() - 1),
+                        seconds(micros));
     }
 
     private String seconds(long micros) {
@@ -169,7 +196,11 @@ final class CrashPage {
             case EXCHANGE -> "<td><td>{}<small>{}</small>";
             case FAULT, FINDING -> "<td colspan=\"2\">{} <small>{}</small>";
         };
-        add("<tr class=\"{}\"><td class=\"time\">" + time(line.micros()) + cells + "</tr>", name(line.lane()), line.text(), line.detail());
+        add(
+                "<tr class=\"{}\"><td class=\"time\">" + time(line.micros()) + cells + "</tr>",
+                name(line.lane()),
+                line.text(),
+                line.detail());
     }
 
     private void add(String template, Object... values) {

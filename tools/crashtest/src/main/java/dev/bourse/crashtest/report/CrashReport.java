@@ -41,7 +41,8 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
 
     /** The failures without their repeats, and then the suspicions about other rules. */
     public List<ShrunkFailure> findings() {
-        Set<String> broken = failures().stream().map(each -> each.finding().rule()).collect(Collectors.toSet());
+        Set<String> broken =
+                failures().stream().map(each -> each.finding().rule()).collect(Collectors.toSet());
         Set<String> told = new HashSet<>();
         return Stream.concat(
                         failures().stream().filter(failure -> told.add(failure.signature())),
@@ -71,7 +72,8 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
     public String summary() {
         String counts = count(seeds.size(), "seed") + ": " + passed() + " passed, "
                 + failures().size() + " failed" + (untested() == 0 ? "." : ", " + untested() + " proved nothing.");
-        long suspicions = findings().stream().filter(each -> !each.finding().certain()).count();
+        long suspicions =
+                findings().stream().filter(each -> !each.finding().certain()).count();
         return counts
                 + (suspicions == 0 ? "" : " " + count(suspicions, "suspicion") + " did not count.")
                 + (exitCode() == UNTESTED ? " The program has not been tested." : "");
@@ -102,8 +104,7 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
 
     /** The result of a seed in a line. */
     public static String line(SeedResult seed) {
-        String faults =
-                seed.met().stream().map(CrashReport::name).collect(Collectors.joining(", "));
+        String faults = seed.met().stream().map(CrashReport::name).collect(Collectors.joining(", "));
         String outcome = seed.untested()
                 .map(reason -> " proves nothing: " + reason)
                 .orElse((seed.passed() ? " passed" : " failed") + (faults.isEmpty() ? "" : ": " + faults));
@@ -135,7 +136,8 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
     public String text(ShrunkFailure failure) {
         boolean ended =
                 failure.run().findings().stream().anyMatch(finding -> finding.kind() == CrashFinding.Kind.ENDED);
-        return (failure.finding().certain() ? "" : "Suspicion. ") + failure.sentence() + "\n" + String.join("\n", notes(failure)).indent(2)
+        return (failure.finding().certain() ? "" : "Suspicion. ") + failure.sentence() + "\n"
+                + String.join("\n", notes(failure)).indent(2)
                 + (ended ? lastOutput(failure.run()).indent(2) : "")
                 + "  To see it again, with the page open:\n    "
                 + repeat.apply(failure.run().trial()) + "\n";

@@ -31,7 +31,9 @@ final class Proof {
 
     private Proof() {}
 
-    /** The faults with their requests, what has happened to the finding's orders, and what the program said about it. */
+    /**
+     * The faults with their requests, what has happened to the finding's orders, and what the program said about it.
+     */
     static List<Line> of(List<Line> timeline, ShrunkFailure failure) {
         CrashFinding finding = failure.finding();
         Evidence evidence = failure.run().evidence();
@@ -54,7 +56,8 @@ final class Proof {
         Set<String> orders = Stream.concat(hit.stream(), finding.orders().stream())
                 .flatMap(order -> order.ids().stream())
                 .collect(Collectors.toSet());
-        List<Line> faults = timeline.stream().filter(line -> line.lane() == Lane.FAULT).toList();
+        List<Line> faults =
+                timeline.stream().filter(line -> line.lane() == Lane.FAULT).toList();
         long first = faults.isEmpty() ? 0 : faults.getFirst().micros();
         List<Line> rows = new ArrayList<>(timeline.stream()
                 .filter(line -> line.micros() <= finding.micros() && line.lane() != Lane.FINDING)
@@ -62,13 +65,16 @@ final class Proof {
                         || (line.lane() != Lane.HEARD && !Collections.disjoint(orders, line.orders())))
                 .toList());
         if (finding.orders().isEmpty() && finding.calls().isEmpty()) {
-            timeline.stream().filter(line -> line.micros() >= first).limit(AFTERMATH).forEach(rows::add);
+            timeline.stream()
+                    .filter(line -> line.micros() >= first)
+                    .limit(AFTERMATH)
+                    .forEach(rows::add);
         }
         Stream<Line> nearest = rows.stream()
                 .filter(line -> line.lane() != Lane.FAULT)
                 .distinct()
-                .sorted(Comparator.comparingLong(line ->
-                        Math.min(Math.abs(line.micros() - first), finding.micros() - line.micros())))
+                .sorted(Comparator.comparingLong(
+                        line -> Math.min(Math.abs(line.micros() - first), finding.micros() - line.micros())))
                 .limit(MAX_ROWS);
         return Stream.of(
                         nearest,
@@ -84,7 +90,8 @@ final class Proof {
     /** The next order on the same side, which shows that the program has gone on without this one. */
     private static Optional<RecordedCall> successor(List<RecordedCall> calls, TrueOrder forgotten) {
         return calls.stream()
-                .filter(call -> call.is(Action.ORDER) && call.micros() > forgotten.micros() && !call.concerns(forgotten))
+                .filter(call ->
+                        call.is(Action.ORDER) && call.micros() > forgotten.micros() && !call.concerns(forgotten))
                 .filter(call -> call.request().symbol().equals(forgotten.symbol())
                         && call.request().side().equals(forgotten.side()))
                 .findFirst();

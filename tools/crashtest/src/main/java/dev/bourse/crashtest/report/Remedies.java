@@ -22,33 +22,41 @@ final class Remedies {
     }
 
     private static Optional<String> of(CrashFinding.Kind kind) {
-        return Optional.ofNullable(switch (kind) {
-            case REFUSED_AGAIN -> "It finds out why a request was refused, and does not repeat it unchanged.";
-            case LOST_STOP -> "It checks from time to time that each position has its stop, and places one if not.";
-            case SELF_TRADE, SELF_MATCH -> "It waits until an order has ended before it places one that would cross it.";
-            case FLOOD -> "It pauses after an error before it tries again, and puts a bound on its logs and files.";
-            case STORM -> "It pauses between its attempts, and longer each time.";
-            case EXPECTATION, SENT_TWICE, ENDED, HUNG, FORGOTTEN, WRONG_BELIEF, EXPOSURE, STOPPED -> null;
-        });
+        return Optional.ofNullable(
+                switch (kind) {
+                    case REFUSED_AGAIN -> "It finds out why a request was refused, and does not repeat it unchanged.";
+                    case LOST_STOP ->
+                        "It checks from time to time that each position has its stop, and places one if not.";
+                    case SELF_TRADE, SELF_MATCH ->
+                        "It waits until an order has ended before it places one that would cross it.";
+                    case FLOOD ->
+                        "It pauses after an error before it tries again, and puts a bound on its logs and files.";
+                    case STORM -> "It pauses between its attempts, and longer each time.";
+                    case EXPECTATION, SENT_TWICE, ENDED, HUNG, FORGOTTEN, WRONG_BELIEF, EXPOSURE, STOPPED -> null;
+                });
     }
 
     private static String of(Fault fault) {
         return switch (fault.kind()) {
-            case LOST_ANSWER, LOST_REQUEST, FAILOVER, LATE_EXECUTION -> fault.on() == FaultTrigger.ORDER
-                    ? "It gives each order an id of its own. Without an answer, it counts the order as open and asks for"
-                            + " it by that id. It sends it again only if the venue still does not know it after the"
-                            + " request has expired and some more seconds have passed."
-                    : "It takes a request without an answer for neither done nor failed, and asks until it knows.";
-            case UNKNOWN_ORDER -> "It does not believe that a new order does not exist, but asks again for some seconds.";
+            case LOST_ANSWER, LOST_REQUEST, FAILOVER, LATE_EXECUTION ->
+                fault.on() == FaultTrigger.ORDER
+                        ? "It gives each order an id of its own. Without an answer, it counts the order as open and"
+                                + " asks for it by that id. It sends it again only if the venue still does not know"
+                                + " it after the request has expired and some more seconds have passed."
+                        : "It takes a request without an answer for neither done nor failed, and asks until it knows.";
+            case UNKNOWN_ORDER ->
+                "It does not believe that a new order does not exist, but asks again for some seconds.";
             case REFUSAL, RATE_LIMIT, WRONG_CLOCK, MAINTENANCE, HALT, OUTAGE ->
                 "It takes such an error for temporary, waits and tries again, and keeps track of each order until the"
                         + " venue says that it has ended.";
             case FILL_CROSSES_CANCEL, FILL_CROSSES_REPLACE ->
                 "It treats a cancel or replace as a request that can fail, and learns the final filled quantity before"
                         + " it orders the rest again.";
-            case FILL_BEFORE_ANSWER -> "It knows an order by an id of its own, so that a report can precede the answer.";
+            case FILL_BEFORE_ANSWER ->
+                "It knows an order by an id of its own, so that a report can precede the answer.";
             case FILL_IN_PIECES, LATE_REPORT, DOUBLED_REPORT, STALE_ANSWER ->
-                "It keeps the cumulative filled quantity of each order, and never lets an older state replace a newer one.";
+                "It keeps the cumulative filled quantity of each order,"
+                        + " and never lets an older state replace a newer one.";
             case MISSING_REPORT, STREAM_GAP, STREAM_SILENCE, STREAM_CLOSE ->
                 "It does not rely on a stream alone: it connects again, and asks for its orders from time to time.";
             case PRICE_JUMP, STOP_FIRES -> "It expects that any of its orders can trade at any time, also a stop.";
@@ -57,10 +65,11 @@ final class Remedies {
                         + " the balance and the instrument's filters allow.";
             case MANUAL_TRADE, MANUAL_CANCEL, VENUE_CANCEL ->
                 "It takes the venue's orders and balances for the truth, and compares its own books with them.";
-            case DELISTING, SPLIT -> "It reads the instrument and the balances anew when an order is refused or cancelled.";
+            case DELISTING, SPLIT ->
+                "It reads the instrument and the balances anew when an order is refused or cancelled.";
             case KILL, RESTART ->
-                "It saves the id of an order before it sends it. After a start, it asks for these orders and their fills"
-                        + " before it places any.";
+                "It saves the id of an order before it sends it. After a start, it asks for these orders and their"
+                        + " fills before it places any.";
             case MIDNIGHT, CLOSE, WEEKEND ->
                 "It carries its position into the new day, and checks which of its orders are still open.";
         };

@@ -1,14 +1,15 @@
 package dev.bourse.crashtest.report;
 
-import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.truth.AccountHistory;
+import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.verdict.CrashFinding;
 import dev.bourse.crashtest.verdict.TrialResult;
-import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.StreamReport;
 import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.sandbox.fault.Transcript;
+import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
 import dev.bourse.sandbox.fault.TranscriptEntry.Connected;
 import dev.bourse.sandbox.fault.TranscriptEntry.Disconnected;
@@ -17,7 +18,6 @@ import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
 import dev.bourse.sandbox.fault.TranscriptEntry.Received;
 import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
-import dev.bourse.sandbox.fault.TranscriptEntry;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -73,13 +73,17 @@ final class RunTimeline {
         List<Line> lines = timeline.lines;
         String api = tradingApi(run.evidence().transcript());
         run.evidence().transcript().entries().forEach(timeline::add);
-        run.evidence().life().restarts()
+        run.evidence()
+                .life()
+                .restarts()
                 .forEach(micros -> lines.add(new Line(micros, Lane.FAULT, "your program starts again", "")));
         run.evidence().history().moments().stream()
                 .filter(moment -> !moment.events().isEmpty())
                 .forEach(moment ->
                         lines.add(new Line(moment.micros(), Lane.EXCHANGE, events(moment, api), account(moment))
-                        .ofOrders(moment.events().stream().map(event -> event.order().id()).toList())));
+                                .ofOrders(moment.events().stream()
+                                        .map(event -> event.order().id())
+                                        .toList())));
         lines.add(new Line(finding.micros(), Lane.FINDING, finding.phrase(), "expected: " + finding.rule()));
         lines.sort(Comparator.comparingLong(Line::micros));
         return lines;
@@ -105,10 +109,11 @@ final class RunTimeline {
                         ""));
             case Fired fired ->
                 lines.add(new Line(
-                        at,
-                        Lane.FAULT,
-                        fired.fault().phrase(),
-                        fired.fault().kind().wireName()).ofCall(fired.call()));
+                                at,
+                                Lane.FAULT,
+                                fired.fault().phrase(),
+                                fired.fault().kind().wireName())
+                        .ofCall(fired.call()));
         }
     }
 
@@ -127,7 +132,11 @@ final class RunTimeline {
             case UNKNOWN -> "outcome unknown";
         };
         lines.add(new Line(
-                got.micros(), accepted ? Lane.HEARD : Lane.TROUBLE, "#" + got.call() + " " + outcome, got.text()).ofCall(got.call()));
+                        got.micros(),
+                        accepted ? Lane.HEARD : Lane.TROUBLE,
+                        "#" + got.call() + " " + outcome,
+                        got.text())
+                .ofCall(got.call()));
     }
 
     private static Line line(Requested sent) {
@@ -141,17 +150,18 @@ final class RunTimeline {
         };
         String order = request.orderId().isEmpty() ? request.originalClientOrderId() : request.orderId();
         return new Line(
-                sent.micros(),
-                Lane.SENT,
-                words(
-                        "#" + sent.call(),
-                        verb,
-                        after("order ", order),
-                        request.side(),
-                        request.quantity(),
-                        request.symbol(),
-                        after("at ", request.price())),
-                words(request.name(), after("with the id ", request.clientOrderId()))).ofCall(sent.call());
+                        sent.micros(),
+                        Lane.SENT,
+                        words(
+                                "#" + sent.call(),
+                                verb,
+                                after("order ", order),
+                                request.side(),
+                                request.quantity(),
+                                request.symbol(),
+                                after("at ", request.price())),
+                        words(request.name(), after("with the id ", request.clientOrderId())))
+                .ofCall(sent.call());
     }
 
     private static Line line(Reported entry) {
@@ -163,15 +173,16 @@ final class RunTimeline {
             case WITHHELD -> "lost report";
         };
         return new Line(
-                entry.micros(),
-                entry.handling() == Handling.DELIVERED ? Lane.HEARD : Lane.TROUBLE,
-                words(
-                        fate,
-                        "of order " + report.orderId() + ":",
-                        report.event(),
-                        report.quantity(),
-                        after("at ", report.price())),
-                "").ofOrders(List.of(report.orderId()));
+                        entry.micros(),
+                        entry.handling() == Handling.DELIVERED ? Lane.HEARD : Lane.TROUBLE,
+                        words(
+                                fate,
+                                "of order " + report.orderId() + ":",
+                                report.event(),
+                                report.quantity(),
+                                after("at ", report.price())),
+                        "")
+                .ofOrders(List.of(report.orderId()));
     }
 
     /** The API through which the program has placed its first order. */
@@ -187,7 +198,10 @@ final class RunTimeline {
     /** Refers to orders by the ids that the program knows. */
     private static String events(Moment moment, String api) {
         return moment.events().stream()
-                .map(event -> words(event.order().own() ? "Order" : "A person's order", event.order().idIn(api), event.text()))
+                .map(event -> words(
+                        event.order().own() ? "Order" : "A person's order",
+                        event.order().idIn(api),
+                        event.text()))
                 .collect(Collectors.joining("\n"));
     }
 

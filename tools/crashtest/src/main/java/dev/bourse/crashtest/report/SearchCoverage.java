@@ -60,8 +60,10 @@ record SearchCoverage(SearchPlan plan, List<SeedResult> seeds) {
             }
             return lines;
         }
-        List<SeedResult> hit = seeds.stream().filter(seed -> !seed.met().isEmpty()).toList();
-        long combinations = hit.stream().filter(seed -> seed.planned().size() > 1).count();
+        List<SeedResult> hit =
+                seeds.stream().filter(seed -> !seed.met().isEmpty()).toList();
+        long combinations =
+                hit.stream().filter(seed -> seed.planned().size() > 1).count();
         lines.add("Covered: " + (hit.size() - combinations) + " of " + singles + " single faults, and "
                 + CrashReport.count(combinations, "combination") + ". The program met a fault in " + hit.size() + " of "
                 + CrashReport.count(seeds.size(), "seed") + ".");

@@ -42,7 +42,8 @@ final class FaultTargets {
     FaultTargets(TrialResult rehearsal, RunRules rules) {
         this.rehearsal = rehearsal;
         this.rules = rules;
-        actions = ProgramAction.allOf(rehearsal.evidence(), rehearsal.baseline().conduct().orElseThrow());
+        actions = ProgramAction.allOf(
+                rehearsal.evidence(), rehearsal.baseline().conduct().orElseThrow());
         firstOrder = rehearsal.evidence().history().orders().getFirst();
     }
 
@@ -113,8 +114,9 @@ final class FaultTargets {
         }
         if (on == FaultTrigger.START && kind != FaultKind.DUST) {
             BigDecimal quantity = firstOrder.quantity();
-            item.put("quantity", AccountHistory.text(
-                    kind == FaultKind.LITTLE_MONEY ? quantity.divide(BigDecimal.TWO) : quantity));
+            item.put(
+                    "quantity",
+                    AccountHistory.text(kind == FaultKind.LITTLE_MONEY ? quantity.divide(BigDecimal.TWO) : quantity));
         }
         return read(item);
     }

@@ -2,8 +2,8 @@ package dev.bourse.crashtest.search;
 
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.truth.AccountHistory.TrueType;
-import dev.bourse.crashtest.verdict.Conduct.Placement;
 import dev.bourse.crashtest.verdict.Conduct;
+import dev.bourse.crashtest.verdict.Conduct.Placement;
 import dev.bourse.crashtest.verdict.Evidence;
 import dev.bourse.crashtest.verdict.RecordedCall;
 import dev.bourse.dialect.wire.ClientRequest.Action;
@@ -46,9 +46,11 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
     /** The actions of a run: its start, its requests in the order of their first use, and what its streams bring. */
     static List<ProgramAction> allOf(Evidence evidence, Conduct conduct) {
         List<RecordedCall> calls = RecordedCall.allOf(evidence);
-        List<ProgramAction> actions = new ArrayList<>(List.of(new ProgramAction("start", FaultTrigger.START, 1, 1, Set.of())));
+        List<ProgramAction> actions =
+                new ArrayList<>(List.of(new ProgramAction("start", FaultTrigger.START, 1, 1, Set.of())));
         for (Action action : List.of(Action.ORDER, Action.CANCEL, Action.REPLACE, Action.QUERY, Action.MARKET_QUERY)) {
-            List<RecordedCall> same = calls.stream().filter(call -> call.is(action)).toList();
+            List<RecordedCall> same =
+                    calls.stream().filter(call -> call.is(action)).toList();
             Map<String, ProgramAction> firsts = new LinkedHashMap<>();
             for (int index = 0; index < same.size(); index++) {
                 RecordedCall call = same.get(index);
@@ -56,7 +58,9 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
                 String name = name(call, order);
                 if (call.wasAnswered(Outcome.ACCEPTED) && !firsts.containsKey(name)) {
                     FaultTrigger on = FaultTrigger.valueOf(action.name());
-                    firsts.put(name, new ProgramAction(name, on, index + 1, same.size(), traits(call, order, calls, conduct)));
+                    firsts.put(
+                            name,
+                            new ProgramAction(name, on, index + 1, same.size(), traits(call, order, calls, conduct)));
                 }
             }
             actions.addAll(chosen(action, List.copyOf(firsts.values())));
@@ -80,12 +84,13 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
             case FILL -> new ProgramAction("report of a fill", on, 1, count, Set.of());
             case REPORT -> new ProgramAction("report of an order", on, 1, count, Set.of());
             // A gap shows only after a first message.
-            default -> new ProgramAction(
-                    on == FaultTrigger.BOOK ? "update of a book" : "update of the market",
-                    on,
-                    Math.min(2, count),
-                    count,
-                    Set.of());
+            default ->
+                new ProgramAction(
+                        on == FaultTrigger.BOOK ? "update of a book" : "update of the market",
+                        on,
+                        Math.min(2, count),
+                        count,
+                        Set.of());
         };
     }
 
@@ -104,11 +109,14 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
                             case MARKET -> "market ";
                             case LIMIT -> known.open() ? "limit " : "marketable limit ";
                             case STOP -> "stop ";
-                        } + known.side())
+                        }
+                        + known.side())
                 .orElse("");
         String action = call.request().action().name().toLowerCase(Locale.ROOT);
         if (kind.isEmpty()) {
-            return call.is(Action.ORDER) || call.is(Action.CANCEL) ? action : call.request().name();
+            return call.is(Action.ORDER) || call.is(Action.CANCEL)
+                    ? action
+                    : call.request().name();
         }
         return call.is(Action.ORDER) ? kind : action + " of a " + kind;
     }
@@ -117,16 +125,20 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
             RecordedCall call, Optional<TrueOrder> order, List<RecordedCall> calls, Conduct conduct) {
         Map<Trait, Boolean> traits = Map.of(
                 Trait.RESTING,
-                order.map(known -> known.open() && known.type() == TrueType.LIMIT).orElse(call.is(Action.CANCEL)),
+                order.map(known -> known.open() && known.type() == TrueType.LIMIT)
+                        .orElse(call.is(Action.CANCEL)),
                 Trait.STOP,
                 order.filter(known -> known.type() == TrueType.STOP).isPresent(),
                 Trait.FOLLOWED_UP,
                 calls.stream()
-                        .filter(later -> later.number() > call.number() && later.request().asksForOrders())
-                        .anyMatch(later -> !later.request().hasTarget() || order.filter(later::concerns).isPresent()),
+                        .filter(later -> later.number() > call.number()
+                                && later.request().asksForOrders())
+                        .anyMatch(later -> !later.request().hasTarget()
+                                || order.filter(later::concerns).isPresent()),
                 Trait.CHANGING,
                 calls.stream()
-                        .anyMatch(other -> other.request().equals(call.request()) && !other.answer().equals(call.answer())),
+                        .anyMatch(other -> other.request().equals(call.request())
+                                && !other.answer().equals(call.answer())),
                 Trait.PARTING,
                 call.micros() > conduct.end());
         return traits.keySet().stream().filter(traits::get).collect(Collectors.toUnmodifiableSet());

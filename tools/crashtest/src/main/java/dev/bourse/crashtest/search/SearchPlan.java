@@ -54,7 +54,9 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
         FaultTargets targets = new FaultTargets(rehearsal, rules);
         List<Ranked> ranked = new ArrayList<>();
         Map<FaultKind, String> leftOut = new EnumMap<>(FaultKind.class);
-        for (FaultKind kind : Stream.concat(COSTLY.stream(), Stream.of(FaultKind.values())).distinct().toList()) {
+        for (FaultKind kind : Stream.concat(COSTLY.stream(), Stream.of(FaultKind.values()))
+                .distinct()
+                .toList()) {
             List<ProgramAction> actions = targets.obstacle(kind).isPresent() ? List.of() : targets.of(kind);
             // Without a stream of reports, an early fill races with nothing.
             boolean costly = COSTLY.contains(kind) && (kind != FaultKind.FILL_BEFORE_ANSWER || targets.hasReports());
@@ -66,7 +68,8 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
                 // An order that is filled while the program is down cannot be left behind.
                 actions.stream()
                         .filter(action -> action.is(ProgramAction.Trait.RESTING))
-                        .map(action -> new Single(targets.killWithoutFills(action), action.with("while nothing trades")))
+                        .map(action ->
+                                new Single(targets.killWithoutFills(action), action.with("while nothing trades")))
                         .forEach(single -> ranked.add(new Ranked(HEAD_START, single)));
             }
             if (actions.isEmpty()) {
@@ -121,7 +124,8 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
     /** Faults that excuse much are left out, because they would hide what the others cause. */
     private List<Fault> drawn(SplittableRandom random) {
         List<Single> choices = new ArrayList<>(singles);
-        choices.removeIf(single -> FaultEffects.DEPRIVING.contains(single.fault().kind()));
+        choices.removeIf(
+                single -> FaultEffects.DEPRIVING.contains(single.fault().kind()));
         List<Fault> faults = new ArrayList<>();
         for (int left = random.nextInt(2, MAX_COMBINED + 1); left > 0 && !choices.isEmpty(); left--) {
             Single single = choices.get(random.nextInt(choices.size()));

@@ -123,14 +123,18 @@ public final class AccountRecorder {
         Set<String> symbols = model.instruments().stream()
                 .map(ListedInstrument::symbol)
                 .collect(Collectors.toCollection(TreeSet::new));
-        return new AccountHistory(symbols, untilNow, orders.values().stream().filter(TrueOrder::own).toList());
+        return new AccountHistory(
+                symbols,
+                untilNow,
+                orders.values().stream().filter(TrueOrder::own).toList());
     }
 
     private void onEvent(AccountEvent event) {
         Order order = event.order();
         String symbol = order.instrument().symbol();
         boolean ofAccount = order.account() == account;
-        if (!changed && (ofAccount || (event instanceof AccountEvent.Executed && trackedPositions.containsKey(symbol)))) {
+        if (!changed
+                && (ofAccount || (event instanceof AccountEvent.Executed && trackedPositions.containsKey(symbol)))) {
             changed = true;
             changedMicros = wallMicros.getAsLong();
         }
@@ -177,7 +181,9 @@ public final class AccountRecorder {
                 order.instrument().symbol(),
                 wireName(order.side()),
                 terms(order),
-                order.stopPrice() == 0 || order.stopPrice() == order.terms().activationPrice() ? unlessStop : TrueType.STOP,
+                order.stopPrice() == 0 || order.stopPrice() == order.terms().activationPrice()
+                        ? unlessStop
+                        : TrueType.STOP,
                 // An order for an amount of money has no quantity until it trades.
                 order.instrument().lot().times(Math.max(order.quantity(), order.filled())),
                 order.instrument().lot().times(order.filled()),

@@ -42,7 +42,9 @@ public record Conduct(List<Placement> placements, List<Moment> moments, List<Rec
                 if (event.order().own()) {
                     placements.putIfAbsent(
                             event.order().id(),
-                            new Placement(event.order(), in(moments.get(index - 1), event.order().symbol())));
+                            new Placement(
+                                    event.order(),
+                                    in(moments.get(index - 1), event.order().symbol())));
                 }
             }
         }
@@ -62,7 +64,8 @@ public record Conduct(List<Placement> placements, List<Moment> moments, List<Rec
     /** The placements in one instrument and direction. */
     List<Placement> placements(String symbol, int direction) {
         return placements.stream()
-                .filter(each -> each.order().symbol().equals(symbol) && each.order().direction() == direction)
+                .filter(each ->
+                        each.order().symbol().equals(symbol) && each.order().direction() == direction)
                 .toList();
     }
 

@@ -1,9 +1,9 @@
 package dev.bourse.crashtest.verdict;
 
+import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.AccountHistory.Encounter;
 import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
 import dev.bourse.crashtest.truth.AccountHistory.TrueType;
-import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.Exposure;
 import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
@@ -84,10 +84,14 @@ final class ConductAudit {
     /** A program that meets its own orders even without faults may rely on the venue to prevent the trade. */
     Optional<CrashFinding> selfTrade() {
         return encounter(run, Encounter.SELF_TRADE, " traded with another of your orders")
-                .or(() -> encounter(run, Encounter.PREVENTED, " was cancelled, or it would have traded with another of yours")
-                        .map(finding -> finding.certainIf(usual.filter(known ->
-                                        encounter(known, Encounter.PREVENTED, "").isEmpty())
-                                .isPresent())));
+                .or(() -> encounter(
+                                run,
+                                Encounter.PREVENTED,
+                                " was cancelled, or it would have traded with another of yours")
+                        .map(finding ->
+                                finding.certainIf(usual.filter(known -> encounter(known, Encounter.PREVENTED, "")
+                                                .isEmpty())
+                                        .isPresent())));
     }
 
     private static Optional<CrashFinding> encounter(Conduct conduct, Encounter kind, String phrase) {
@@ -95,10 +99,14 @@ final class ConductAudit {
                 .flatMap(moment -> moment.events().stream()
                         .filter(event -> event.encounter() == kind)
                         .map(event -> CrashFinding.of(
-                                        kind == Encounter.SELF_TRADE ? CrashFinding.Kind.SELF_TRADE : CrashFinding.Kind.SELF_MATCH,
+                                        kind == Encounter.SELF_TRADE
+                                                ? CrashFinding.Kind.SELF_TRADE
+                                                : CrashFinding.Kind.SELF_MATCH,
                                         moment.micros(),
                                         "your order to " + event.order().terms() + phrase)
-                                .about(moment.events().stream().map(TrueEvent::order).toList())))
+                                .about(moment.events().stream()
+                                        .map(TrueEvent::order)
+                                        .toList())))
                 .findFirst();
     }
 
@@ -113,7 +121,10 @@ final class ConductAudit {
                 .orElse(0);
         boolean regular = times.size() > PAUSES && 2 * longestPause <= known.sinceFirstOrder(known.end());
         long last = run.orderCalls().isEmpty()
-                ? evidence.entries(Requested.class).mapToLong(Requested::micros).min().orElse(run.end())
+                ? evidence.entries(Requested.class)
+                        .mapToLong(Requested::micros)
+                        .min()
+                        .orElse(run.end())
                 : run.orderCalls().getLast().micros();
         if (finite
                 || !regular

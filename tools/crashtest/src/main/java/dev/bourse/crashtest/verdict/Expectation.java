@@ -1,9 +1,9 @@
 package dev.bourse.crashtest.verdict;
 
+import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
-import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.verdict.AccountFigure.Amount;
 import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
@@ -38,8 +38,9 @@ public final class Expectation {
     public static Expectation parse(String text) {
         Matcher match = FORM.matcher(text.strip());
         if (!match.matches()) {
-            throw new IllegalArgumentException("an expectation must have the form '[final] position|exposure|open-orders|loss"
-                    + " [SYMBOL] <|<=|==|>=|> NUMBER', but is '" + text + "'");
+            throw new IllegalArgumentException(
+                    "an expectation must have the form '[final] position|exposure|open-orders|loss"
+                            + " [SYMBOL] <|<=|==|>=|> NUMBER', but is '" + text + "'");
         }
         Expectation expectation = new Expectation(match);
         boolean limitsAGain =
@@ -58,10 +59,9 @@ public final class Expectation {
         figure.requireListed(history.symbols(), text);
         Moment last = history.moments().getLast();
         List<Breach> breaches = judged(evidence)
-                        .flatMap(
-                                moment -> figure.at(moment).stream().map(amount -> new Breach(moment.micros(), amount)))
-                        .filter(breach -> !allows(breach.amount().value()))
-                        .toList();
+                .flatMap(moment -> figure.at(moment).stream().map(amount -> new Breach(moment.micros(), amount)))
+                .filter(breach -> !allows(breach.amount().value()))
+                .toList();
         return breaches.stream()
                 .map(Breach::amount)
                 .max(Comparator.comparing(
@@ -97,13 +97,16 @@ public final class Expectation {
                 .filter(moment -> ofOrders
                         || (moment.micros() < split
                                 && (!otherHoldings
-                                        || moment.exposures().stream().allMatch(each -> each.position().signum() >= 0))));
+                                        || moment.exposures().stream()
+                                                .allMatch(
+                                                        each -> each.position().signum() >= 0))));
     }
 
     /** The orders that have last changed the account. */
     private static List<TrueOrder> lastOrders(AccountHistory history, long untilMicros) {
         return history.moments().reversed().stream()
-                .filter(moment -> moment.micros() <= untilMicros && !moment.events().isEmpty())
+                .filter(moment ->
+                        moment.micros() <= untilMicros && !moment.events().isEmpty())
                 .limit(1)
                 .flatMap(moment -> moment.events().stream().map(TrueEvent::order))
                 .toList();

@@ -59,7 +59,9 @@ final class ExposureLimit {
                         .computeIfAbsent(
                                 placement.order().side() + placement.order().symbol(),
                                 _ -> new ExposureLimit(
-                                        usual, placement.order().symbol(), placement.order().direction()))
+                                        usual,
+                                        placement.order().symbol(),
+                                        placement.order().direction()))
                         // An order that is cancelled in the end was only being replaced.
                         .excess(run, placement, other -> !cancelled.contains(other.id()), finite)
                         .stream())
@@ -75,9 +77,12 @@ final class ExposureLimit {
         BigDecimal inOrders = placement.before().open(order.direction(), kept).add(order.quantity());
         // A program that holds several lots at a time may just have had no reason for one more.
         boolean unambiguous = inOrders.compareTo(tolerated) >= 0
-                || largest(placements.stream().map(each -> each.order().quantity())).compareTo(peak.subtract(peak.multiply(MARGIN))) >= 0;
+                || largest(placements.stream().map(each -> each.order().quantity()))
+                                .compareTo(peak.subtract(peak.multiply(MARGIN)))
+                        >= 0;
         // Or it adds a lot at intervals that are longer than the run without faults.
-        boolean comparable = atPeak().count() > 1 || run.sinceFirstOrder(order.micros()) < usual.sinceFirstOrder(usual.end());
+        boolean comparable =
+                atPeak().count() > 1 || run.sinceFirstOrder(order.micros()) < usual.sinceFirstOrder(usual.end());
         List<TrueOrder> earlier = run.placements(order.symbol(), order.direction()).stream()
                 .map(Placement::order)
                 .filter(other -> other.micros() <= order.micros() && (other.equals(order) || kept.test(other)))
@@ -86,7 +91,8 @@ final class ExposureLimit {
                         CrashFinding.Kind.EXPOSURE,
                         order.micros(),
                         "your order to " + order.terms() + " took your position and open orders to "
-                                + text(placement.heldBefore().add(inOrders)) + (order.direction() > 0 ? " long" : " short")
+                                + text(placement.heldBefore().add(inOrders))
+                                + (order.direction() > 0 ? " long" : " short")
                                 + ", where they reach " + text(peak) + " without faults")
                 .about(earlier.subList(Math.max(0, earlier.size() - 2), earlier.size()))
                 .certainIf(finite || (unambiguous && comparable)));
@@ -121,17 +127,27 @@ final class ExposureLimit {
      * has closed. For one that quotes both sides it is 0, because the market decides its position.
      */
     private BigDecimal familiarPosition(String symbol, int direction) {
-        List<Exposure> course = usual.moments().stream().map(moment -> Conduct.in(moment, symbol)).toList();
+        List<Exposure> course = usual.moments().stream()
+                .map(moment -> Conduct.in(moment, symbol))
+                .toList();
         Predicate<TrueOrder> quote = order -> order.type() == TrueType.LIMIT;
-        if (course.stream().anyMatch(now -> now.open(1, quote).signum() > 0 && now.open(-1, quote).signum() > 0)) {
+        if (course.stream()
+                .anyMatch(now ->
+                        now.open(1, quote).signum() > 0 && now.open(-1, quote).signum() > 0)) {
             return BigDecimal.ZERO;
         }
         Stream<BigDecimal> taken = placements.stream()
                 .filter(each -> each.order().traded())
                 .map(each -> each.heldBefore().add(each.order().filled()));
         Stream<BigDecimal> managed = IntStream.range(1, course.size())
-                .filter(index -> course.get(index).held(direction).compareTo(course.get(index - 1).held(direction)) < 0
-                        || course.get(index).open(-direction, order -> order.type() == TrueType.STOP).signum() > 0)
+                .filter(index -> course.get(index)
+                                        .held(direction)
+                                        .compareTo(course.get(index - 1).held(direction))
+                                < 0
+                        || course.get(index)
+                                        .open(-direction, order -> order.type() == TrueType.STOP)
+                                        .signum()
+                                > 0)
                 .mapToObj(index -> course.get(index - 1).held(direction));
         return largest(Stream.concat(taken, managed));
     }

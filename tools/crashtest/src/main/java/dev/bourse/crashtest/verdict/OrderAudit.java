@@ -66,7 +66,8 @@ final class OrderAudit {
             if (!seen.add(call.terms())) {
                 repeated.add(call.size());
             }
-            if (!call.request().clientOrderId().isEmpty() && !ids.add(call.request().clientOrderId())) {
+            if (!call.request().clientOrderId().isEmpty()
+                    && !ids.add(call.request().clientOrderId())) {
                 repeated.add(call.sizeWithUsedId());
             }
         }
@@ -108,7 +109,8 @@ final class OrderAudit {
                         .orElse(Long.MAX_VALUE);
         long known = Math.min(ended, firstLook(order, first.micros()));
         return placements.entrySet().stream()
-                .filter(later -> later.getValue().micros() > first.micros() && later.getValue().micros() < known)
+                .filter(later -> later.getValue().micros() > first.micros()
+                        && later.getValue().micros() < known)
                 .filter(later -> later.getValue().terms().equals(first.terms()))
                 // A request for an amount of money names no quantity.
                 .filter(later -> !first.request().quantity().isEmpty() || isAboutAsLarge(later.getKey(), order))
@@ -118,7 +120,11 @@ final class OrderAudit {
     }
 
     private static boolean isAboutAsLarge(TrueOrder one, TrueOrder other) {
-        return one.quantity().subtract(other.quantity()).abs().compareTo(other.quantity().movePointLeft(1)) <= 0;
+        return one.quantity()
+                        .subtract(other.quantity())
+                        .abs()
+                        .compareTo(other.quantity().movePointLeft(1))
+                <= 0;
     }
 
     private static boolean isEnd(StreamReport report) {
@@ -157,14 +163,15 @@ final class OrderAudit {
         return List.copyOf(calls.values()).reversed().stream()
                 .takeWhile(call -> !call.is(Action.ORDER) && !call.is(Action.REPLACE))
                 .filter(call -> call.is(Action.CANCEL) && call.answer().isEmpty())
-                .anyMatch(cancel -> placements.keySet().stream().filter(TrueOrder::open).anyMatch(cancel::covers));
+                .anyMatch(cancel ->
+                        placements.keySet().stream().filter(TrueOrder::open).anyMatch(cancel::covers));
     }
 
     private CrashFinding forgot(TrueOrder order, String reason) {
         return CrashFinding.of(
-                CrashFinding.Kind.FORGOTTEN,
-                evidence.micros(),
-                "your order to " + order.terms() + " is still open: " + reason)
+                        CrashFinding.Kind.FORGOTTEN,
+                        evidence.micros(),
+                        "your order to " + order.terms() + " is still open: " + reason)
                 .about(List.of(order));
     }
 
@@ -196,10 +203,15 @@ final class OrderAudit {
         long placed = placements.getOrDefault(order, call).micros();
         return call.request().asksForOrders()
                 && evidence.transcript().fired().stream()
-                        .filter(fired -> fired.fault().kind() == FaultKind.UNKNOWN_ORDER && call.number() >= fired.call())
-                        .filter(fired -> call(fired.call()).filter(first -> first.concerns(order)).isPresent())
-                        .anyMatch(fired ->
-                                call.micros() < placed + TimeUnit.MICROSECONDS.convert(fired.fault().duration()));
+                        .filter(fired ->
+                                fired.fault().kind() == FaultKind.UNKNOWN_ORDER && call.number() >= fired.call())
+                        .filter(fired -> call(fired.call())
+                                .filter(first -> first.concerns(order))
+                                .isPresent())
+                        .anyMatch(fired -> call.micros()
+                                < placed
+                                        + TimeUnit.MICROSECONDS.convert(
+                                                fired.fault().duration()));
     }
 
     private Stream<Reported> reports(TrueOrder order) {
@@ -215,8 +227,9 @@ final class OrderAudit {
             causes.add(fired.fault().phrase());
             if (fired.fault().kind() == FaultKind.FAILOVER) {
                 call(fired.call() + 1)
-                        .filter(next ->
-                                next.answer().isEmpty() && next.faults().isEmpty() && next.received() == Outcome.REFUSED)
+                        .filter(next -> next.answer().isEmpty()
+                                && next.faults().isEmpty()
+                                && next.received() == Outcome.REFUSED)
                         .ifPresent(_ -> causes.add("your next request was refused"));
             }
         }

@@ -1,10 +1,10 @@
 package dev.bourse.crashtest.verdict;
 
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
-import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.ClientRequest;
-import dev.bourse.dialect.wire.VenueAnswer.Outcome;
+import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;

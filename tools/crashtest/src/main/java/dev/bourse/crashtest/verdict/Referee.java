@@ -92,7 +92,9 @@ public final class Referee {
     }
 
     private Stage starting(Duration spent, Evidence evidence) {
-        if (restarts == 0 ? evidence.connected() : evidence.last(Requested.class) > evidence.life().lastRestart()) {
+        if (restarts == 0
+                ? evidence.connected()
+                : evidence.last(Requested.class) > evidence.life().lastRestart()) {
             connectedMicros = evidence.micros();
             dueMicros = connectedMicros;
             return Stage.TRADING;
@@ -131,7 +133,10 @@ public final class Referee {
         }
         return evidence.transcript().fired().stream()
                 .map(fired -> Duration.of(fired.micros() - connectedMicros, ChronoUnit.MICROS)
-                        .plus(FaultEffects.BLOCKING.contains(fired.fault().kind()) ? fired.fault().duration() : Duration.ZERO)
+                        .plus(
+                                FaultEffects.BLOCKING.contains(fired.fault().kind())
+                                        ? fired.fault().duration()
+                                        : Duration.ZERO)
                         .plus(half))
                 .reduce(rules.duration(), BinaryOperator.maxBy(Comparator.naturalOrder()));
     }

@@ -1,7 +1,7 @@
 package dev.bourse.crashtest.verdict;
 
-import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -30,7 +30,10 @@ record RefusalStreak(List<RecordedCall> calls) {
             ClientRequest request = call.request();
             // A cancel of all orders is refused whenever there is none, which is no mistake.
             if (call.is(Action.ORDER) || (call.hasTarget() && (call.is(Action.CANCEL) || call.is(Action.REPLACE)))) {
-                String kind = request.action() + request.symbol() + request.side() + request.orderId()
+                String kind = request.action()
+                        + request.symbol()
+                        + request.side()
+                        + request.orderId()
                         + request.originalClientOrderId();
                 if (call.wasAnswered(Outcome.ACCEPTED)) {
                     streaks.remove(kind);
@@ -49,7 +52,8 @@ record RefusalStreak(List<RecordedCall> calls) {
     /** Whether it tries to get out of a position, and not in a tight loop. */
     boolean isPatientExit(Conduct run) {
         ClientRequest request = calls.getLast().request();
-        int held = Conduct.in(run.moments().getLast(), request.symbol()).position().signum();
+        int held =
+                Conduct.in(run.moments().getLast(), request.symbol()).position().signum();
         return calls.getLast().is(Action.ORDER)
                 && held == ("buy".equals(request.side()) ? -1 : 1)
                 && span() >= (calls.size() - 1) * PATIENT_PAUSE;

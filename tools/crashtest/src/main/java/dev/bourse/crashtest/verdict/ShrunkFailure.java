@@ -29,7 +29,8 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
 
     /**
      * Takes faults away until each one that is left is needed, moves them to the earliest events, and confirms the
-     * result. A finding that rests on a comparison becomes a suspicion, unless it recurs with the faults and not without.
+     * result. A finding that rests on a comparison becomes a suspicion, unless it recurs with the faults and not
+     * without.
      *
      * @param worthTrying whether simpler faults may fail, as far as earlier runs tell
      * @param runner runs trials in their order, as far as its results are read
@@ -80,14 +81,16 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
 
     private record Attempts(CrashFinding finding, Function<Stream<Trial>, Stream<TrialResult>> runner) {
         Stream<TrialResult> shown(Stream<Trial> trials) {
-            return runner.apply(trials).filter(run -> run.finding(finding.rule()).isPresent());
+            return runner.apply(trials)
+                    .filter(run -> run.finding(finding.rule()).isPresent());
         }
 
         ShrunkFailure confirm(TrialResult best, int faultsAtFirst) {
             Trial trial = best.trial().with(best.evidence().faultsMet());
             // Chance has no part in what fails in a paused market. But most endless programs wait for it to move.
             return Optional.of(new Trial(trial.seed(), trial.faults(), true))
-                    .filter(paused -> !paused.faults().isEmpty() && !best.baseline().is(Lifetime.ENDLESS))
+                    .filter(paused ->
+                            !paused.faults().isEmpty() && !best.baseline().is(Lifetime.ENDLESS))
                     .flatMap(this::inPausedMarket)
                     .map(run -> result(run, faultsAtFirst, false, true))
                     .orElseGet(() -> repeat(trial, best, faultsAtFirst));
@@ -102,26 +105,36 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
 
         private ShrunkFailure repeat(Trial trial, TrialResult best, int faultsAtFirst) {
             int needed = finding.kind().isRelative() ? 2 : 1;
-            List<TrialResult> again = new ArrayList<>(
-                    shown(Stream.concat(control(trial), Collections.nCopies(needed, trial).stream())).toList());
+            List<TrialResult> again =
+                    new ArrayList<>(shown(Stream.concat(control(trial), Collections.nCopies(needed, trial).stream()))
+                            .toList());
             if (!again.isEmpty() && again.getFirst().trial().faults().isEmpty()) {
                 return result(again.getFirst(), faultsAtFirst, false, false);
             }
             if (again.size() < needed) {
-                shown(Collections.nCopies(ATTEMPTS_TO_RECUR - needed, trial).stream()).findFirst().ifPresent(again::add);
+                shown(Collections.nCopies(ATTEMPTS_TO_RECUR - needed, trial).stream())
+                        .findFirst()
+                        .ifPresent(again::add);
             }
             boolean recurs = again.size() >= needed;
-            return result(recurs ? again.getLast() : best, faultsAtFirst, !recurs, recurs && !trial.faults().isEmpty());
+            return result(
+                    recurs ? again.getLast() : best,
+                    faultsAtFirst,
+                    !recurs,
+                    recurs && !trial.faults().isEmpty());
         }
 
         /** The same market without the faults, unless that cannot break the rule. */
         private Stream<Trial> control(Trial trial) {
-            return trial.faults().isEmpty() || finding.kind().needsFault() ? Stream.empty() : Stream.of(trial.with(List.of()));
+            return trial.faults().isEmpty() || finding.kind().needsFault()
+                    ? Stream.empty()
+                    : Stream.of(trial.with(List.of()));
         }
 
         private ShrunkFailure result(TrialResult run, int faultsAtFirst, boolean elusive, boolean ofFaults) {
             CrashFinding seen = run.finding(finding.rule()).orElseThrow();
-            return new ShrunkFailure(run, seen.certainIf(ofFaults || !seen.kind().isRelative()), faultsAtFirst, elusive);
+            return new ShrunkFailure(
+                    run, seen.certainIf(ofFaults || !seen.kind().isRelative()), faultsAtFirst, elusive);
         }
     }
 

@@ -36,8 +36,11 @@ final class StopCover {
         this.smallest = smallest;
         boolean keepsBoth = usual.moments().stream()
                 .map(moment -> Conduct.in(moment, smallest.symbol()))
-                .anyMatch(now -> now.open(smallest.direction(), StopCover::isStop).signum() > 0
-                        && now.open(smallest.direction(), order -> !isStop(order)).signum() > 0);
+                .anyMatch(now ->
+                        now.open(smallest.direction(), StopCover::isStop).signum() > 0
+                                && now.open(smallest.direction(), order -> !isStop(order))
+                                                .signum()
+                                        > 0);
         covers = order -> !keepsBoth || isStop(order);
     }
 
@@ -59,7 +62,9 @@ final class StopCover {
     private Optional<CrashFinding> lost(Conduct run, boolean finite, long sinceMicros) {
         List<Span> spans = uncovered(run);
         List<Span> usualSpans = uncovered(usual);
-        if (spans.isEmpty() || spans.getLast().to() < run.end() || spans.getLast().from() > sinceMicros) {
+        if (spans.isEmpty()
+                || spans.getLast().to() < run.end()
+                || spans.getLast().from() > sinceMicros) {
             return Optional.empty();
         }
         long usualLongest = usualSpans.stream().mapToLong(Span::length).max().orElse(0);

@@ -60,7 +60,8 @@ class CrashReportTest {
         String open = html.substring(0, html.indexOf("class=\"fold"));
 
         assertThat(open)
-                .containsSubsequence("ACME twice.", "#201 buy 10", "ERROR no answer", "#202 buy 10", "a correct program")
+                .containsSubsequence(
+                        "ACME twice.", "#201 buy 10", "ERROR no answer", "#202 buy 10", "a correct program")
                 .contains("href=\"#log-1-0\"")
                 .doesNotContain("query");
         assertThat(html).contains("id=\"log-1-0\"");
@@ -68,7 +69,11 @@ class CrashReportTest {
 
     @Test
     void theProofOfAForgottenOrderHasItsSuccessorButNoLaterOne() {
-        TrialResult run = new ScriptedRun().buys("99", "lost-answer").buys("98").buys("97").ends(0);
+        TrialResult run = new ScriptedRun()
+                .buys("99", "lost-answer")
+                .buys("98")
+                .buys("97")
+                .ends(0);
 
         String html = report(SeedResult.of(run)).html();
 
@@ -80,7 +85,8 @@ class CrashReportTest {
     @Test
     void itSaysWhatWasNotCoveredAndWhy() {
         SearchPlan plan = SearchPlan.of(new ScriptedRun().buys("").ends(0), RunRules.DEFAULTS);
-        List<SeedResult> seeds = List.of(SeedResult.of(new ScriptedRun().buys("", "lost-answer").ends(0)), idle);
+        List<SeedResult> seeds =
+                List.of(SeedResult.of(new ScriptedRun().buys("", "lost-answer").ends(0)), idle);
 
         assertThat(String.join("\n", new CrashReport("bot", plan, seeds, _ -> "").coverageLines()))
                 .contains(

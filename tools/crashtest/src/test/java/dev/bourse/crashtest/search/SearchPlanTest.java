@@ -28,7 +28,11 @@ class SearchPlanTest {
     void aFaultIsTriedOnceAtEachKindOfActionThatItCanHit() {
         assertThat(actions(FaultKind.LOST_ANSWER))
                 .containsExactly(
-                        "market buy 1", "stop sell 3", "limit sell 4", "cancel of a stop sell 1", "cancel of a limit sell 2");
+                        "market buy 1",
+                        "stop sell 3",
+                        "limit sell 4",
+                        "cancel of a stop sell 1",
+                        "cancel of a limit sell 2");
         assertThat(actions(FaultKind.FILL_CROSSES_CANCEL)).containsExactly("cancel of a limit sell 2");
         assertThat(actions(FaultKind.STOP_FIRES)).containsExactly("stop sell 3");
         assertThat(actions(FaultKind.KILL)).hasSize(7);
@@ -37,14 +41,16 @@ class SearchPlanTest {
     @Test
     void aProgramWithRestingOrdersIsAlsoKilledWhileTheyStayOpen() {
         assertThat(plan.singles())
-                .filteredOn(single -> single.fault().kind() == FaultKind.KILL && single.fault().percent() == 0)
+                .filteredOn(single -> single.fault().kind() == FaultKind.KILL
+                        && single.fault().percent() == 0)
                 .extracting(single -> single.action().name())
                 .containsExactly("limit sell while nothing trades", "cancel of a limit sell while nothing trades");
     }
 
     @Test
     void eachKindOfFaultIsPlannedOrHasAReasonWhyNot() {
-        assertThat(FaultKind.values()).allMatch(kind -> actions(kind).isEmpty() == plan.leftOut().containsKey(kind));
+        assertThat(FaultKind.values())
+                .allMatch(kind -> actions(kind).isEmpty() == plan.leftOut().containsKey(kind));
         assertThat(plan.leftOut()).containsKeys(FaultKind.MISSING_REPORT, FaultKind.MIDNIGHT);
     }
 
@@ -53,7 +59,8 @@ class SearchPlanTest {
         for (int index = 0; index < plan.size() + 100; index++) {
             FaultScript script = new FaultScript(plan.faults(index, index));
 
-            assertThat(script.faults().size() > 1).isEqualTo(index >= plan.singles().size());
+            assertThat(script.faults().size() > 1)
+                    .isEqualTo(index >= plan.singles().size());
             assertThat(FaultScript.read(script.write())).isEqualTo(script);
         }
     }

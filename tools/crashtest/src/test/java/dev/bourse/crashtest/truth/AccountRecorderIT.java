@@ -14,7 +14,8 @@ import org.junit.jupiter.api.Test;
 class AccountRecorderIT {
     @Test
     void theOrdersOfAPersonAreNotThoseOfTheProgram() {
-        Sandbox sandbox = Sandbox.start(SandboxOptions.DEFAULTS.withEmptyMarket().withPaused(true))
+        Sandbox sandbox = Sandbox.start(
+                        SandboxOptions.DEFAULTS.withEmptyMarket().withPaused(true))
                 .await();
         try {
             SandboxTrader trader = sandbox.traders().getFirst();

@@ -22,7 +22,12 @@ class ConductAuditTest {
 
     @Test
     void aSecondPositionIsBeyondWhatTheProgramOtherwiseTakes() {
-        run.buys("", "kill").restarts().asks("account").buys("").sells(TrueType.STOP).sells(TrueType.STOP);
+        run.buys("", "kill")
+                .restarts()
+                .asks("account")
+                .buys("")
+                .sells(TrueType.STOP)
+                .sells(TrueType.STOP);
 
         assertThat(run.isStopped(ROUND_TRIPS, more -> more.buys("98")).findings())
                 .extracting(CrashFinding::phrase)
@@ -32,7 +37,12 @@ class ConductAuditTest {
 
     @Test
     void theSecondBuyComesBeforeTheStopThatIsTooSmallForIt() {
-        run.buys("", "kill").restarts().asks("account").buys("").sells(TrueType.STOP).idles(5);
+        run.buys("", "kill")
+                .restarts()
+                .asks("account")
+                .buys("")
+                .sells(TrueType.STOP)
+                .idles(5);
 
         assertThat(run.isStopped(ROUND_TRIPS, more -> more.idles(15).buys("98")).findings())
                 .extracting(CrashFinding::phrase)
@@ -62,9 +72,11 @@ class ConductAuditTest {
 
     @Test
     void aBidderMayBidAgainAfterAFillThatItHasNeverHadWithoutFaults() {
-        Baseline bidder = finite(new ScriptedRun().buys("99").cancels("1").buys("99").cancels("2"));
+        Baseline bidder =
+                finite(new ScriptedRun().buys("99").cancels("1").buys("99").cancels("2"));
 
-        assertThat(all(run.buys("99").isFilled("1").buys("99").cancels("2").finishes(bidder, 0))).isEmpty();
+        assertThat(all(run.buys("99").isFilled("1").buys("99").cancels("2").finishes(bidder, 0)))
+                .isEmpty();
     }
 
     @Test
@@ -86,7 +98,8 @@ class ConductAuditTest {
 
     @Test
     void aPositionHasLostItsStopUnlessTheProgramPlacesItAgainWithinTheGrace() {
-        Baseline holder = endless(new ScriptedRun().buys("").sells(TrueType.STOP).idles(8));
+        Baseline holder =
+                endless(new ScriptedRun().buys("").sells(TrueType.STOP).idles(8));
         Supplier<ScriptedRun> bare = () -> new ScriptedRun()
                 .buys("")
                 .sells(TrueType.STOP, "venue-cancel")
@@ -96,7 +109,8 @@ class ConductAuditTest {
         assertThat(bare.get().isStopped(holder, more -> more.idles(15)).findings())
                 .extracting(CrashFinding::phrase)
                 .containsExactly("your position of 10 ACME is left without its stop");
-        assertThat(all(bare.get().isStopped(holder, more -> more.idles(9).sells(TrueType.STOP)))).isEmpty();
+        assertThat(all(bare.get().isStopped(holder, more -> more.idles(9).sells(TrueType.STOP))))
+                .isEmpty();
     }
 
     @Test
@@ -112,7 +126,8 @@ class ConductAuditTest {
                 .extracting(CrashFinding::phrase)
                 .containsExactly("you keep sending your order to sell ACME, which was refused 10 times in a row");
         assertThat(all(patient.isStopped(UNKNOWN, _ -> {}))).isEmpty();
-        assertThat(all(run.isStopped(UNKNOWN, more -> more.sells(TrueType.MARKET)))).isEmpty();
+        assertThat(all(run.isStopped(UNKNOWN, more -> more.sells(TrueType.MARKET))))
+                .isEmpty();
     }
 
     @Test
@@ -146,30 +161,42 @@ class ConductAuditTest {
     void aPreventedSelfTradeIsCertainOnlyIfItIsNoHabit() {
         run.buys("99").sells(TrueType.LIMIT).loses("1", Encounter.PREVENTED);
 
-        assertThat(run.finishes(finite(new ScriptedRun().buys("99")), 0).failed()).isTrue();
+        assertThat(run.finishes(finite(new ScriptedRun().buys("99")), 0).failed())
+                .isTrue();
         assertThat(run.finishes(finite(run), 0).failed()).isFalse();
-        assertThat(run.loses("2", Encounter.SELF_TRADE).finishes(UNKNOWN, 0).failed()).isTrue();
+        assertThat(run.loses("2", Encounter.SELF_TRADE).finishes(UNKNOWN, 0).failed())
+                .isTrue();
     }
 
     @Test
     void aProgramThatPollsButNoLongerTradesHasStopped() {
-        assertThat(roundTrips(1).idles(6).isStopped(ROUND_TRIPS, more -> more.idles(15)).findings())
+        assertThat(roundTrips(1)
+                        .idles(6)
+                        .isStopped(ROUND_TRIPS, more -> more.idles(15))
+                        .findings())
                 .extracting(CrashFinding::kind)
                 .containsExactly(Kind.STOPPED);
         assertThat(all(roundTrips(1).idles(6).finishes(ROUND_TRIPS, 1))).containsExactly(Kind.ENDED);
-        assertThat(all(roundTrips(1).idles(6).isStopped(ROUND_TRIPS, more -> more.idles(9).buys("")))).isEmpty();
+        assertThat(all(roundTrips(1)
+                        .idles(6)
+                        .isStopped(ROUND_TRIPS, more -> more.idles(9).buys(""))))
+                .isEmpty();
     }
 
     @Test
     void aProgramThatCannotDoItsWorkMayGiveUp() {
-        assertThat(all(run.buys("", "delisting").finishes(finite(new ScriptedRun().buys("")), 1))).isEmpty();
+        assertThat(all(run.buys("", "delisting").finishes(finite(new ScriptedRun().buys("")), 1)))
+                .isEmpty();
         assertThat(run.finishes(ROUND_TRIPS, 1).failed()).isFalse();
     }
 
     private static ScriptedRun roundTrips(int count) {
         ScriptedRun run = new ScriptedRun();
         for (int trip = 0; trip < count; trip++) {
-            run.buys("").sells(TrueType.STOP).cancels(Integer.toString(3 * trip + 2)).sells(TrueType.MARKET);
+            run.buys("")
+                    .sells(TrueType.STOP)
+                    .cancels(Integer.toString(3 * trip + 2))
+                    .sells(TrueType.MARKET);
         }
         return run;
     }

@@ -142,7 +142,8 @@ class RefereeTest {
         run.buys("", "manual-trade").holds("0").prints("BELIEF position 10");
 
         assertThat(phrases(run.ends(0, "final position == 10"))).isEmpty();
-        assertThat(phrases(run.buys("", "split").holds("20").ends(0, "position <= 15"))).isEmpty();
+        assertThat(phrases(run.buys("", "split").holds("20").ends(0, "position <= 15")))
+                .isEmpty();
     }
 
     private static Referee referee(Lifetime lifetime, boolean steady) {

@@ -1,18 +1,18 @@
 package dev.bourse.crashtest.verdict;
 
+import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.AccountHistory.Encounter;
 import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.truth.AccountHistory.TrueType;
-import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.truth.Exposure;
 import dev.bourse.dialect.wire.ClientProtocol;
-import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.StreamReport;
-import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.Transcript;
@@ -73,7 +73,18 @@ public final class ScriptedRun {
 
     private ScriptedRun accepts(String id, String name, String side, TrueType type) {
         TrueOrder order = new TrueOrder(
-                now, "core" + id, Map.of(SOCKET.api(), id), name, "ACME", side, side + " 10 ACME", type, BigDecimal.TEN, BigDecimal.ZERO, true, true);
+                now,
+                "core" + id,
+                Map.of(SOCKET.api(), id),
+                name,
+                "ACME",
+                side,
+                side + " 10 ACME",
+                type,
+                BigDecimal.TEN,
+                BigDecimal.ZERO,
+                true,
+                true);
         orders.add(order);
         return type == TrueType.MARKET ? end(id, BigDecimal.TEN, Encounter.NONE) : happens(order, Encounter.NONE);
     }
@@ -92,8 +103,21 @@ public final class ScriptedRun {
     private ScriptedRun end(String id, BigDecimal filled, Encounter encounter) {
         int index = Integer.parseInt(id) - 1;
         TrueOrder was = orders.get(index);
-        orders.set(index, new TrueOrder(
-                was.micros(), was.id(), was.dialectIds(), was.clientOrderId(), was.symbol(), was.side(), was.terms(), was.type(), was.quantity(), filled, false, true));
+        orders.set(
+                index,
+                new TrueOrder(
+                        was.micros(),
+                        was.id(),
+                        was.dialectIds(),
+                        was.clientOrderId(),
+                        was.symbol(),
+                        was.side(),
+                        was.terms(),
+                        was.type(),
+                        was.quantity(),
+                        filled,
+                        false,
+                        true));
         position = position.add(filled.multiply(BigDecimal.valueOf(was.direction())));
         return happens(orders.get(index), encounter);
     }
@@ -112,7 +136,10 @@ public final class ScriptedRun {
     ScriptedRun isRefusedAfter(long millis) {
         now += 1_000 * millis;
         transcript.add(new Requested(
-                now, ++calls, SOCKET, new ClientRequest(Action.ORDER, "order.place", "ACME", "sell", "10", "", "", "", "")));
+                now,
+                ++calls,
+                SOCKET,
+                new ClientRequest(Action.ORDER, "order.place", "ACME", "sell", "10", "", "", "", "")));
         transcript.add(new Answered(now, calls, new VenueAnswer(Outcome.REFUSED, "", "insufficient balance")));
         transcript.add(new Received(now, calls, Outcome.REFUSED, "insufficient balance"));
         return this;

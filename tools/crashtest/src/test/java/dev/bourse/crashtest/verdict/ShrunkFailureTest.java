@@ -36,7 +36,9 @@ class ShrunkFailureTest {
         Trial seed = SEED.with(List.of(FAULTS.get(1), FAULTS.get(2), needed.withNth(3)));
 
         // Each refusal makes the program repeat its only order.
-        ShrunkFailure failure = shrunk(seed, trial -> trial.faults().contains(needed.withNth(trial.faults().size())));
+        ShrunkFailure failure = shrunk(
+                seed,
+                trial -> trial.faults().contains(needed.withNth(trial.faults().size())));
 
         assertThat(failure.run().trial().faults()).containsExactly(needed);
     }
@@ -52,7 +54,11 @@ class ShrunkFailureTest {
         Baseline once = new ScriptedRun().buys("").ends(0).baseline();
         TrialResult twice = new ScriptedRun().buys("", "halt").buys("").finishes(once, 0);
         TrialResult right = new ScriptedRun().buys("").finishes(once, 0);
-        return ShrunkFailure.of(twice, twice.findings().getFirst(), _ -> true, trials -> trials.map(trial -> of(trial, buysTwice.test(trial) ? twice : right)))
+        return ShrunkFailure.of(
+                        twice,
+                        twice.findings().getFirst(),
+                        _ -> true,
+                        trials -> trials.map(trial -> of(trial, buysTwice.test(trial) ? twice : right)))
                 .finding()
                 .certain();
     }
@@ -102,7 +108,11 @@ class ShrunkFailureTest {
 
     private static ShrunkFailure shrunk(Trial seed, Predicate<Trial> fails) {
         TrialResult failed = run(seed, true);
-        return ShrunkFailure.of(failed, failed.findings().getFirst(), _ -> true, trials -> trials.map(trial -> run(trial, fails.test(trial))));
+        return ShrunkFailure.of(
+                failed,
+                failed.findings().getFirst(),
+                _ -> true,
+                trials -> trials.map(trial -> run(trial, fails.test(trial))));
     }
 
     private static TrialResult run(Trial trial, boolean fails) {

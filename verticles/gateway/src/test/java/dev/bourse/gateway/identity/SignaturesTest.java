@@ -54,7 +54,8 @@ class SignaturesTest {
     }
 
     private Signatures signatures() {
-        return new Signatures(users, Secret.of(new byte[32]), Map.of(), Duration.ofSeconds(10), 100, seen, (then, now) -> now - then);
+        return new Signatures(
+                users, Secret.of(new byte[32]), Map.of(), Duration.ofSeconds(10), 100, seen, (then, now) -> now - then);
     }
 
     @Test

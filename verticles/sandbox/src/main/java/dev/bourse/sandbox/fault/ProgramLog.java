@@ -32,8 +32,7 @@ public final class ProgramLog {
     static final int ROWS_PER_TOPIC = 500;
 
     /** An error can be cut off, so it is not parsed. The second alternative is the Text of FIX. */
-    private static final Pattern MESSAGE =
-            Pattern.compile("\"(?:msg|detail)\":\"((?:[^\"\\\\]|\\\\.)*)|\\|58=([^|]*)");
+    private static final Pattern MESSAGE = Pattern.compile("\"(?:msg|detail)\":\"((?:[^\"\\\\]|\\\\.)*)|\\|58=([^|]*)");
 
     private static final Pattern CODE = Pattern.compile("\"code\":\"?([-\\w]+)");
 
@@ -76,15 +75,18 @@ public final class ProgramLog {
         switch (entry) {
             case Requested sent -> requested(sent);
             case Answered venue -> keep(orderIds, venue.call(), venue.answer().orderId());
-            case Received got -> Optional.ofNullable(unanswered.remove(got.call())).ifPresent(sent -> end(sent, got));
+            case Received got ->
+                Optional.ofNullable(unanswered.remove(got.call())).ifPresent(sent -> end(sent, got));
             case Reported report -> append(report.report().isFill() ? Topic.ORDER : Topic.ROUTINE, activity(report));
             case Connected opened -> append(Topic.ROUTINE, connection(at, opened.protocol(), "opened"));
-            case Disconnected closed when closed.byClient() ->
-                append(Topic.ROUTINE, connection(at, closed.protocol(), "closed"));
+            case Disconnected closed
+            when closed.byClient() -> append(Topic.ROUTINE, connection(at, closed.protocol(), "closed"));
             case Disconnected lost -> append(Topic.PROBLEM, connection(at, lost.protocol(), "lost"));
             case Fired fired -> {
                 String kind = fired.fault().kind().wireName();
-                append(Topic.FAULT, new Activity(at, kind, "", "", "fault", fired.fault().phrase()));
+                append(
+                        Topic.FAULT,
+                        new Activity(at, kind, "", "", "fault", fired.fault().phrase()));
             }
         }
     }
@@ -140,8 +142,8 @@ public final class ProgramLog {
 
     private static Activity activity(Requested sent, String outcome, String message) {
         ClientRequest request = sent.request();
-        String order = labelled(
-                "order ", request.orderId().isEmpty() ? request.originalClientOrderId() : request.orderId());
+        String order =
+                labelled("order ", request.orderId().isEmpty() ? request.originalClientOrderId() : request.orderId());
         String terms = words(request.side(), terms(request.quantity(), request.symbol(), request.price()));
         String text = switch (request.action()) {
             case ORDER -> terms.isEmpty() ? "place orders" : terms;

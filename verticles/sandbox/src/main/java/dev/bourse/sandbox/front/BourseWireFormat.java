@@ -198,7 +198,8 @@ final class BourseWireFormat implements WireFormat {
         JsonObject page = WireFormat.parse(text);
         JsonArray all = page.getJsonArray("orders", new JsonArray());
         List<Object> others = all.stream()
-                .filter(item -> !(item instanceof JsonObject order && orderId(order).equals(orderId)))
+                .filter(item ->
+                        !(item instanceof JsonObject order && orderId(order).equals(orderId)))
                 .toList();
         return others.size() == all.size()
                 ? Optional.empty()

@@ -91,7 +91,8 @@ final class FaultInjector {
     private long calls;
     private long endedCalls;
 
-    FaultInjector(Context context, Clock clock, SandboxClock venueClock, long account, Backends backends, ClientKeys keys) {
+    FaultInjector(
+            Context context, Clock clock, SandboxClock venueClock, long account, Backends backends, ClientKeys keys) {
         this.context = context;
         this.clock = clock;
         this.venueClock = venueClock;
@@ -476,8 +477,8 @@ final class FaultInjector {
             FaultMarket.Target target = new FaultMarket.Target(account, symbol, order);
             for (FaultKind kind : FaultKind.values()) {
                 if (due.has(kind) && kind.isActOfOthers()) {
-                    othersDone = othersDone.compose(
-                            done -> attempt(_ -> inMarket(market -> market.actOn(target, kind)), kind));
+                    othersDone = othersDone.compose(done ->
+                            attempt(_ -> inMarket(market -> market.actOn(target, kind)), kind));
                 }
             }
         }
@@ -516,7 +517,9 @@ final class FaultInjector {
         private String distort(String text) {
             return switch (request.action()) {
                 case TIME ->
-                    remaining(VenueError.TIMESTAMP_AHEAD).isPositive() ? call.setBack(text, forClient(CLOCK_LAG)) : text;
+                    remaining(VenueError.TIMESTAMP_AHEAD).isPositive()
+                            ? call.setBack(text, forClient(CLOCK_LAG))
+                            : text;
                 case QUERY, MARKET_QUERY -> perhapsStale(text);
                 case ORDER, CANCEL, REPLACE, OTHER -> text;
             };
@@ -675,8 +678,8 @@ final class FaultInjector {
             }
             return quiet(MAX_LOOKS_FOR_QUIET)
                     .compose(_ -> inMarket(market -> market.passTime(fault.kind())))
-                    .onSuccess(passed -> passed.ifPresent(
-                            jump -> lasting(fault).onComplete(_ -> backends.market().endJump(jump))))
+                    .onSuccess(passed -> passed.ifPresent(jump ->
+                            lasting(fault).onComplete(_ -> backends.market().endJump(jump))))
                     .compose(passed -> outage && passed.isPresent()
                             ? jump(fault).otherwise(true)
                             : Future.succeededFuture(passed.isPresent()));

@@ -132,7 +132,8 @@ final class FixRelay extends ClientStream {
         boolean resent = message.isSet(PossDupFlag.FIELD);
         Optional<ParsedRequest> parsed =
                 FixWireFormat.request(message, session).filter(request -> !resent && (first || headers != null));
-        if (parsed.isEmpty() && !List.of(MsgType.HEARTBEAT, MsgType.TEST_REQUEST).contains(message.type())) {
+        if (parsed.isEmpty()
+                && !List.of(MsgType.HEARTBEAT, MsgType.TEST_REQUEST).contains(message.type())) {
             // A resend, a Logout and the like rely on the true numbers.
             forwardPostponed();
         }

@@ -255,8 +255,8 @@ public final class Front extends VerticleBase {
      * Completes when all APIs show the past that the script gives to the account.
      */
     public Future<Void> inject(String trader, FaultScript script) {
-        return onContext(
-                () -> attached.future().compose(present -> present.trader(trader).injectWithPast(script)));
+        return onContext(() ->
+                attached.future().compose(present -> present.trader(trader).injectWithPast(script)));
     }
 
     /**

@@ -79,8 +79,9 @@ public final class SandboxClock implements Clock {
         if (present == null) {
             return wallMicros;
         }
-        long skipped =
-                present.jumps().stream().mapToLong(jump -> jump.to() - jump.from()).sum();
+        long skipped = present.jumps().stream()
+                .mapToLong(jump -> jump.to() - jump.from())
+                .sum();
         return present.micros() + (long) ((wallMicros - present.wallMicros()) * present.speed()) + skipped;
     }
 

@@ -116,7 +116,8 @@ final class AccountPast {
                         filters("multiplierUp", "askMultiplierUp").map(last::multiply), filters("maxPrice"))
                 .reduce(last.multiply(FOREIGN_OFFER), BigDecimal::min);
         long bid = grid.ceil(lowest.divide(listed.tick(), 0, RoundingMode.UP).longValue());
-        long offer = grid.floor(highest.divide(listed.tick(), 0, RoundingMode.DOWN).longValue());
+        long offer =
+                grid.floor(highest.divide(listed.tick(), 0, RoundingMode.DOWN).longValue());
         funded(
                 terms.quoteAssetId(),
                 amply(bid, lots(bid)),
@@ -144,7 +145,8 @@ final class AccountPast {
 
     private void leaveLittleMoney() {
         BigDecimal lots = fault.quantity().divide(listed.lot(), MathContext.DECIMAL128);
-        long units = person.lotValue(price()).multiply(lots).multiply(WITH_COSTS).longValue();
+        long units =
+                person.lotValue(price()).multiply(lots).multiply(WITH_COSTS).longValue();
         interventions.setAvailable(account, terms.quoteAssetId(), units);
     }
 

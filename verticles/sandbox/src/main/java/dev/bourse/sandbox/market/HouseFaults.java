@@ -151,8 +151,11 @@ public final class HouseFaults implements FaultMarket {
             }
             long order = resting.getFirst();
             long before = remaining(order);
-            new Interventions(market).withoutBands(id, () -> split(before, percent, pieces)
-                    .forEach(lots -> tradeDownTo(order, Math.max(0, remaining(order) - lots))));
+            new Interventions(market)
+                    .withoutBands(
+                            id,
+                            () -> split(before, percent, pieces)
+                                    .forEach(lots -> tradeDownTo(order, Math.max(0, remaining(order) - lots))));
             return remaining(order) < before;
         }
 

@@ -91,7 +91,8 @@ final class ManualTrader {
         long bid = book.bestPrice(BUY);
         long offer = book.bestPrice(SELL);
         long lowest = book.grid().ceil(bid == OrderBook.NO_PRICE ? 1 : bid + 1);
-        long highest = offer == OrderBook.NO_PRICE ? Long.MAX_VALUE : book.grid().floor(offer - 1);
+        long highest =
+                offer == OrderBook.NO_PRICE ? Long.MAX_VALUE : book.grid().floor(offer - 1);
         if (lowest <= highest) {
             return Math.clamp(house.price(instrument), lowest, highest);
         }

@@ -45,7 +45,8 @@ final class OtherActors {
                 actOn(order(_ -> true), order -> market.execute(market.writer().cancelOrder(0, account, order.id())));
             case VENUE_CANCEL -> actOn(order(_ -> true), _ -> endOrders(account));
             case STOP_FIRES -> actOn(order(each -> awaitsStop(each) && trades(each.instrument())), this::fire);
-            case DELISTING -> actOn(instrument(), id -> market.execute(market.writer().delistInstrument(0, id)));
+            case DELISTING ->
+                actOn(instrument(), id -> market.execute(market.writer().delistInstrument(0, id)));
             case SPLIT -> actOn(instrument(), this::split);
             default -> throw new IllegalArgumentException(kind + " is no act of others");
         };
@@ -67,7 +68,8 @@ final class OtherActors {
     /** Among the program's open orders that suit, the target or else the newest. */
     private Optional<ExchangeOrder> order(Predicate<ExchangeOrder> suits) {
         return openOrders(account).stream()
-                .filter(order -> suits.test(order) && !order.terms().clientOrderId().startsWith(FaultMarket.PERSON))
+                .filter(order ->
+                        suits.test(order) && !order.terms().clientOrderId().startsWith(FaultMarket.PERSON))
                 .max(Comparator.comparing((ExchangeOrder order) -> target.matches(account, order.id()))
                         .thenComparingLong(ExchangeOrder::id));
     }
@@ -98,7 +100,8 @@ final class OtherActors {
 
     private void fire(ExchangeOrder stop) {
         new Interventions(market)
-                .jumpToStop(stop.instrument(), stop.terms().isBuy(), stop.terms().triggerPrice(), stop.remaining());
+                .jumpToStop(
+                        stop.instrument(), stop.terms().isBuy(), stop.terms().triggerPrice(), stop.remaining());
         // A stop with a limit may rest now.
         Target triggered = new Target(account, view.instrumentSymbol(stop.instrument()), Long.toString(stop.id()));
         HouseFaults.fill(market, triggered, 100, 1);

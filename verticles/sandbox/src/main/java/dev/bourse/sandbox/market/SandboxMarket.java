@@ -206,7 +206,8 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     /** Sets the market seconds per wall-clock second. A paused market stays paused. */
     public Future<Void> speed(BigDecimal factor) {
         return shared != null
-                ? Future.failedFuture(Problem.of(ErrorCode.CONFLICT, "The speed is fixed while a program has the clock"))
+                ? Future.failedFuture(
+                        Problem.of(ErrorCode.CONFLICT, "The speed is fixed while a program has the clock"))
                 : change(() -> setPace(new MarketPace(pace.paused(), factor)));
     }
 

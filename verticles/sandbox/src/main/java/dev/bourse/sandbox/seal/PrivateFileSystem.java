@@ -90,7 +90,8 @@ final class PrivateFileSystem {
     private static List<SmallFolder> smallFolders(Path workingFolder, List<Path> places) {
         Stream<Path> ofFiles = places.stream().filter(Files::isRegularFile).map(Path::getParent);
         List<SmallFolder> small = new ArrayList<>();
-        for (Path folder : Stream.concat(Stream.of(workingFolder), ofFiles).distinct().toList()) {
+        for (Path folder :
+                Stream.concat(Stream.of(workingFolder), ofFiles).distinct().toList()) {
             if (OF_THE_KERNEL.stream().noneMatch(folder::startsWith)
                     && small.stream().map(SmallFolder::folder).noneMatch(folder::startsWith)) {
                 long copied = small.stream().mapToLong(SmallFolder::bytes).sum();

@@ -25,7 +25,8 @@ public record SmallFolder(Path folder, List<Path> entries, long bytes) {
             List<Path> files = entries.stream()
                     .filter(entry -> Files.isRegularFile(entry, NOFOLLOW_LINKS))
                     .toList();
-            long bytes = files.stream().mapToLong(file -> file.toFile().length()).sum();
+            long bytes =
+                    files.stream().mapToLong(file -> file.toFile().length()).sum();
             boolean fits = entries.size() <= maxEntries
                     && bytes <= maxBytes
                     && files.stream().allMatch(Files::isReadable);

@@ -78,7 +78,8 @@ class AccountFaultsIT {
 
     @Test
     void aScriptWithAnImpossiblePastChangesNothing() {
-        assertThat(post("{'fault':'dust'},{'fault':'old-position','quantity':9001}").text())
+        assertThat(post("{'fault':'dust'},{'fault':'old-position','quantity':9001}")
+                        .text())
                 .contains("script[1].quantity must be at most 9000, but is '9001'");
         assertThat(free(alice, "ETH")).isEqualByComparingTo("3");
     }
@@ -163,8 +164,8 @@ class AccountFaultsIT {
         assertThat(alice.signed("DELETE", "order", placed).text()).contains("-2011");
         assertThat(free(alice, "USDT")).isEqualByComparingTo("100000");
         assertThat(List.of("depth", "trades", "avgPrice", "ticker/24hr", "ticker/price", "ticker/bookTicker"))
-                .allSatisfy(path -> assertThat(alice.get(path + "?" + ETH).status())
-                        .isEqualTo(200));
+                .allSatisfy(
+                        path -> assertThat(alice.get(path + "?" + ETH).status()).isEqualTo(200));
     }
 
     @Test

@@ -273,7 +273,8 @@ abstract class FaultedJsonProgram extends FaultedProgram {
                         id.isEmpty() ? Map.of() : Map.of("id", "client:" + id));
                 return send(API, body.isEmpty() ? message : message.put("body", body));
             }
-            String target = id.isEmpty() ? (verb.equals("GET") ? "/v1/orders" : "/v1/order") : "/v1/orders/client%3A" + id;
+            String target =
+                    id.isEmpty() ? (verb.equals("GET") ? "/v1/orders" : "/v1/order") : "/v1/orders/client%3A" + id;
             String text = body.isEmpty() ? "" : body.encode();
             Map<String, String> headers = new HashMap<>(Map.of("Content-Type", "application/json"));
             signed(verb, target, text).forEach((field, value) -> headers.put("Bourse-" + field, value));

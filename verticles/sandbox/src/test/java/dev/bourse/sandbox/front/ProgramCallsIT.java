@@ -29,8 +29,11 @@ class ProgramCallsIT {
                 instruments: [{symbol: ETHUSDT, price: 3000}, {symbol: ACME, price: 100, takerFeeBps: 0}]
                 traders: [{name: alice, key: key-of-alice}, {name: bob}]
                 """);
-        sandbox = await(Sandbox.start(
-                SandboxOptions.DEFAULTS.withPaused(true).withSeed(1).withScenario(scenario).withEmptyMarket()));
+        sandbox = await(Sandbox.start(SandboxOptions.DEFAULTS
+                .withPaused(true)
+                .withSeed(1)
+                .withScenario(scenario)
+                .withEmptyMarket()));
         http = new FaultedJsonProgram.OfBourse(vertx, sandbox, sandbox.traders().getFirst(), true);
     }
 
@@ -68,7 +71,10 @@ class ProgramCallsIT {
         trade("ACME", "web_1", "1", "110");
 
         JsonObject split = JsonObject.of("symbol", "ACME", "type", "split", "newShares", 2, "oldShares", 1);
-        assertThat(post("operator", "/v1/corporateActions", split.put("now", true).encode()))
+        assertThat(post(
+                        "operator",
+                        "/v1/corporateActions",
+                        split.put("now", true).encode()))
                 .contains("applied");
 
         assertThat(profit()).isEqualTo(Map.of("USD", "100.00"));
