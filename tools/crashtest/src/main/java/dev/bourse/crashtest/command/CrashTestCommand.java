@@ -59,7 +59,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Finds the races in which a trading program loses money.",
             "It runs the program without faults, and then with each fault that can hit it. Each run has its own"
-                    + " files, and a sealed network in which Binance's addresses lead to a sandbox and nothing else answers.",
+                    + " files, and a sealed network in which Binance's addresses lead to a sandbox and nothing else"
+                    + " answers.",
             "The exit code is 1 if the program has failed, and 2 if it could not be tested."
         })
 public final class CrashTestCommand implements Callable<Integer> {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -37,32 +38,13 @@ final class Proof {
     static List<Line> of(List<Line> timeline, ShrunkFailure failure) {
         CrashFinding finding = failure.finding();
         Evidence evidence = failure.run().evidence();
-        Set<Long> calls = new HashSet<>(finding.calls());
-        evidence.transcript().fired().forEach(fired -> calls.add(fired.call()));
-        calls.remove(0L);
-        List<RecordedCall> all = RecordedCall.allOf(evidence);
-        if (finding.kind() == CrashFinding.Kind.FORGOTTEN) {
-            successor(all, finding.orders().getFirst()).ifPresent(call -> calls.add(call.number()));
-        }
-        List<TrueOrder> hit = all.stream()
-                .filter(call -> calls.contains(call.number()))
-                .flatMap(call -> evidence.history().orders().stream().filter(call::concerns))
-                .toList();
-        all.stream()
-                .filter(call -> finding.orders().stream().anyMatch(call::concerns))
-                // A poll that works proves nothing.
-                .filter(call -> !call.is(Action.QUERY) || call.received() != Outcome.ACCEPTED)
-                .forEach(call -> calls.add(call.number()));
-        Set<String> orders = Stream.concat(hit.stream(), finding.orders().stream())
-                .flatMap(order -> order.ids().stream())
-                .collect(Collectors.toSet());
+        Predicate<Line> concerned = concerned(finding, evidence);
         List<Line> faults =
                 timeline.stream().filter(line -> line.lane() == Lane.FAULT).toList();
         long first = faults.isEmpty() ? 0 : faults.getFirst().micros();
         List<Line> rows = new ArrayList<>(timeline.stream()
                 .filter(line -> line.micros() <= finding.micros() && line.lane() != Lane.FINDING)
-                .filter(line -> calls.contains(line.call())
-                        || (line.lane() != Lane.HEARD && !Collections.disjoint(orders, line.orders())))
+                .filter(concerned)
                 .toList());
         if (finding.orders().isEmpty() && finding.calls().isEmpty()) {
             timeline.stream()
@@ -85,6 +67,31 @@ final class Proof {
                 .distinct()
                 .sorted(Comparator.comparingLong(Line::micros).thenComparing(line -> line.lane() == Lane.FINDING))
                 .toList();
+    }
+
+    /** The rows of the requests and orders that a fault has hit, or that the finding names. */
+    private static Predicate<Line> concerned(CrashFinding finding, Evidence evidence) {
+        Set<Long> calls = new HashSet<>(finding.calls());
+        evidence.transcript().fired().forEach(fired -> calls.add(fired.call()));
+        calls.remove(0L);
+        List<RecordedCall> all = RecordedCall.allOf(evidence);
+        if (finding.kind() == CrashFinding.Kind.FORGOTTEN) {
+            successor(all, finding.orders().getFirst()).ifPresent(call -> calls.add(call.number()));
+        }
+        List<TrueOrder> hit = all.stream()
+                .filter(call -> calls.contains(call.number()))
+                .flatMap(call -> evidence.history().orders().stream().filter(call::concerns))
+                .toList();
+        all.stream()
+                .filter(call -> finding.orders().stream().anyMatch(call::concerns))
+                // A poll that works proves nothing.
+                .filter(call -> !call.is(Action.QUERY) || call.received() != Outcome.ACCEPTED)
+                .forEach(call -> calls.add(call.number()));
+        Set<String> orders = Stream.concat(hit.stream(), finding.orders().stream())
+                .flatMap(order -> order.ids().stream())
+                .collect(Collectors.toSet());
+        return line -> calls.contains(line.call())
+                || (line.lane() != Lane.HEARD && !Collections.disjoint(orders, line.orders()));
     }
 
     /** The next order on the same side, which shows that the program has gone on without this one. */
