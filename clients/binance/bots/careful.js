@@ -26,7 +26,7 @@ export async function retry(call) {
     try {
       return await call();
     } catch (error) {
-      if (!passes(error) && !(mayPass(error) && Date.now() < (deadline ??= Date.now() + PATIENCE))) throw error;
+      if (!passes(error) && !(mayPass(error) && performance.now() < (deadline ??= performance.now() + PATIENCE))) throw error;
       await sleep(Math.max(wait, 1000 * (exchange.last_response_headers?.['Retry-After'] ?? 0)));
     }
   }
@@ -50,9 +50,9 @@ let subscribed;
 
 /** Looks for an order that may have been sent. It was not placed only if it is unknown when it can no longer turn up. */
 export async function find(clientOrderId) {
-  const certain = Date.now() + WINDOW + LAG;
+  const certain = performance.now() + WINDOW + LAG;
   for (;;) {
-    const isLast = Date.now() > certain;
+    const isLast = performance.now() > certain;
     const order = await retry(() => exchange.fetchOrder(undefined, SYMBOL, { clientOrderId }).catch(ignoreNotFound));
     if (order || isLast) return order;
     await sleep(500);
