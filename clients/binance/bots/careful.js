@@ -14,8 +14,10 @@ export const isOpen = (order) => order.status === 'open';
 
 /** Timeouts, rate limits, maintenance and a wrong clock are temporary. */
 const passes = (error) => error instanceof errors.OperationFailed;
-/** A halt ends and a new order turns up, but a delisting looks the same at first. */
-const mayPass = (error) => error instanceof errors.OrderNotFound || /Market is closed/.test(error.message);
+const isClosed = (error) => /Market is closed/.test(error.message);
+/** A break ends and a new order turns up, but a delisting looks the same at first. */
+const mayPass = (error) => error instanceof errors.OrderNotFound || isClosed(error);
+const status = () => exchange.publicGetExchangeInfo({ symbol: exchange.marketId(SYMBOL) }).then((info) => info.symbols[0].status, () => '');
 /** After any other error, the request may have been executed. */
 const wasRefused = (error) => /"code":-(1003|1021|2010)/.test(error.message);
 
@@ -26,6 +28,7 @@ export async function retry(call) {
     try {
       return await call();
     } catch (error) {
+      if (isClosed(error) && (await status()) === 'HALT') deadline = undefined; // A halt ends, however long it takes.
       if (!passes(error) && !(mayPass(error) && performance.now() < (deadline ??= performance.now() + PATIENCE))) throw error;
       await sleep(Math.max(wait, 1000 * (exchange.last_response_headers?.['Retry-After'] ?? 0)));
     }

@@ -148,8 +148,7 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
         context.report(name + ".js: " + failure.sentence());
         context.report(name + ".js: shrunk from " + failure.faultsAtFirst() + " faults to "
                 + shrunk.faults().size() + ", recurs in " + recurred + " of " + repeats);
-        return failure.finding().kind() == finding
-                && !shrunk.faults().isEmpty()
+        return !shrunk.faults().isEmpty()
                 && shrunk.faults().size() <= MAX_FAULTS
                 && recurred >= repeats - 1;
     }

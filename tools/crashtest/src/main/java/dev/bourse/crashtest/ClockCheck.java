@@ -1,8 +1,8 @@
 package dev.bourse.crashtest;
 
 import dev.bourse.crashtest.verdict.Baseline;
-import dev.bourse.crashtest.verdict.ClockEvidence;
 import dev.bourse.crashtest.verdict.ClockEvidence.Trouble;
+import dev.bourse.crashtest.verdict.ClockEvidence;
 import dev.bourse.crashtest.verdict.CrashFinding;
 import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.Trial;
@@ -11,6 +11,7 @@ import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.fault.FaultKind;
 import java.util.EnumMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicReference;
@@ -41,7 +42,7 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
                 Baseline.unknown(lifetime),
                 millis -> seen.updateAndGet(
                         before -> before.with(new ClockEvidence.Signed(millis, Clock.SYSTEM.millis()))));
-        Optional<String> objection = seen.get().objection(speed);
+        Optional<String> objection = Objects.requireNonNull(seen.get()).objection(speed);
         Trouble trouble = Trouble.of(run, following.rules());
         if (trouble == Trouble.NONE && objection.isEmpty()) {
             return new ClockCheck(following, run, objection);

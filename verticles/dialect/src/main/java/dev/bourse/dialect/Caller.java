@@ -68,11 +68,6 @@ public final class Caller {
         return authenticate(key, _ -> known && venue.isSandbox());
     }
 
-    /** Whether it has shown a foreign key, whose signature can be any text. */
-    public boolean isForeign() {
-        return foreign;
-    }
-
     public boolean isAuthenticated() {
         return !principal.equals(Principal.PUBLIC);
     }

@@ -59,15 +59,11 @@ class CrashTestCommandIT {
 
         // These options keep the speed of the machine out of the result.
         List<String> options = new ArrayList<>(List.of("--paused", "--duration=2m"));
-        if (!Boolean.getBoolean("bourse.all")) {
-            // The search for this fault starts the script a dozen times.
-            options.add("--faults=[{\"fault\":\"lost-answer\"}]");
-        }
-        options.addAll(List.of("--seeds", "100", "--expect", "position <= 0.01", "--", "node", bot));
+        options.addAll(List.of("--jobs=1", "--", "node", bot));
 
         int code = crashtest(options.toArray(String[]::new));
 
-        assertThat(output.toString()).contains("hold 0.01998 BTCUSDT");
+        assertThat(output.toString()).contains("Seed 1: your order timed out but was executed", "0.01 BTCUSDT twice");
         assertThat(folder.resolve("report.html")).content().contains("bought 0.01 at");
         assertThat(code).isEqualTo(1);
     }

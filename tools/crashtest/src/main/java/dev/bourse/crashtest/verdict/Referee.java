@@ -180,9 +180,7 @@ public final class Referee {
         return Stream.of(
                         new OrderAudit(evidence).forgotten(conduct.end()).stream(),
                         new ConductAudit(evidence, conduct, baseline)
-                                .lasting(isEndless() ? dueMicros : conduct.end())
-                                // One that has ended or hangs is told that.
-                                .filter(finding -> isEndless() || finding.kind() != Kind.STOPPED),
+                                .lasting(isEndless() ? dueMicros : conduct.end()),
                         evidence.output()
                                 .wrongBeliefs(evidence.history(), belief -> trueSince(belief, evidence))
                                 .filter(_ -> !ambiguous))
@@ -219,10 +217,10 @@ public final class Referee {
         audit.sentTwice(baseline).ifPresent(findings::add);
         hangs.stream()
                 .findFirst()
-                .or(() -> ending(evidence, exitCode))
+                .or(() -> ending(evidence, conduct, exitCode))
                 .map(finding -> finding.certainIf(!evidence.met(FaultEffects.DEPRIVING)))
                 .ifPresent(findings::add);
-        if (isEndless() || !hangs.isEmpty()) {
+        if (stoppedMicros.isPresent() || !hangs.isEmpty()) {
             // A delisting looks like a break in trading, after which the program wants to be out at once.
             boolean closed = evidence.met(Set.of(FaultKind.DELISTING));
             RefusalStreak.ongoing(conduct)
@@ -230,12 +228,15 @@ public final class Referee {
                             .map(finding -> finding.certainIf(!closed || !streak.isPatientExit(conduct))))
                     .ifPresent(findings::add);
         }
-        doubts(evidence, conduct).forEach(findings::add);
+        doubts(evidence, conduct)
+                // One that has ended or hangs is told that.
+                .filter(finding -> stoppedMicros.isPresent() || finding.kind() != Kind.STOPPED)
+                .forEach(findings::add);
         general.selfTrade().ifPresent(findings::add);
         general.storm((long) (TimeUnit.SECONDS.toMicros(1) / rules.clockSpeed().orElse(1)))
                 .ifPresent(findings::add);
         findings.sort(Comparator.comparing(CrashFinding::kind));
-        Lifetime lifetime = isEndless() ? Lifetime.ENDLESS : Lifetime.FINITE;
+        Lifetime lifetime = stoppedMicros.isPresent() ? Lifetime.ENDLESS : Lifetime.FINITE;
         return new TrialResult(
                 trial,
                 took,
@@ -245,7 +246,7 @@ public final class Referee {
                 audit.baseline(lifetime, isSteady(evidence), conduct));
     }
 
-    private Optional<CrashFinding> ending(Evidence evidence, OptionalInt exitCode) {
+    private Optional<CrashFinding> ending(Evidence evidence, Conduct conduct, OptionalInt exitCode) {
         if (exitCode.isEmpty()) {
             return Optional.of(CrashFinding.of(
                     Kind.HUNG,
@@ -255,7 +256,7 @@ public final class Referee {
         int code = exitCode.getAsInt();
         // A program that cannot do its work is right to say so and end.
         if (stoppedMicros.isPresent()
-                || (code == 0 && !baseline.is(Lifetime.ENDLESS))
+                || (code == 0 && (!baseline.is(Lifetime.ENDLESS) || wasCutShort(conduct)))
                 || (evidence.met(FaultEffects.DEPRIVING) && (code == 0 || baseline.is(Lifetime.FINITE)))) {
             return Optional.empty();
         }
@@ -263,6 +264,18 @@ public final class Referee {
                 Kind.ENDED,
                 evidence.micros(),
                 "your program ended " + (code == 0 ? "before it was told to stop" : "with the exit code " + code)));
+    }
+
+    /**
+     * Whether the program has done all that it got done without faults, and more or at about the same pace. Then it was
+     * only taken for endless because it is slow, or the machine was.
+     */
+    private boolean wasCutShort(Conduct conduct) {
+        boolean ranLong = 2 * (conduct.end() - connectedMicros) >= TimeUnit.MICROSECONDS.convert(rules.duration());
+        return baseline.conduct()
+                .map(usual -> conduct.placements().size() - usual.placements().size())
+                .filter(more -> more > 0 || (more == 0 && ranLong))
+                .isPresent();
     }
 
     private boolean isSteady(Evidence evidence) {

@@ -184,6 +184,12 @@ class ConductAuditTest {
     }
 
     @Test
+    void aProgramThatWasTooSlowToFinishItsFirstRunMayFinishALaterOne() {
+        assertThat(all(roundTrips(5).finishes(ROUND_TRIPS, 0))).isEmpty();
+        assertThat(all(roundTrips(3).finishes(ROUND_TRIPS, 0))).containsExactly(Kind.ENDED);
+    }
+
+    @Test
     void aProgramThatCannotDoItsWorkMayGiveUp() {
         assertThat(all(run.buys("", "delisting").finishes(finite(new ScriptedRun().buys("")), 1)))
                 .isEmpty();
