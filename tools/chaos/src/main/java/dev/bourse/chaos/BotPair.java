@@ -148,9 +148,7 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
         context.report(name + ".js: " + failure.sentence());
         context.report(name + ".js: shrunk from " + failure.faultsAtFirst() + " faults to "
                 + shrunk.faults().size() + ", recurs in " + recurred + " of " + repeats);
-        return !shrunk.faults().isEmpty()
-                && shrunk.faults().size() <= MAX_FAULTS
-                && recurred >= repeats - 1;
+        return !shrunk.faults().isEmpty() && shrunk.faults().size() <= MAX_FAULTS && recurred >= repeats - 1;
     }
 
     private static CrashReport search(CrashTest test, TrialResult rehearsal, Predicate<Trial> chosen) {

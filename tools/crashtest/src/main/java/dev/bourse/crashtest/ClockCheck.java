@@ -1,8 +1,8 @@
 package dev.bourse.crashtest;
 
 import dev.bourse.crashtest.verdict.Baseline;
-import dev.bourse.crashtest.verdict.ClockEvidence.Trouble;
 import dev.bourse.crashtest.verdict.ClockEvidence;
+import dev.bourse.crashtest.verdict.ClockEvidence.Trouble;
 import dev.bourse.crashtest.verdict.CrashFinding;
 import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.Trial;

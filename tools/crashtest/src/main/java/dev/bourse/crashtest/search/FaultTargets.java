@@ -71,9 +71,10 @@ final class FaultTargets {
         return actions.stream()
                 .filter(action -> kind.triggers().contains(action.on()) && canHit(kind, action))
                 // Programs check the answer to an order more often than that to a cancel.
-                .sorted(Comparator.comparingInt(action -> kind == FaultKind.REFUSAL && action.on() == FaultTrigger.CANCEL
-                        ? -1
-                        : kind.triggers().indexOf(action.on())))
+                .sorted(Comparator.comparingInt(
+                        action -> kind == FaultKind.REFUSAL && action.on() == FaultTrigger.CANCEL
+                                ? -1
+                                : kind.triggers().indexOf(action.on())))
                 .toList();
     }
 

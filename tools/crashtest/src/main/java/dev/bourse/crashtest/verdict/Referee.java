@@ -179,8 +179,7 @@ public final class Referee {
                 || evidence.met(isEndless() ? Set.of(FaultKind.FOREIGN_ORDERS) : FaultEffects.ON_ORDERS);
         return Stream.of(
                         new OrderAudit(evidence).forgotten(conduct.end()).stream(),
-                        new ConductAudit(evidence, conduct, baseline)
-                                .lasting(isEndless() ? dueMicros : conduct.end()),
+                        new ConductAudit(evidence, conduct, baseline).lasting(isEndless() ? dueMicros : conduct.end()),
                         evidence.output()
                                 .wrongBeliefs(evidence.history(), belief -> trueSince(belief, evidence))
                                 .filter(_ -> !ambiguous))
