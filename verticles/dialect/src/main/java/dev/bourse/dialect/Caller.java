@@ -24,7 +24,6 @@ public final class Caller {
     final Principal principal;
     final Address address;
     private final FrontHeaders front;
-    private final boolean foreign;
 
     /** The values of {@link #STAND_IN} and {@link #MACHINE}, each empty if there is none. */
     private record FrontHeaders(String standIn, String machine) {}
@@ -38,12 +37,10 @@ public final class Caller {
                 ? new FrontHeaders(
                         Objects.toString(headers.get(STAND_IN), ""), Objects.toString(headers.get(MACHINE), ""))
                 : new FrontHeaders("", "");
-        foreign = false;
     }
 
-    private Caller(Caller anonymous, Principal principal, boolean foreign) {
+    private Caller(Caller anonymous, Principal principal) {
         this.principal = principal;
-        this.foreign = foreign;
         venue = anonymous.venue;
         address = anonymous.address;
         front = anonymous.front;
@@ -58,8 +55,8 @@ public final class Caller {
     public Caller authenticate(String key, Predicate<String> proof) {
         String[] standIn = front.standIn().split(":", 2);
         return standIn.length == 2 && signatures().isForeign(key, proof)
-                ? new Caller(this, signatures().principal(standIn[0], standIn[1], address, now()), true)
-                : new Caller(this, signatures().prove(key, proof, address, now()), false);
+                ? new Caller(this, signatures().principal(standIn[0], standIn[1], address, now()))
+                : new Caller(this, signatures().prove(key, proof, address, now()));
     }
 
     /** The same without a proof, which only a sandbox may accept. A revoked key then looks like a foreign one. */
