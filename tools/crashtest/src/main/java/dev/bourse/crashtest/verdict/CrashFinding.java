@@ -55,6 +55,11 @@ public record CrashFinding(
         return new CrashFinding(kind, kind.rule, micros, phrase, true, List.of(), List.of());
     }
 
+    /** The side on which an exposure is too large, since a second sale is another mistake than a second buy. */
+    String side() {
+        return kind == Kind.EXPOSURE ? orders.getLast().side() : "";
+    }
+
     CrashFinding certainIf(boolean condition) {
         return new CrashFinding(kind, rule, micros, phrase, certain && condition, orders, calls);
     }

@@ -48,6 +48,7 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
             next = attempts.shown(simpler(best.evidence().faultsMet())
                             .filter(worthTrying.and(tried::add))
                             .map(failed.trial()::with))
+                    .filter(run -> run.finding(finding.rule()).orElseThrow().side().equals(finding.side()))
                     .findFirst();
         }
         return attempts.confirm(best, failed.trial().faults().size());
@@ -141,6 +142,7 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
     /** Equal for findings that are very likely one mistake, because the same kinds of fault break the same rule. */
     public String signature() {
         return finding.rule()
+                + finding.side()
                 + run.evidence().faultsMet().stream()
                         .map(fault -> fault.kind().wireName() + " " + fault.on().wireName())
                         .sorted()

@@ -2,6 +2,7 @@ package dev.bourse.crashtest.verdict;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.crashtest.truth.AccountHistory.TrueType;
 import dev.bourse.sandbox.fault.Fault;
 import java.util.List;
 import java.util.function.Predicate;
@@ -61,6 +62,30 @@ class ShrunkFailureTest {
                         trials -> trials.map(trial -> of(trial, buysTwice.test(trial) ? twice : right)))
                 .finding()
                 .certain();
+    }
+
+    @Test
+    void aSecondSaleIsNeitherShrunkToASecondBuyNorTakenForOne() {
+        Baseline usual = new ScriptedRun().buys("").sells(TrueType.MARKET).ends(0).baseline();
+        Fault late = ScriptedRun.fault("halt", "order").withNth(2);
+        TrialResult buy = new ScriptedRun().buys("", "halt").buys("").finishes(usual, 0);
+        TrialResult sale = new ScriptedRun()
+                .buys("")
+                .meets(late)
+                .sells(TrueType.MARKET)
+                .sells(TrueType.MARKET)
+                .finishes(usual, 0);
+
+        ShrunkFailure failure = ShrunkFailure.of(
+                sale,
+                sale.findings().getFirst(),
+                faults -> !faults.isEmpty(),
+                trials -> trials.filter(trial -> !trial.faults().isEmpty())
+                        .map(trial -> of(trial, trial.faults().contains(late) ? sale : buy)));
+
+        assertThat(failure.sentence()).contains("10 short");
+        assertThat(failure.signature())
+                .isNotEqualTo(ShrunkFailure.unshrunk(buy, buy.findings().getFirst()).signature());
     }
 
     @Test
