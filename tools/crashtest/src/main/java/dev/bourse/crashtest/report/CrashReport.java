@@ -91,10 +91,16 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
                     rehearsal.failed() ? ": " + rehearsal.findings().getLast().phrase() : "";
             return lastOutput(rehearsal) + "It never connected to the sandbox" + ending + ".";
         }
-        String orders = (rehearsal.evidence().traded() ? "" : lastOutput(rehearsal)) + "It placed "
+        boolean traded = rehearsal.evidence().traded();
+        String orders = (traded ? "" : lastOutput(rehearsal)) + "It placed "
                 + count(rehearsal.evidence().history().orders().size(), "order");
         if (rehearsal.failed()) {
             return orders + " and failed.";
+        }
+        if (!traded) {
+            return orders
+                    + ", so no fault of an order can be tried. If it waits for a signal, raise --duration, or give"
+                    + " it a faster clock with --speed.";
         }
         return orders
                 + (rehearsal.baseline().is(Lifetime.FINITE)

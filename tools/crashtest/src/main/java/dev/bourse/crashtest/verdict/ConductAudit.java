@@ -130,7 +130,7 @@ final class ConductAudit {
                 || !regular
                 || last > sinceMicros
                 || run.placements().size() >= known.placements().size()
-                || !run.last().stream().allMatch(now -> goesOnFrom(known, now))) {
+                || waitsForLimitOrder(known)) {
             return Optional.empty();
         }
         return Optional.of(CrashFinding.of(
@@ -138,23 +138,31 @@ final class ConductAudit {
                         run.end(),
                         "your program still runs, but has sent no order for " + seconds(run.end() - last)
                                 + " s, where it pauses for " + seconds(longestPause) + " s at most without faults")
-                .certainIf(run.end() - last > PAUSES * longestPause && !evidence.met(FaultEffects.ON_PRICE)));
+                .certainIf(run.end() - last > PAUSES * longestPause
+                        && !evidence.met(FaultEffects.ON_PRICE)
+                        && run.last().stream().allMatch(now -> goesOnFrom(known, now))));
     }
 
-    /** A program may wait with a position that is new to it, or for a limit order if it never cancels one. */
+    /** A program that never cancels an order waits for it, however long that takes. */
+    private boolean waitsForLimitOrder(Conduct known) {
+        return known.calls().stream().noneMatch(call -> call.is(Action.CANCEL) || call.is(Action.REPLACE))
+                && run.last().stream()
+                        .flatMap(now -> now.orders().stream())
+                        .anyMatch(order -> order.type() == TrueType.LIMIT);
+    }
+
+    /** Whether it has placed an order with such a position before. With a larger one, it may have reached its limit. */
     private static boolean goesOnFrom(Conduct known, Exposure now) {
-        boolean cancels = known.calls().stream().anyMatch(call -> call.is(Action.CANCEL) || call.is(Action.REPLACE));
         BigDecimal size = now.position().abs();
         int direction = now.position().signum();
-        return (cancels || now.orders().stream().noneMatch(order -> order.type() == TrueType.LIMIT))
-                && known.placements().stream()
-                        .filter(each -> each.order().symbol().equals(now.symbol()))
-                        .anyMatch(each -> each.before()
-                                        .held(direction)
-                                        .max(each.order().quantity().movePointLeft(1))
-                                        .multiply(MARGIN)
-                                        .compareTo(size)
-                                >= 0);
+        return known.placements().stream()
+                .filter(each -> each.order().symbol().equals(now.symbol()))
+                .anyMatch(each -> each.before()
+                                .held(direction)
+                                .max(each.order().quantity().movePointLeft(1))
+                                .multiply(MARGIN)
+                                .compareTo(size)
+                        >= 0);
     }
 
     private static String seconds(long micros) {

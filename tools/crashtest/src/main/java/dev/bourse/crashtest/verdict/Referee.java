@@ -10,6 +10,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +18,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -125,20 +125,30 @@ public final class Referee {
         return spent.compareTo(limit) < 0 ? stage : hang(evidence, "hung: it sent nothing for " + text(rules.grace()));
     }
 
-    /** The duration grows while the program has met no fault yet, and so that half of it follows the last one. */
+    /**
+     * The duration grows while the program has placed no order or met no fault yet, and so that half of it follows the
+     * first order and the last fault.
+     */
     private Duration tradingTime(Evidence evidence) {
         Duration half = rules.duration().dividedBy(2);
-        if (evidence.faultsMet().isEmpty()) {
-            return rules.duration().plus(trial.faults().isEmpty() ? Duration.ZERO : half);
-        }
-        return evidence.transcript().fired().stream()
-                .map(fired -> Duration.of(fired.micros() - connectedMicros, ChronoUnit.MICROS)
+        Duration forOrders = evidence.history().orders().stream()
+                .findFirst()
+                .map(first -> sinceConnection(first.micros()).plus(half))
+                .orElse(rules.duration().multipliedBy(2));
+        Duration forFaults = evidence.transcript().fired().stream()
+                .map(fired -> sinceConnection(fired.micros())
                         .plus(
                                 FaultEffects.BLOCKING.contains(fired.fault().kind())
                                         ? fired.fault().duration()
-                                        : Duration.ZERO)
-                        .plus(half))
-                .reduce(rules.duration(), BinaryOperator.maxBy(Comparator.naturalOrder()));
+                                        : Duration.ZERO))
+                .max(Comparator.naturalOrder())
+                .orElse(trial.faults().isEmpty() ? Duration.ZERO : rules.duration())
+                .plus(half);
+        return Collections.max(List.of(rules.duration(), forOrders, forFaults));
+    }
+
+    private Duration sinceConnection(long micros) {
+        return Duration.of(micros - connectedMicros, ChronoUnit.MICROS);
     }
 
     private Stage settling(Duration spent, Evidence evidence) {

@@ -48,7 +48,8 @@ public record ShrunkFailure(TrialResult run, CrashFinding finding, int faultsAtF
             next = attempts.shown(simpler(best.evidence().faultsMet())
                             .filter(worthTrying.and(tried::add))
                             .map(failed.trial()::with))
-                    .filter(run -> run.finding(finding.rule()).orElseThrow().side().equals(finding.side()))
+                    .filter(run ->
+                            run.finding(finding.rule()).orElseThrow().side().equals(finding.side()))
                     .findFirst();
         }
         return attempts.confirm(best, failed.trial().faults().size());

@@ -184,6 +184,17 @@ class ConductAuditTest {
     }
 
     @Test
+    void aProgramThatStopsWithAPositionThatIsNewToItIsOnlySuspected() {
+        ScriptedRun usual = new ScriptedRun();
+        IntStream.rangeClosed(1, 5).forEach(id -> usual.buys("99").cancels(Integer.toString(id)));
+
+        TrialResult result = run.buys("99").isFilled("1").idles(8).isStopped(endless(usual), more -> more.idles(15));
+
+        assertThat(result.failed()).isFalse();
+        assertThat(all(result)).containsExactly(Kind.STOPPED);
+    }
+
+    @Test
     void aProgramThatWasTooSlowToFinishItsFirstRunMayFinishALaterOne() {
         assertThat(all(roundTrips(5).finishes(ROUND_TRIPS, 0))).isEmpty();
         assertThat(all(roundTrips(3).finishes(ROUND_TRIPS, 0))).containsExactly(Kind.ENDED);

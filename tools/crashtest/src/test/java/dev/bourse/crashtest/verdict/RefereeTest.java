@@ -138,6 +138,19 @@ class RefereeTest {
     }
 
     @Test
+    void aProgramThatIsSlowToTradeGetsUpToTwiceTheDurationAndHalfOfItAfterItsFirstOrder() {
+        Referee idle = referee(Lifetime.ENDLESS, false);
+        Referee slow = referee(Lifetime.ENDLESS, false);
+        run.asks("account");
+        assertThat(stages(idle, 0, 19, 20)).endsWith(Stage.TRADING, Stage.SETTLING);
+        stages(slow, 0);
+
+        run.idles(11).buys("99");
+
+        assertThat(stages(slow, 16, 17)).containsExactly(Stage.TRADING, Stage.SETTLING);
+    }
+
+    @Test
     void whatOthersDoToTheAccountBreaksNoExpectationAndNoBelief() {
         run.buys("", "manual-trade").holds("0").prints("BELIEF position 10");
 

@@ -66,7 +66,8 @@ class ShrunkFailureTest {
 
     @Test
     void aSecondSaleIsNeitherShrunkToASecondBuyNorTakenForOne() {
-        Baseline usual = new ScriptedRun().buys("").sells(TrueType.MARKET).ends(0).baseline();
+        Baseline usual =
+                new ScriptedRun().buys("").sells(TrueType.MARKET).ends(0).baseline();
         Fault late = ScriptedRun.fault("halt", "order").withNth(2);
         TrialResult buy = new ScriptedRun().buys("", "halt").buys("").finishes(usual, 0);
         TrialResult sale = new ScriptedRun()
@@ -85,7 +86,8 @@ class ShrunkFailureTest {
 
         assertThat(failure.sentence()).contains("10 short");
         assertThat(failure.signature())
-                .isNotEqualTo(ShrunkFailure.unshrunk(buy, buy.findings().getFirst()).signature());
+                .isNotEqualTo(
+                        ShrunkFailure.unshrunk(buy, buy.findings().getFirst()).signature());
     }
 
     @Test

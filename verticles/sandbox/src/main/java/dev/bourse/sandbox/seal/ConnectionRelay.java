@@ -96,7 +96,8 @@ final class ConnectionRelay {
             // Clients that reject a certificate do not say so in one way. Later, it is a program that was killed.
             if (!trusted) {
                 tell("The program has broken off a TLS handshake. If it does not trust the sandbox's certificate, let"
-                        + " it read the authorities from the file that SSL_CERT_FILE names.");
+                        + " it read the authorities from the file that SSL_CERT_FILE names. On a fast clock, it may"
+                        + " only have timed out.");
             }
             throw failure;
         }
