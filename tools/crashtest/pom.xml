@@ -46,6 +46,10 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-programs</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
       <type>test-jar</type>
       <scope>test</scope>

@@ -1,6 +1,9 @@
 package dev.bourse.crashtest;
 
 import dev.bourse.platform.time.Clock;
+import dev.bourse.programs.Installer;
+import dev.bourse.programs.MissingProgramException;
+import dev.bourse.programs.Programs;
 import dev.bourse.sandbox.front.SandboxClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -15,10 +18,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * Gives the processes of one run the clock of a sandbox, by the machine's libfaketime.
+ * Gives the processes of one run the clock of a sandbox, by libfaketime.
  *
  * <p>That library speeds the clock up from the start of the first process, which it keeps in shared memory. At 60
  * times, a start that is unknown by 50 ms would put the clock off by 3 s. So this class writes that memory itself, and
@@ -62,12 +66,24 @@ public final class ProgramClock implements AutoCloseable {
         clock.onJump(this::set);
     }
 
-    /** The library, if this machine has it. */
+    /** The library, if this machine or the user's cache has it. */
     public static Optional<Path> library() {
-        return Stream.of("/usr/lib/x86_64-linux-gnu", "/usr/lib/aarch64-linux-gnu", "/usr/lib64", "/usr/local/lib")
-                .map(parent -> Path.of(parent, "faketime", "libfaketimeMT.so.1"))
-                .filter(Files::exists)
+        Installer installer = Installer.ofThisUser(_ -> {});
+        String ofDebian = "/usr/lib/" + System.getProperty("os.arch").replace("amd64", "x86_64") + "-linux-gnu";
+        return Stream.of(ofDebian, "/usr/lib64", "/usr/local/lib")
+                .flatMap(parent -> installer.filesOf(Programs.FAKETIME, parent + "/faketime/libfaketimeMT.so.1"))
                 .findFirst();
+    }
+
+    /** Unpacks a missing library into the user's cache, and tells the user of that, or why it has failed. Blocks. */
+    public static void provideLibrary(Consumer<String> notes) {
+        try {
+            if (library().isEmpty()) {
+                Installer.ofThisUser(notes).provide(Programs.FAKETIME);
+            }
+        } catch (MissingProgramException missing) {
+            notes.accept(missing.getMessage());
+        }
     }
 
     private static ByteBuffer memory() {

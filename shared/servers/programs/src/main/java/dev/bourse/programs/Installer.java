@@ -79,6 +79,16 @@ public final class Installer {
     }
 
     /**
+     * Further files of a program: those of the machine, then those that were unpacked into the cache.
+     *
+     * @param pattern an absolute path, whose names can have a {@code *}
+     */
+    public Stream<Path> filesOf(ExternalProgram program, String pattern) {
+        return Stream.of(machine, cache.resolve(program.id()).resolve("root"))
+                .flatMap(root -> Folders.matching(root, pattern).stream());
+    }
+
+    /**
      * The executable of a program, which is installed first if it is missing. It needs no special environment.
      *
      * @throws MissingProgramException with what was tried, and the command that would install it

@@ -98,6 +98,10 @@ public final class Programs {
             .fromDebian("oathtool")
             .fromHomebrew("oath-toolkit");
 
+    /** Comes with libfaketime, which gives a program another clock. */
+    public static final ExternalProgram FAKETIME =
+            ExternalProgram.named("faketime", "libfaketime", "faketime").fromDebian("faketime", "libfaketime");
+
     /** Runs a program in the files of an image, without a container engine. */
     public static final ExternalProgram BUBBLEWRAP = ExternalProgram.named("bubblewrap", "bubblewrap", "bwrap")
             .fromDebian("bubblewrap")

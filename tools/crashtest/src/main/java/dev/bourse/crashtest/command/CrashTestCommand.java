@@ -2,6 +2,7 @@ package dev.bourse.crashtest.command;
 
 import dev.bourse.crashtest.ClockCheck;
 import dev.bourse.crashtest.CrashTest;
+import dev.bourse.crashtest.ProgramClock;
 import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
 import dev.bourse.crashtest.search.SearchPlan;
@@ -181,10 +182,14 @@ public final class CrashTestCommand implements Callable<Integer> {
     }
 
     private ClockCheck rehearse(CrashTest test, double speed, Optional<FaultScript> script) {
-        print("Running the program without faults, to learn its habits.");
         Trial trial = new Trial(Objects.requireNonNullElse(seed, 1L), List.of(), paused);
         List<Fault> given = script.map(FaultScript::faults).orElse(List.of());
-        if (speed <= 1 && script.isPresent() && !trial.with(given).movesClock()) {
+        boolean asksForClock = speed > 1 || trial.with(given).movesClock();
+        if (asksForClock) {
+            ProgramClock.provideLibrary(note -> print("bourse: " + note));
+        }
+        print("Running the program without faults, to learn its habits.");
+        if (script.isPresent() && !asksForClock) {
             return new ClockCheck(test, test.runWithoutFaults(trial, Optional.ofNullable(lifetime)), Optional.empty());
         }
         ClockCheck check = ClockCheck.run(test, speed, trial, Optional.ofNullable(lifetime));

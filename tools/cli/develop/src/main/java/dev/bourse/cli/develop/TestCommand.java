@@ -179,7 +179,8 @@ final class TestCommand implements Callable<Integer> {
                         Programs.COMPOSE,
                         Programs.ACTIONLINT,
                         Programs.JQ,
-                        Programs.OATHTOOL)
+                        Programs.OATHTOOL,
+                        Programs.FAKETIME)
                 .forEach(program -> tryToProvide(installer, program));
     }
 
