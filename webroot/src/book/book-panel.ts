@@ -5,7 +5,7 @@ import { cumulative, middleOf, spreadOf } from '../market/levels.ts';
 import { followMarket } from '../market/market-panel.ts';
 import { PriceGrid, type Cell } from '../market/price-grid.ts';
 import { priceText, type PriceText } from '../market/price-text.ts';
-import { decimalText, sizeText } from '../market/scaled.ts';
+import { alignedSize, decimalText } from '../market/scaled.ts';
 import type { Panel } from '../workspace/panel.ts';
 import './book.css';
 
@@ -53,8 +53,8 @@ function rowsOf(market: InstrumentMarket, depth: number): readonly Row[] {
       price,
       cells: [
         [text(price), tone],
-        [sizeText((levels[index] as Level)[1], scale.size)],
-        [sizeText(total, scale.size), bar, total / maxTotal],
+        [alignedSize((levels[index] as Level)[1], scale.size)],
+        [alignedSize(total, scale.size), bar, total / maxTotal],
       ],
     }));
   const blanks = new Array<Row>(depth - asks.length).fill({ price: undefined, cells: [] });

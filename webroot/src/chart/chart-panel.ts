@@ -153,14 +153,12 @@ class ChartPanel {
 
   private async offer(price: string, at: Point, isByTouch: boolean): Promise<void> {
     const { symbol, showing: until } = this;
-    const quantity = this.panel.setting('quantity', '10');
     const { openPriceMenu } = await import('./price-menu.ts');
     await openPriceMenu({
       symbol,
       price,
       at,
       isByTouch,
-      quantity,
       chart: this.chart.element,
       until,
       last: () => this.last(),

@@ -1,6 +1,7 @@
 import { html, nothing, render } from 'lit';
 import type { Side } from '../../../clients/typescript/src/bourse.ts';
 import { faultOf, readNumber } from '../account/entered-number.ts';
+import { enterOrderSize, orderSize } from '../account/order-size.ts';
 import { sideOf } from '../account/order-text.ts';
 import { remember } from '../account/outdated.ts';
 import { shortIfBeyond } from '../account/margin.ts';
@@ -11,7 +12,6 @@ import { fieldText, formatDecimal, formatQuantity } from '../format/number.ts';
 import { tickAt } from '../format/tick-sizes.ts';
 import { field, focusByArrow } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
-import type { Value } from '../kit/value.ts';
 import { markets } from '../market/markets.ts';
 import type { Point } from './candles.ts';
 import { orderAt } from './orders-at.ts';
@@ -25,8 +25,6 @@ export interface PriceMenu {
   /** A point of the window. */
   readonly at: Point;
   readonly isByTouch: boolean;
-  /** The quantity of the last order, as a decimal text. */
-  readonly quantity: Value<string>;
   /** It gets the focus back. */
   readonly chart: HTMLElement;
   /** Closes the menu, as when the chart gets another instrument. */
@@ -36,14 +34,14 @@ export interface PriceMenu {
 
 /** Offers orders, an alert and a line at a price. Resolves when the menu is closed. */
 export async function openPriceMenu(request: PriceMenu): Promise<void> {
-  const { symbol, price, at, isByTouch, quantity, chart, until, last } = request;
+  const { symbol, price, at, isByTouch, chart, until, last } = request;
   const { account, orders } = trading;
   if (account.state === 'live' && markets.get(symbol)?.isListed) {
     await account.findInstrument(symbol).catch(() => undefined);
   }
   const instrument = instrumentOf(symbol);
   const ticks = instrument ?? markets.get(symbol)?.tickSizes;
-  const typed = { quantity: fieldText(quantity.value), price: fieldText(price) };
+  const typed = { quantity: fieldText(orderSize.value), price: fieldText(price) };
   // The buttons keep their meaning while the market moves.
   const market = last();
   const menu = Object.assign(make('div', 'menu chart-menu'), { role: 'dialog', ariaLabel: `${symbol} at a price` });
@@ -77,7 +75,7 @@ export async function openPriceMenu(request: PriceMenu): Promise<void> {
     const terms = orderAt({ side, price: level, quantity: size }, market, held, ticks ?? {});
     const order = shortIfBeyond(account, { symbol, ...terms });
     const place = (): unknown => {
-      quantity.set(size);
+      enterOrderSize(fieldText(size));
       return orders.place(order);
     };
     const label = `${sideOf(order)} ${formatQuantity(size)} ${order.orderType} at ${formatDecimal(level)}`;
@@ -87,7 +85,7 @@ export async function openPriceMenu(request: PriceMenu): Promise<void> {
     const priceFault = faultOf(typed.price, ticks && tickAt(ticks, readNumber(typed.price)));
     const sizeFault = faultOf(typed.quantity, instrument?.lotSize);
     const level = priceFault ? price : text(readNumber(typed.price) ?? decimal(price));
-    const size = sizeFault ? quantity.value : text(readNumber(typed.quantity) ?? decimal(quantity.value));
+    const size = sizeFault ? orderSize.value : text(readNumber(typed.quantity) ?? decimal(orderSize.value));
     // The limit order comes first.
     const sides: readonly Side[] = compare(decimal(level), decimal(market)) > 0 ? ['sell', 'buy'] : ['buy', 'sell'];
     const isHeld = !isZero(account.position(symbol)?.quantity ?? '0');

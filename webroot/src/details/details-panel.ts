@@ -51,7 +51,7 @@ export function mount(panel: Panel): void {
 }
 
 function sections(state: InstrumentState): unknown {
-  const { session = {}, quote = {}, index, averages = [], signals = [] } = state;
+  const { session = {}, quote = {}, index, signals = [] } = state;
   const exactly = (name: string, text: string | undefined): Fact => [name, text && exact(text)];
   return [
     section('Session', [
@@ -73,13 +73,6 @@ function sections(state: InstrumentState): unknown {
       ['Mid', quote.mid && fine(quote.mid, state)],
       exactly('Spread', quote.spread),
     ]),
-    section(
-      'Averages, and the distance to them',
-      averages.map(({ kind, period, price }) => [
-        `${humanise(kind)} ${period}`,
-        price && [fine(price, state), percent(distance(session.last, price))],
-      ]),
-    ),
     section(
       'Signals',
       signals.map(({ engine, class: name }) => [
@@ -113,10 +106,4 @@ function exact(text: string): string {
 /** Formats an average with two decimals more than the price. */
 function fine(text: string, state: InstrumentState): string {
   return exact(roundDecimal(text, decimalsOf(state.session?.last ?? '0.00') + FINE_DECIMALS));
-}
-
-/** Distance of the last price from the average, divided by the average. */
-function distance(last: string | undefined, average: string | undefined): number | undefined {
-  const from = Number(average);
-  return last === undefined || average === undefined || from === 0 ? undefined : (Number(last) - from) / Math.abs(from);
 }

@@ -11,11 +11,17 @@ export interface Column<Row> {
   readonly numeric?: boolean;
   /** Long texts break into lines. */
   readonly wrap?: boolean;
+  /** A panel as narrow as a phone leaves the column out. */
+  readonly secondary?: boolean;
 }
 
 export interface Sorting<Row> {
   readonly column: Column<Row>;
   readonly descending: boolean;
+}
+
+export function secondary<Row>(column: Column<Row>): Column<Row> {
+  return { ...column, secondary: true };
 }
 
 const collator = new Intl.Collator('en', { numeric: true });

@@ -177,8 +177,8 @@ export class DataTable<Row> {
   }
 }
 
-function classOf<Row>({ numeric, wrap }: Column<Row>): string | typeof nothing {
-  return numeric ? 'number' : wrap ? 'wrap' : nothing;
+function classOf<Row>({ numeric, wrap, secondary }: Column<Row>): string | typeof nothing {
+  return [numeric ? 'number' : wrap && 'wrap', secondary && 'secondary'].filter(Boolean).join(' ') || nothing;
 }
 
 function contentOf<Row>(row: Row, { cell, text, numeric }: Column<Row>): unknown {

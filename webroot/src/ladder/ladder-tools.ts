@@ -1,6 +1,7 @@
 import { html, render } from 'lit';
 import { asksFirstSwitch } from '../account/asks-first.ts';
-import { faultOf, readNumber, typedNumber } from '../account/entered-number.ts';
+import { faultOf, readNumber } from '../account/entered-number.ts';
+import { typedOrderSize } from '../account/order-size.ts';
 import { trading } from '../account/trading.ts';
 import { text } from '../format/decimal.ts';
 import { iconButton, segments } from '../kit/controls.ts';
@@ -35,7 +36,7 @@ export class LadderTools {
   ) {
     this.isCumulative = panel.setting('cumulative', false);
     this.ticks = panel.setting('ticks', 0);
-    this.size = typedNumber(panel.setting('size', '10'));
+    this.size = typedOrderSize(panel.closed);
     for (const source of [trading.orders.asksFirst, this.orderType, this.size, trading.session]) {
       source.watch(() => render(this.content(), this.element), panel.closed);
     }

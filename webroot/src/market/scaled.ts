@@ -1,4 +1,7 @@
-import { formatCompact, formatScaled, parseDecimal, plainNumber } from '../format/number.ts';
+import { formatAligned, formatCompact, formatScaled, parseDecimal, plainNumber, scale } from '../format/number.ts';
+
+/** The characters of a size in a column. */
+const ROOM = 10;
 
 /** Converts a scaled integer to a decimal text of the API. */
 export function decimalText(units: number, decimals: number): string {
@@ -10,11 +13,21 @@ export function unitsOf(text: string, decimals: number): number {
   return parseDecimal(text, decimals) ?? Math.round(Number(`${text}e${decimals}`));
 }
 
-/** Formats a size for a column of `room` characters. It loses zeros at its end only to fit, and else becomes `1.20M`. */
-export function sizeText(units: number, decimals: number, room = 10): string {
-  const exact = formatScaled(units, decimals);
-  if (exact.length <= room) {
-    return exact;
+/** Formats a size without zeros at its end. If it needs more than `room` characters, it becomes `1.20M`. */
+export function sizeText(units: number, decimals: number, room = ROOM): string {
+  if (decimals > 0 && units % 10 === 0) {
+    return sizeText(units / 10, decimals - 1, room);
   }
-  return decimals > 0 && units % 10 === 0 ? sizeText(units / 10, decimals - 1, room) : formatCompact(units, decimals);
+  const exact = formatScaled(units, decimals);
+  return exact.length <= room ? exact : formatCompact(units, decimals);
+}
+
+/** As {@link sizeText}, with blanks in place of the zeros, so that the decimal points of a column align. */
+export function alignedSize(units: number, decimals: number): string {
+  let shown = decimals;
+  while (shown > 0 && units % scale(decimals - shown + 1) === 0) {
+    shown--;
+  }
+  const aligned = formatAligned(units / scale(decimals - shown), shown, decimals);
+  return aligned.length <= ROOM ? aligned : sizeText(units, decimals);
 }

@@ -9,10 +9,12 @@ import { protectionBadge } from '../account/protection.ts';
 import { trading } from '../account/trading.ts';
 import { isZero } from '../format/decimal.ts';
 import { formatAmount, formatQuantity } from '../format/number.ts';
+import { secondary } from '../kit/table-rows.ts';
 import { DataTable } from '../kit/table.ts';
 import type { Panel } from '../workspace/panel.ts';
 
 const { account, orders } = trading;
+const assetOf = (position: Position): string => position.asset;
 
 export function mount(panel: Panel): void {
   const table = new DataTable<Position>({
@@ -26,41 +28,14 @@ export function mount(panel: Panel): void {
     columns: [
       { ...SYMBOL, cell: ({ symbol }) => html`${symbol} ${protectionBadge(account, symbol)}` },
       numberColumn('Quantity', (row) => row.quantity, formatQuantity),
-      numberColumn('Average', (row) => row.averagePrice, formatAverage),
-      amountColumn(
-        'Unrealised',
-        (row) => row.unrealisedProfit,
-        (row) => row.asset,
-        profit,
-      ),
-      numberColumn('Valued at', (row) => row.markPrice),
-      amountColumn(
-        'Value',
-        (row) => row.value,
-        (row) => row.asset,
-      ),
-      amountColumn(
-        'Realised',
-        (row) => row.realisedProfit,
-        (row) => row.asset,
-        profit,
-      ),
-      amountColumn(
-        'Day',
-        (row) => row.dayProfit,
-        (row) => row.asset,
-        profit,
-      ),
-      amountColumn(
-        'Fees',
-        (row) => row.fees,
-        (row) => row.asset,
-      ),
-      amountColumn(
-        'Dividends',
-        (row) => row.dividends,
-        (row) => row.asset,
-      ),
+      secondary(numberColumn('Average', (row) => row.averagePrice, formatAverage)),
+      amountColumn('Unrealised', (row) => row.unrealisedProfit, assetOf, profit),
+      secondary(numberColumn('Valued at', (row) => row.markPrice)),
+      secondary(amountColumn('Value', (row) => row.value, assetOf)),
+      secondary(amountColumn('Realised', (row) => row.realisedProfit, assetOf, profit)),
+      secondary(amountColumn('Day', (row) => row.dayProfit, assetOf, profit)),
+      secondary(amountColumn('Fees', (row) => row.fees, assetOf)),
+      secondary(amountColumn('Dividends', (row) => row.dividends, assetOf)),
       { title: '', cell: buttons },
     ],
   });

@@ -7,7 +7,7 @@ import type { InstrumentMarket, Print, Scale } from '../market/instrument-market
 import { followMarket } from '../market/market-panel.ts';
 import { PriceGrid, type Cell } from '../market/price-grid.ts';
 import { priceText, type PriceText } from '../market/price-text.ts';
-import { decimalText, sizeText } from '../market/scaled.ts';
+import { alignedSize, decimalText } from '../market/scaled.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { Tape } from './tape.ts';
 import './tape.css';
@@ -92,7 +92,7 @@ function cellsOf(
   return [
     [formatClock(time), 'quiet'],
     [text(price), tone],
-    [sizeText(size, scale.size), bar, size / maxSize],
+    [alignedSize(size, scale.size), bar, size / maxSize],
     [word, tone],
   ];
 }

@@ -9,6 +9,7 @@ import type { TradedInstrument } from '../account/fees.ts';
 import { hasCredit, marginWarning, mayReverse } from '../account/margin.ts';
 import { byKey, type EntryOptions } from '../account/order-entry.ts';
 import { algorithmFacts, factsOf, warningsOf, type DryRun } from '../account/order-review.ts';
+import { enterOrderSize, isOrderSize, orderSize } from '../account/order-size.ts';
 import { formatAverage, sideOf, type EnteredOrder } from '../account/order-text.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { openProfit, profit } from '../account/profit.ts';
@@ -74,8 +75,14 @@ export function mount(panel: Panel): void {
   new Ticket(panel).start();
 }
 
+/** Drops a quantity that another panel has replaced. */
+function withOrderSize(draft: Draft): Draft {
+  const { quantity = '', ...others } = draft.values;
+  return isOrderSize(quantity) ? draft : { ...draft, values: others };
+}
+
 class Ticket {
-  /** What the user has entered. */
+  /** What the user has entered. Without a quantity, the ticket has the order size that all panels share. */
   private typed = EMPTY;
   /** The user whose draft it is, or nobody. */
   private owner = '';
@@ -96,11 +103,12 @@ class Ticket {
     const { panel } = this;
     panel.symbol.watch(() => this.restore() || this.keep(forNewInstrument(this.typed)), panel.closed);
     session.watch(() => this.restore(), panel.closed);
+    orderSize.watch(() => this.show(withOrderSize(this.typed)), panel.closed);
     // After a split, the entered price and quantity would mean a different order. Clear them, and the suggested limit
     // too.
     tookEffect.on(({ type, symbol }) => {
       if (type === 'split' && symbol === this.symbol) {
-        this.keep({ ...this.typed, values: { ...EMPTY.values, price: '' } });
+        this.keep({ ...this.typed, values: { ...EMPTY.values, quantity: '', price: '' } });
       }
     }, panel.closed);
     orders.asksFirst.watch(this.draw, panel.closed);
@@ -138,6 +146,10 @@ class Ticket {
     return instrument?.tickSize === undefined ? undefined : instrument;
   }
 
+  private get hasFocus(): boolean {
+    return this.panel.root.contains(document.activeElement);
+  }
+
   /** Whether the side of the draft reduces a position. */
   private get mayReduce(): boolean {
     const held = account.position(this.symbol)?.quantity ?? '0';
@@ -147,7 +159,8 @@ class Ticket {
   /** The draft as the ticket shows it. A stop that protects a position follows it, unless the user decides otherwise. */
   private get draft(): Draft {
     const protects = this.mayReduce && has('stopPrice', this.typed);
-    const typed = { ...this.typed, reduceOnly: this.typed.reduceOnly ?? protects };
+    const values = { quantity: fieldText(orderSize.value), ...this.typed.values };
+    const typed = { ...this.typed, values, reduceOnly: this.typed.reduceOnly ?? protects };
     const price = this.suggested?.key === this.situation ? this.suggested.price : undefined;
     return price === undefined || typed.values.price !== undefined || !['limit', 'iceberg'].includes(typed.kind)
       ? typed
@@ -162,7 +175,7 @@ class Ticket {
   private suggest(): void {
     const { typed, suggested, situation } = this;
     const focused = this.panel.root.querySelector<HTMLInputElement>('[name=price]:focus');
-    const hasBegun = isEntered(sizeOf(this.draft), this.draft) || focused !== null;
+    const hasBegun = isEntered(sizeOf(this.draft), typed) || focused !== null;
     const isStale = suggested?.key !== situation || suggested.price === undefined || !hasBegun;
     if (isStale && (markets.get(this.symbol)?.state ?? 'loading') !== 'loading') {
       const resting = typed.kind === 'iceberg' ? this.best(typed.side) : undefined;
@@ -185,7 +198,7 @@ class Ticket {
       return false;
     }
     this.owner = owner;
-    this.show(owner === '' ? EMPTY : drafts.find(owner, this.symbol, Date.now()));
+    this.show(owner === '' ? EMPTY : withOrderSize(drafts.find(owner, this.symbol, Date.now())));
     return true;
   }
 
@@ -193,17 +206,23 @@ class Ticket {
   private change({ reduceOnly, ...change }: Partial<Draft>): void {
     const isDecided = reduceOnly !== undefined && reduceOnly !== this.draft.reduceOnly;
     const next = { ...this.typed, ...change, ...(isDecided && { reduceOnly }) };
-    const { price, ...others } = next.values;
-    const isSuggested = this.typed.values.price === undefined && price === this.draft.values.price;
-    this.keep(isSuggested ? { ...next, values: others } : next);
+    const entered = Object.entries(next.values).filter(
+      ([field, value]) =>
+        this.typed.values[field as Field] !== undefined || value !== this.draft.values[field as Field],
+    );
+    this.keep({ ...next, values: Object.fromEntries(entered) });
   }
 
   private keep(next: Draft): void {
     const draft = next.side === this.typed.side ? next : { ...next, reduceOnly: undefined };
+    const isNewSize = draft.values.quantity !== this.typed.values.quantity;
     if (this.owner !== '') {
       drafts.keep(this.owner, this.symbol, draft, Date.now());
     }
     this.show(draft);
+    if (isNewSize) {
+      enterOrderSize(draft.values.quantity ?? '');
+    }
   }
 
   private show(draft: Draft): void {
@@ -345,7 +364,9 @@ class Ticket {
     const { instrument, estimate, estimateKey: key } = this;
     const time = performance.now();
     const isFresh = estimate?.key === key && time - estimate.time < ESTIMATE_AGAIN;
-    const order = instrument && !isFresh ? this.plan(this.draft, instrument).order : undefined;
+    // A ticket that nobody has touched is a complete order too, but must not keep the exchange busy.
+    const isWanted = isEntered(sizeOf(this.draft), this.typed) || isEntered('price', this.typed) || this.hasFocus;
+    const order = instrument && isWanted && !isFresh ? this.plan(this.draft, instrument).order : undefined;
     if (order !== undefined && order.algorithm === undefined && account.state === 'live') {
       this.estimate = await orders.dryRun(order).then(
         (run) => ({ key, order, time, run }),

@@ -2,7 +2,7 @@ import type { DockviewGroupPanel, IHeaderActionsRenderer } from 'dockview';
 import { html, nothing, render } from 'lit';
 import { iconButton } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
-import { openMenu } from '../kit/menu.ts';
+import { openMenu, type MenuItem } from '../kit/menu.ts';
 import { onNextFrame } from '../kit/schedule.ts';
 import { moveCommands, panelCommands } from './commands.ts';
 import { LINKS, type LinkColour } from './layout.ts';
@@ -17,6 +17,7 @@ const LINK_NAMES: Record<LinkColour, string> = {
   pink: '4 Pink',
   none: 'Not linked',
 };
+const SHARE = 'Share the instrument with';
 
 /** The buttons beside the tabs. They apply to the panel in front. */
 export function groupActions(workspace: Workspace, group: DockviewGroupPanel): IHeaderActionsRenderer {
@@ -36,28 +37,32 @@ function actions(workspace: Workspace, group: DockviewGroupPanel, panel: OpenPan
   const showMenu = (event: Event): void =>
     openMenu(event, {
       [panel.type.title]: panelCommands(workspace),
+      [SHARE]: panel.type.linked ? linkItems(panel) : [],
       Dock: workspace.isNarrow.value ? [] : moveCommands(workspace),
       Tabs: group.panels
         .filter((other) => other.id !== panel.id)
         .map(({ title = '', api }) => ({ label: title, run: () => api.setActive() })),
     });
+  const showsLink = isOwnWindow || workspace.panels.some(({ type, link }) => type.linked && link.value !== 'blue');
   return [
-    panel.type.linked ? linkButton(panel) : nothing,
+    panel.type.linked && showsLink ? linkButton(panel) : nothing,
     group.api.isMaximized() ? iconButton('restore', 'Restore', () => workspace.toggleMaximised()) : nothing,
     iconButton('more', `Menu of ${panel.type.title}`, showMenu),
   ];
 }
 
+function linkItems({ link }: OpenPanel): readonly MenuItem[] {
+  return [...LINKS, 'none' as const].map((name) => ({
+    label: LINK_NAMES[name],
+    checked: name === link.value,
+    run: () => link.set(name),
+  }));
+}
+
 /** It names the instrument unless the header of the page does. */
-function linkButton({ link, symbol }: OpenPanel): unknown {
-  const showMenu = (event: Event): void =>
-    openMenu(event, {
-      'Share the instrument with': [...LINKS, 'none' as const].map((name) => ({
-        label: LINK_NAMES[name],
-        checked: name === link.value,
-        run: () => link.set(name),
-      })),
-    });
+function linkButton(panel: OpenPanel): unknown {
+  const { link, symbol } = panel;
+  const showMenu = (event: Event): void => openMenu(event, { [SHARE]: linkItems(panel) });
   const name = LINK_NAMES[link.value];
   return html`<button
     type="button"

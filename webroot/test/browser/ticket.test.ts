@@ -106,6 +106,25 @@ describe('the ticket', () => {
     await expect(control(page, 'price'), 'typing replaces a limit that has just been suggested').toHaveValue('97');
   });
 
+  it('shares its size with the ladder, and a position of that size fits a phone', async () => {
+    const [stock, user] = await Promise.all([newStock(), newTrader()]);
+    await stock.offer('101.00', 500);
+    const { page } = await open({ path: `?panels=ticket,ladder#${stock.symbol}`, user, viewport: LAPTOP });
+    const inLadder = page.getByRole('textbox', { name: 'Order size' });
+    await expect(control(page, 'quantity')).toHaveValue('10');
+    await enter(page, { quantity: '25' });
+    await expect(inLadder).toHaveValue('25');
+    await inLadder.fill('x');
+    await expect(control(page, 'quantity')).toHaveValue('25');
+    await inLadder.fill('120');
+    await expect(control(page, 'quantity')).toHaveValue('120');
+    await send(page, { kind: 'market' }, /Buy 120 /);
+
+    const phone = await open({ path: '?panels=positions', user, viewport: { width: 360, height: 700 } });
+    await expect(phone.page.getByRole('button', { name: `Close ${stock.symbol}` })).toBeInViewport({ ratio: 1 });
+    await expect(phone.page.getByRole('columnheader')).toHaveText([/Symbol/, /Quantity/, /Unrealised/, /Actions/]);
+  });
+
   it('shows cost and risk, places contingent orders, and trades by hotkeys @long', async () => {
     const { page, ticket, stock, user } = await openTicket();
     await stock.give(user, 100);
@@ -314,7 +333,7 @@ describe('the ticket', () => {
     await expectSound(page, TICKET);
     await operate('DELETE', `/v1/users/${user.name}/sessions`);
     await signIn(page, other);
-    await expect(control(page, 'quantity')).toHaveValue('');
+    await expect(control(page, 'quantity')).toHaveValue('10');
     await operate('DELETE', `/v1/users/${other.name}/sessions`);
     await signIn(page, user);
     await expect(control(page, 'price')).toHaveValue('99,50');

@@ -97,7 +97,8 @@ describe('the workspace', () => {
     await page.keyboard.press('Alt+j');
     const [popup] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('Alt+o')]);
     await expect(popup.getByTestId('link')).toContainText('AERO01');
-    await page.getByTestId('link').last().click();
+    await expect(page.getByTestId('link')).toHaveCount(0);
+    await page.getByRole('button', { name: 'Menu of Details' }).click();
     await page.getByRole('menuitemradio', { name: 'Yellow' }).click();
 
     await page.locator('[data-symbol=AERO02]').click();

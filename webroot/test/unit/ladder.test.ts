@@ -9,7 +9,7 @@ import { QueuePlaces } from '../../src/ladder/queue-places.ts';
 import type { InstrumentMarket, Level, Print } from '../../src/market/instrument-market.ts';
 import { MarketRecord } from '../../src/market/market-record.ts';
 import { priceText } from '../../src/market/price-text.ts';
-import { sizeText } from '../../src/market/scaled.ts';
+import { alignedSize, sizeText } from '../../src/market/scaled.ts';
 import { VolumeProfile } from '../../src/market/volume-profile.ts';
 import { Tape } from '../../src/tape/tape.ts';
 
@@ -72,10 +72,11 @@ describe('numbers in a column', () => {
     assert.deepEqual(texts(feed, 6_500_012_345_678, 6_500_010_000_000), ['65,000.123', '65,000.100']);
   });
 
-  it('lose the zeros of a size only if it does not fit', () => {
+  it('show no zeros at the end of a size, and keep the decimal points of a column in line', () => {
+    assert.deepEqual([sizeText(1_500, 3), sizeText(120_000, 3), sizeText(12_345, 0, 5)], ['1.5', '120', '12.3K']);
     assert.deepEqual(
-      [sizeText(1_500, 3), sizeText(120_500, 3, 5), sizeText(12_345, 0, 5)],
-      ['1.500', '120.5', '12.3K'],
+      [alignedSize(1_500, 3), alignedSize(2_000, 3), alignedSize(1_001, 3), alignedSize(123_450_000_000, 8)],
+      ['1.5\u2007\u2007', '2\u2008\u2007\u2007\u2007', '1.001', '1,234.5'],
     );
   });
 
