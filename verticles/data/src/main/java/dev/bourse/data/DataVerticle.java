@@ -42,6 +42,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
     private final Map<Integer, PartitionPipeline> pipelines = new ConcurrentHashMap<>();
     private final RunningFeeds feeds;
     private final RegistryInstruments instruments;
+    private final SymbolClaims claims;
     /** Acquisitions of partitions that have not completed. */
     private final Set<Future<?>> acquiring = new HashSet<>();
     /** The last change of the feeds. Partitions are neither acquired nor released meanwhile. */
@@ -60,7 +61,8 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
         this.logMetrics = new LogMetrics(node.telemetry());
         this.lostLogDetector = new LostLogDetector(node, logMetrics);
         this.batchers = new PartitionBatchers(node.partitions(), () -> context.runOnContext(idle -> flush()));
-        this.feeds = new RunningFeeds(node, batchers, options.whenFull(), options.lateness());
+        this.claims = new SymbolClaims(node);
+        this.feeds = new RunningFeeds(node, batchers, claims, options.whenFull(), options.lateness());
         this.instruments = new RegistryInstruments(
                 node.instruments(),
                 options.instruments().addUnknown(),
@@ -160,12 +162,13 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
         return new UniverseSeed(node, options, Objects.requireNonNull(rejectionFile))
                 .seed(listed)
                 .onSuccess(symbols -> listed = symbols)
-                .mapEmpty();
+                .onComplete(seeded -> claims.configure(options.feeds(), listed))
+                .compose(seeded -> claims.load());
     }
 
     @Override
     public Future<Void> acquire(int partition, long epoch) {
-        Future<Void> acquired = change.transform(idle -> open(partition, epoch));
+        Future<Void> acquired = change.transform(idle -> claims.load()).compose(loaded -> open(partition, epoch));
         acquiring.add(acquired);
         return acquired.onComplete(done -> acquiring.remove(acquired));
     }
@@ -264,6 +267,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
 
     private void heartbeat() {
         instruments.retry();
+        claims.save();
         batchers.heartbeat(node.clock().nanos());
         if (++heartbeats % LOG_SIZE_HEARTBEATS == 0) {
             pipelines.values().forEach(PartitionPipeline::refreshLogSize);

@@ -3,6 +3,7 @@ package dev.bourse.data;
 import dev.bourse.data.batch.OverflowPolicy;
 import dev.bourse.data.batch.PartitionBatcher;
 import dev.bourse.data.batch.PartitionBatchers;
+import dev.bourse.data.feed.Feed;
 import dev.bourse.data.feed.TickIntake;
 import dev.bourse.platform.time.Clock;
 import java.time.Duration;
@@ -21,6 +22,8 @@ final class FeedIntake implements TickIntake {
     /** The index of this feed among the feeds of the process. The batchers keep a watermark for each index. */
     private int place = NEW;
 
+    private final Feed feed;
+    private final SymbolClaims claims;
     private final OverflowPolicy policy;
     private final PartitionBatchers batchers;
     private final Clock clock;
@@ -29,7 +32,15 @@ final class FeedIntake implements TickIntake {
     private int sinceClock = CLOCK_EVERY;
     private boolean refused;
 
-    FeedIntake(OverflowPolicy policy, PartitionBatchers batchers, Clock clock, Duration lateness) {
+    FeedIntake(
+            Feed feed,
+            SymbolClaims claims,
+            OverflowPolicy policy,
+            PartitionBatchers batchers,
+            Clock clock,
+            Duration lateness) {
+        this.feed = feed;
+        this.claims = claims;
         this.latenessMillis = lateness.toMillis();
         this.policy = policy;
         this.batchers = batchers;
@@ -43,7 +54,8 @@ final class FeedIntake implements TickIntake {
         if (batcher == null) {
             return Result.NOT_OWNED;
         }
-        if (!batcher.offer(policy, instrument, firstSequence, time, price, size, flags, now())) {
+        if (claims.claim(feed, instrument)
+                && !batcher.offer(policy, instrument, firstSequence, time, price, size, flags, now())) {
             refused = true;
             return Result.FULL;
         }
@@ -54,7 +66,9 @@ final class FeedIntake implements TickIntake {
     @Override
     public boolean recordTrade(int instrument, long time) {
         PartitionBatcher batcher = batchers.batcherOf(instrument);
-        return batcher == null || batcher.recordTrade(instrument, time) <= latenessMillis;
+        return batcher == null
+                || claims.isOfAnother(feed, instrument)
+                || batcher.recordTrade(instrument, time) <= latenessMillis;
     }
 
     @Override

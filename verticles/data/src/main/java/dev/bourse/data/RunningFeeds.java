@@ -22,6 +22,7 @@ final class RunningFeeds {
 
     private final Node node;
     private final PartitionBatchers batchers;
+    private final SymbolClaims claims;
     private final OverflowPolicy whenFull;
     private final Duration lateness;
     /** Read by the health check and by reports on other threads. */
@@ -32,7 +33,9 @@ final class RunningFeeds {
     private record Running(Feed feed, FeedIntake intake, FeedMetrics metrics) {}
 
     /** @param whenFull what feeds do that cannot wait for room */
-    RunningFeeds(Node node, PartitionBatchers batchers, OverflowPolicy whenFull, Duration lateness) {
+    RunningFeeds(
+            Node node, PartitionBatchers batchers, SymbolClaims claims, OverflowPolicy whenFull, Duration lateness) {
+        this.claims = claims;
         this.lateness = lateness;
         this.node = node;
         this.batchers = batchers;
@@ -88,7 +91,7 @@ final class RunningFeeds {
 
     private Future<Void> start(Feed feed, Context context, RegistryInstruments instruments, RejectionFile rejections) {
         OverflowPolicy policy = feed.waits() ? OverflowPolicy.BLOCK : whenFull;
-        FeedIntake intake = new FeedIntake(policy, batchers, node.clock(), lateness);
+        FeedIntake intake = new FeedIntake(feed, claims, policy, batchers, node.clock(), lateness);
         return feed.start(new FeedContext(node, context, intake, instruments, rejections.of(feed.name())))
                 .onSuccess(started -> {
                     List<Running> more = new ArrayList<>(running);

@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -89,6 +90,51 @@ final class LiveChangeIT {
         await().until(() -> collector.of("XYZ").stream().anyMatch(tick -> tick.time() == 1_002_000));
         assertComplete(collector.of("XYZ"));
         assertComplete(collector.of("ABC"));
+    }
+
+    @Test
+    void besideAnotherFeedTheGeneratorKeepsToItsOwnSymbolsAndGivesWay() throws Exception {
+        TickCollector collector = new TickCollector(test.node());
+        configuration.put("data.feed", "generator,tcp");
+        local.add("--data.tcp.address=127.0.0.1:0");
+        local.add("--data.universe=" + universe("ABC,XYZ"));
+        int port = runWithTcp().port();
+        test.node().instruments().add(new InstrumentDraft("OTHER", 2, 0, 1, 1, 0)).await();
+
+        send(port, "T 1 1000 XYZ 1 1");
+        int before = collector.of("ABC").size();
+        await().until(() -> collector.of("ABC").size() > before + 3 && !collector.of("XYZ").isEmpty());
+        await().until(() -> collector.of("XYZ").getLast().time() == 1_000_000);
+
+        assertThat(collector.of("OTHER")).isEmpty();
+    }
+
+    @Test
+    void aSymbolOfTwoFeedsBelongsToTheOneThatIsNamedFirst() throws Exception {
+        TickCollector collector = new TickCollector(test.node());
+        Path file = Files.writeString(folder.resolve("t.csv"), "time,symbol,price,size\n2025-03-04T15:00:00Z,XYZ,50,1\n");
+        configuration.put("data.feed", "file,tcp");
+        local.addAll(List.of("--data.tcp.address=127.0.0.1:0", "--data.file.path=" + file, "--data.file.speed=max"));
+        int port = runWithTcp().port();
+        await().until(() -> collector.of("XYZ").size() == 1);
+
+        send(port, "T 1 1000 XYZ 1 1");
+        change("data.feed", "tcp");
+        AtomicInteger sequence = new AtomicInteger(1);
+        await().until(() -> {
+            send(port, "T " + sequence.incrementAndGet() + " 2000 XYZ 2 1");
+            return collector.of("XYZ").size() > 1;
+        });
+
+        assertThat(collector.of("XYZ").stream().map(Tick::time)).doesNotContain(1_000_000L);
+    }
+
+    private static void send(int port, String line) throws IOException {
+        try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {
+            write(socket, "HELLO acme\n" + line + "\nBYE\n");
+            assertThat(new String(socket.getInputStream().readAllBytes(), StandardCharsets.US_ASCII))
+                    .contains("ACK " + line.split(" ", -1)[1]);
+        }
     }
 
     @Test

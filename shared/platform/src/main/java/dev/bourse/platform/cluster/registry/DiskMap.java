@@ -34,6 +34,7 @@ public final class DiskMap implements MapStore<Object, Object> {
             "bourse.news",
             "bourse.chat",
             "bourse.data.vendors",
+            "bourse.data.claims",
             "bourse.exchange.assets",
             "bourse.exchange.instruments");
 
