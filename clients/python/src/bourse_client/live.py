@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copy
 import http.client
 import queue
 import secrets
@@ -13,6 +14,7 @@ from decimal import Decimal
 from typing import Any
 
 from .client import Bourse, Json, Problem, _Backoff, _problem, _Stream
+from .own_orders import OwnOrders
 from .strategy import BAR_SECONDS, Event, Strategy, StrategyRuntime, _some, subscription
 
 _WAITING_EVENTS = 10_000
@@ -41,8 +43,12 @@ class _LiveMarket:
                 raise ValueError(f"symbol must be one of {_some(self._instruments)}, but is {symbol!r}")
         self._events: queue.Queue[Event | BaseException] = queue.Queue(_WAITING_EVENTS)
         self._refusals: list[Event] = []
-        self._books: dict[str, Event] = {}
+        self._books: dict[str, Json] = {}
         self._books_lock = threading.Lock()
+        self._own = OwnOrders(0)
+        self._public_books: dict[str, Json] = {}
+        self._unchecked: set[str] = set()
+        self._shown: dict[str, list[Any]] = {}
         self._money: tuple[float, tuple[float, float]] | None = None
         self._ended = False
         self._runtime = StrategyRuntime(strategy, self, _now(), self._instruments.values(), secrets.token_hex(6) + "-")
@@ -53,8 +59,10 @@ class _LiveMarket:
         streams = {"order": self._order_events(account["sequence"]), "trade": self._trades(patterns),
                    "book": self._book_changes(patterns), "bar": self._bars(patterns),
                    "signal": self._signals(patterns), "news": self._news(patterns)}
-        opened = [_terms(_name(order, order["id"]), order["creationTime"], "accepted", order)
-                  for order in self._bourse._all("/v1/orders", "orders")]
+        self._own, opened = OwnOrders(account["sequence"]), []
+        for order in self._bourse._all("/v1/orders", "orders"):
+            self._own.opened(_name(order, order["id"]), order)
+            opened.append(_terms(_name(order, order["id"]), order["creationTime"], "accepted", order))
         runtime.note([*self._positions(account["balances"]), *opened])
         for kind in ["order", *self._wanted["events"]]:
             threading.Thread(target=self._pump, args=[streams[kind]], daemon=True).start()
@@ -99,14 +107,32 @@ class _LiveMarket:
             if event[0] == "account":
                 events += event[1]
                 self._money = None
+                if "orderId" in event[2] and "book" in self._wanted["events"]:
+                    self._own.note(_name(event[2], event[2]["orderId"]), event[2])
+                    self._unchecked.update(self._public_books.keys() & {event[2]["symbol"]})
             elif event[0] == "book":
                 with self._books_lock:
-                    events.append(self._books.pop(event[1]))
+                    self._public_books[event[1]] = self._books.pop(event[1])
+                self._unchecked.add(event[1])
             else:
                 events.append(event)
             if not closing:
                 closing = event[0] == "bar"
                 end = time.monotonic() + (_BARS_TOGETHER if closing else 0)
+        return events + self._books_of_others()
+
+    def _books_of_others(self) -> list[Event]:
+        """The books in which the orders of the others have changed."""
+        events = []
+        for symbol in sorted(self._unchecked):
+            book = self._public_books[symbol]
+            if self._own.knows(book["sequence"]):
+                self._unchecked.remove(symbol)
+                sides = [self._own.others(symbol, book["sequence"], side, book[name])[:self._wanted["depth"]]
+                         for side, name in (("buy", "bids"), ("sell", "asks"))]
+                if sides != self._shown.get(symbol):
+                    self._shown[symbol] = copy.deepcopy(sides)
+                    events.append(["book", symbol, book["time"], *sides])
         return events
 
     def send(self, command: list[Any]) -> None:
@@ -121,6 +147,8 @@ class _LiveMarket:
                 self._bourse.cancel(_reference(subject))
             else:
                 self._bourse.replace(_reference(subject), **command[2])
+            if "book" in self._wanted["events"]:
+                self._expect(kind, subject)
         except Problem as problem:
             # If nobody knows what became of a command, the strategy must not go on as if it had failed.
             if kind == "cancel-all" or problem.status in (0, 401, 504):
@@ -129,6 +157,16 @@ class _LiveMarket:
                 order = self._runtime.orders[subject["clientOrderId"] if places else subject]
                 event = "rejected" if places else "change-rejected"
                 self._refusals.append(["order", order.id, order.symbol, _now(), event, str(problem)])
+
+    def _expect(self, kind: str, subject: Any) -> None:
+        if kind == "cancel-all":
+            for order in self._runtime.orders.values():
+                if subject in (None, order.symbol):
+                    self._own.expect(order.id, "cancelled")
+        elif kind in ("cancel", "replace"):
+            self._own.expect(subject, "cancelled" if kind == "cancel" else "replaced")
+        else:
+            self._own.expect(subject["clientOrderId"], "accepted")
 
     def _place_affordable(self, order: Json) -> None:
         """If the account cannot afford an order, dry runs find the most that it can."""
@@ -212,7 +250,7 @@ class _LiveMarket:
                 events.append(_terms(name, message["time"], kind, message))
             elif kind in ("triggered", "cancelled"):
                 events.append(["order", name, message["symbol"], message["time"], kind, message.get("reason", "")])
-            yield ["account", events]
+            yield ["account", events, message]
 
     def _trades(self, patterns: list[str]) -> Iterator[Event]:
         for each in self._bourse.subscribe("trades", *patterns, missed=lambda: _warn("trades")):
@@ -228,21 +266,20 @@ class _LiveMarket:
             yield ["news", each["symbols"], each["time"], each["headline"]]
 
     def _book_changes(self, patterns: list[str]) -> Iterator[Event]:
-        """A strategy that is slow gets the newest book."""
+        """A strategy that is slow gets the newest book. Anybody may have 5 levels, which leaves room for own ones."""
         books: dict[str, dict[str, dict[str, str]]] = {}
-        for message in self._market_data(patterns, channel="book", depth=self._wanted["depth"]):
+        for message in self._market_data(patterns, channel="book", depth=max(5, self._wanted["depth"])):
             if message["type"] == "book":
                 books[message["symbol"]] = {"bids": {}, "asks": {}}
             elif message["type"] != "change":
                 continue
-            symbol, sides = message["symbol"], []
+            symbol = message["symbol"]
+            book = {"time": message["time"], "sequence": message["sequence"]}
             for side, levels in books[symbol].items():
                 levels.update({level[0]: level[1] for level in message[side]})
                 for price in [price for price, quantity in levels.items() if not float(quantity)]:
                     del levels[price]
-                sides.append(sorted(([float(price), float(quantity)] for price, quantity in levels.items()),
-                                    reverse=side == "bids"))
-            book = ["book", symbol, message["time"], *sides]
+                book[side] = dict(levels)
             with self._books_lock:
                 announced = symbol in self._books
                 self._books[symbol] = book

@@ -62,7 +62,7 @@ class Trade(NamedTuple):
 
 
 class Book(NamedTuple):
-    """The best levels of a book, each as [price, quantity] and the best first. A side can be empty."""
+    """The best levels of a book without your own orders, as [price, quantity] and the best first. A side can be empty."""
 
     symbol: str
     time: int
@@ -175,7 +175,7 @@ class Strategy:
         """Somebody has traded, perhaps you."""
 
     def on_book(self, book: Book) -> None:
-        """The best levels of a book have changed."""
+        """The best levels of the other traders have changed. Your own orders are in `orders`, and not in the book."""
 
     def on_signal(self, signal: Signal) -> None:
         """An engine has sent a signal."""

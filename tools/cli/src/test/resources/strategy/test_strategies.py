@@ -15,6 +15,7 @@ from gymnasium.utils.env_checker import check_env
 
 from bourse_client import Problem, Simulation, SimulationError, Strategy, backtest
 from bourse_client.live import _LiveMarket
+from bourse_client.own_orders import OwnOrders
 from bourse_client.strategy import load
 
 DAY = 86_400_000_000
@@ -314,9 +315,57 @@ class Replay(Market):
         self.assertEqual(([[10, 100]], [[10.05, 100]]), strategy.book[2:])
         strategy.buy("ACME", 30, "10.00")
         self.market.run(30)
-        self.assertEqual((0, [[10, 130]]), (strategy.position("ACME"), strategy.book.bids))
+        self.assertEqual((0, [[10, 100]]), (strategy.position("ACME"), strategy.book.bids))
         self.market.run()
         self.assertEqual(30, strategy.position("ACME"))
+
+    def test_a_market_maker_does_not_chase_itself(self):
+        strategy = self.play(Improver(), seconds=15)
+        self.assertEqual([[[10, 100]], [[10, 200]]], strategy.seen)
+        self.assertEqual([10.01], [order.price for order in strategy.orders.values()])
+
+
+class Improver(Strategy):
+    """Bids a tick above the best bid."""
+
+    depth = 1
+
+    def on_start(self):
+        self.seen = []
+
+    def on_book(self, book):
+        self.seen.append(book.bids)
+        self.cancel_all()
+        self.buy(book.symbol, 5, book.bids[0][0] + 0.01)
+
+
+class LiveBooks(unittest.TestCase):
+    ORDER = {"symbol": "ACME", "side": "buy", "orderType": "limit", "timeInForce": "gtc", "price": "10.01",
+             "quantity": "5", "event": "accepted", "sequence": 10}
+
+    def test_an_order_leaves_only_the_books_that_have_it(self):
+        own = OwnOrders(0)
+        own.note("a", self.ORDER)
+        own.note("a", {"event": "executed", "sequence": 20, "quantity": "2", "remainingQuantity": "3", "liquidity": "maker"})
+        own.note("a", {"event": "cancelled", "sequence": 30})
+        self.assertEqual([9, 4, 6, 9], [own.others("ACME", at, "buy", {"10.01": "9"})[0][1] for at in (9, 10, 25, 30)])
+
+    def test_a_book_waits_for_the_event_of_an_own_command(self):
+        own = OwnOrders(5)
+        with mock.patch("time.monotonic", return_value=0):
+            own.expect("a", "accepted")
+            self.assertEqual((True, False), (own.knows(5), own.knows(12)))
+            own.note("a", self.ORDER)
+            self.assertTrue(own.knows(12))
+
+    def test_only_what_the_book_shows_is_taken_out(self):
+        own = OwnOrders(0)
+        own.note("iceberg", {**self.ORDER, "displayQuantity": "2"})
+        own.note("stop", {**self.ORDER, "orderType": "stop-limit"})
+        own.note("immediate", {**self.ORDER, "timeInForce": "ioc"})
+        self.assertEqual([[10.01, 7]], own.others("ACME", 10, "buy", {"10.01": "9"}))
+        own.note("stop", {"event": "triggered", "sequence": 11})
+        self.assertEqual([[10, 1]], own.others("ACME", 11, "buy", {"10.01": "7", "10": "1"}))
 
 
 class Crowd(Market):

@@ -2,6 +2,8 @@ package dev.bourse.cli.backtest;
 
 import dev.bourse.cli.strategy.BacktestTrader;
 import dev.bourse.exchange.matching.OrderBook;
+import dev.bourse.exchange.matching.OrderImage;
+import dev.bourse.exchange.matching.OrderType;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.BookListener;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
@@ -12,14 +14,18 @@ import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.simulation.backtest.Broker;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OutputObserver;
 import dev.bourse.simulator.SimulatedExchange;
 import java.math.BigDecimal;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.BitSet;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
 
 /** Tells a trader of the trades and books of a simulated exchange. */
 final class FlowObserver extends OutputObserver implements BookListener {
@@ -32,9 +38,10 @@ final class FlowObserver extends OutputObserver implements BookListener {
     /** By instrument, the prices and quantities of the bids and of the asks that the strategy has seen. */
     private final long[][][] seen;
 
-    private final long[] prices;
-    private final long[] quantities;
-    private final int[] orders;
+    /** By instrument, the ids of the strategy's orders that may be in the book. */
+    private final Map<Integer, Set<Long>> ownOrders = new HashMap<>();
+
+    private final OrderImage image = new OrderImage();
     private long lastMatch = -1;
 
     /** Receives each trade of any instrument, in ticks and lots. */
@@ -48,9 +55,6 @@ final class FlowObserver extends OutputObserver implements BookListener {
         this.trader = trader;
         this.trades = trades;
         this.wantsBooks = trader.depth() > 0;
-        this.prices = new long[trader.depth()];
-        this.quantities = new long[trader.depth()];
-        this.orders = new int[trader.depth()];
         this.seen = new long[wantsBooks ? exchange.instruments().size() + 1 : 0][4][trader.depth()];
         for (int id = 1; id <= exchange.instruments().size(); id++) {
             followed.set(id, trader.follows(instrument(id).symbol()));
@@ -86,6 +90,9 @@ final class FlowObserver extends OutputObserver implements BookListener {
 
     @Override
     public void onOrderRested(OrderRestedDecoder event) {
+        if (event.accountId() == Broker.ACCOUNT && wantsBooks && followed.get(event.instrumentId())) {
+            ownOrders.computeIfAbsent(event.instrumentId(), _ -> new HashSet<>()).add(event.orderId());
+        }
         touch(event.instrumentId());
     }
 
@@ -118,13 +125,15 @@ final class FlowObserver extends OutputObserver implements BookListener {
         return !touched.isEmpty();
     }
 
-    /** Passes the books whose best levels have changed. */
+    /** Passes the books whose best levels have changed, without the strategy's own orders. */
     void passBooks() {
         for (int id = touched.nextSetBit(0); id >= 0; id = touched.nextSetBit(id + 1)) {
             OrderBook book = exchange.view().book(id);
             long[][] levels = seen[id];
-            boolean bids = update(book, Side.BUY, levels[0], levels[1]);
-            if (update(book, Side.SELL, levels[2], levels[3]) || bids) {
+            Set<Long> own = ownOrders.computeIfAbsent(id, _ -> new HashSet<>());
+            own.removeIf(order -> !book.find(order, image));
+            boolean bids = update(book, own, Side.BUY, levels[0], levels[1]);
+            if (update(book, own, Side.SELL, levels[2], levels[3]) || bids) {
                 FlowInstrument of = instrument(id);
                 trader.book(
                         of.symbol(), exchange.now(), side(of, levels[0], levels[1]), side(of, levels[2], levels[3]));
@@ -133,13 +142,28 @@ final class FlowObserver extends OutputObserver implements BookListener {
         touched.clear();
     }
 
-    private boolean update(OrderBook book, Side side, long[] seenPrices, long[] seenQuantities) {
-        int levels = book.depth(side, prices, quantities, orders);
-        Arrays.fill(prices, levels, prices.length, 0);
-        Arrays.fill(quantities, levels, prices.length, 0);
-        boolean changed = !Arrays.equals(prices, seenPrices) || !Arrays.equals(quantities, seenQuantities);
-        System.arraycopy(prices, 0, seenPrices, 0, prices.length);
-        System.arraycopy(quantities, 0, seenQuantities, 0, prices.length);
+    private boolean update(OrderBook book, Set<Long> own, Side side, long[] seenPrices, long[] seenQuantities) {
+        // Each own order can take up a level.
+        long[] prices = new long[seenPrices.length + own.size()];
+        long[] quantities = new long[prices.length];
+        int levels = book.depth(side, prices, quantities, new int[prices.length]);
+        for (long order : own) {
+            if (book.find(order, image) && image.side == side && image.type == OrderType.LIMIT && !image.parked) {
+                for (int level = 0; level < levels; level++) {
+                    quantities[level] -= prices[level] == image.price ? image.displayed : 0;
+                }
+            }
+        }
+        boolean changed = false;
+        for (int level = 0, shown = 0; shown < seenPrices.length; level++) {
+            if (level >= levels || quantities[level] > 0) {
+                long price = level < levels ? prices[level] : 0;
+                long quantity = level < levels ? quantities[level] : 0;
+                changed |= price != seenPrices[shown] || quantity != seenQuantities[shown];
+                seenPrices[shown] = price;
+                seenQuantities[shown++] = quantity;
+            }
+        }
         return changed;
     }
 

@@ -39,6 +39,9 @@ import org.jspecify.annotations.Nullable;
  * lots, and times are microseconds since 1970. Used by one thread.
  */
 public final class Broker {
+    /** The number of the strategy's account in the exchange. */
+    public static final int ACCOUNT = CoreAccount.ID;
+
     private static final long MICROS = 1_000;
 
     private final SimulatedExchange exchange;
