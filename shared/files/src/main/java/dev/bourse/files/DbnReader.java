@@ -68,6 +68,8 @@ public final class DbnReader implements Closeable {
         SAMPLE(80),
         /** A bar that starts at {@link DbnReader#eventTime}: ohlcv. */
         BAR(56),
+        /** A change of the trading status: the schema status. */
+        STATUS(40),
         /** Definitions, statistics and the like. Only the event time and the instrument can be read. */
         OTHER(HEADER_BYTES);
 
@@ -116,7 +118,7 @@ public final class DbnReader implements Closeable {
         if (type() == SYMBOL_MAPPING && !metadata.map(instrument(), current.array(), length)) {
             throw damage("the mapping of a symbol is cut off, or the file has too many");
         }
-        if (kind != Kind.OTHER && kind != Kind.BAR) {
+        if (kind != Kind.OTHER && kind != Kind.BAR && kind != Kind.STATUS) {
             require("side", side(), "ABN");
             if (kind != Kind.SAMPLE) {
                 require("action", action(), "ACMRTFN");
@@ -156,7 +158,8 @@ public final class DbnReader implements Closeable {
             case 0x0A -> Kind.TEN_LEVELS;
             case 0xC0, 0xC1, 0xC3, 0xC4 -> Kind.SAMPLE;
             case 0x11, 0x20, 0x21, 0x22, 0x23, 0x24 -> Kind.BAR;
-            case 0x12, 0x13, 0x14, 0x15, SYMBOL_MAPPING, 0x17, 0x18 -> Kind.OTHER;
+            case 0x12 -> Kind.STATUS;
+            case 0x13, 0x14, 0x15, SYMBOL_MAPPING, 0x17, 0x18 -> Kind.OTHER;
             default -> throw damage("its type " + type + " is none of DBN 1 to 3");
         };
     }
@@ -202,7 +205,22 @@ public final class DbnReader implements Closeable {
 
     /** The time of Databento, by which a file is sorted. It is the event time of records that have no other. */
     public long receiveTime() {
-        return kind == Kind.BAR || kind == Kind.OTHER ? eventTime() : current.getLong(kind == Kind.ORDER ? 40 : 32);
+        return switch (kind) {
+            case BAR, OTHER -> eventTime();
+            case STATUS -> current.getLong(16);
+            case ORDER -> current.getLong(40);
+            case TRADE, BEST_LEVEL, TEN_LEVELS, SAMPLE -> current.getLong(32);
+        };
+    }
+
+    /** The code of Databento's {@code StatusAction} in a {@link Kind#STATUS}. */
+    public int statusAction() {
+        return Short.toUnsignedInt(current.getShort(24));
+    }
+
+    /** Whether a {@link Kind#STATUS} says that the instrument trades: Y, N, or ~ if that is unknown. */
+    public char isTrading() {
+        return (char) (current.get(30) & 0xff);
     }
 
     /** The id of an {@link Kind#ORDER}. */

@@ -61,7 +61,7 @@ final class DbnRows implements RowSource {
                 cells.whole(dbn.ofBar(4));
                 yield BAR;
             }
-            case OTHER -> {
+            case STATUS, OTHER -> {
                 cells.whole(dbn.eventTime()).text("").text("").text("status");
                 yield TRADE;
             }

@@ -133,7 +133,17 @@ public final class ItchMessage {
         };
     }
 
-    /** The symbol (A, F, P, Q). */
+    /** The event of the system (S), the trading state of a stock (H), or the action of an operational halt (h). */
+    public char code() {
+        return (char) (bytes[at + (type() == 'S' ? 11 : type() == 'H' ? 19 : 20)] & 0xff);
+    }
+
+    /** Whether an operational halt (h) is that of Nasdaq, and not of BX or PSX. */
+    public boolean isOfNasdaq() {
+        return bytes[at + 19] == 'Q';
+    }
+
+    /** The symbol (A, F, P, Q, H, h). */
     public String stock() {
         return new String(bytes, stockStart(), stockEnd() - stockStart(), StandardCharsets.ISO_8859_1);
     }
@@ -144,7 +154,11 @@ public final class ItchMessage {
     }
 
     int stockStart() {
-        return at + (type() == 'Q' ? 19 : 24);
+        return switch (type()) {
+            case 'H', 'h' -> at + 11;
+            case 'Q' -> at + 19;
+            default -> at + 24;
+        };
     }
 
     /** A symbol is padded with spaces on the right. */

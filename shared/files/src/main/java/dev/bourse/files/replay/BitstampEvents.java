@@ -6,6 +6,7 @@ import dev.bourse.files.replay.ShadowBook.Order;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -16,9 +17,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the order events of Bitstamp, in the CSV that ob-analytics writes. They need no list of trades: a taker is
+ * Reads the order events of Bitstamp, in the CSV that ob-analytics writes. They show the trades: a taker is
  * created like any order, and each of its trades is a row of its own followed by one of the resting order, both with
- * the price of the trade. The rows of one millisecond are read together.
+ * the price of the trade. The rows of one millisecond are read together. That is only an inference, so a trade counts
+ * for the score only if Bitstamp's list of trades has it.
  */
 final class BitstampEvents {
     private static final String ORDERS = "id,timestamp,exchange_timestamp,price,volume,action,direction";
@@ -41,6 +43,9 @@ final class BitstampEvents {
     /** The orders of this millisecond that never rest. */
     private final Set<Long> passing = new HashSet<>();
 
+    /** The trades of Bitstamp's lists that the order events have not shown yet. */
+    private final Set<ListedTrade> listed;
+
     private boolean ended;
     private long trades;
 
@@ -50,7 +55,11 @@ final class BitstampEvents {
         }
     }
 
-    BitstampEvents(ShadowMarket market, String symbol) {
+    /** A trade in a list of Bitstamp, with the ids of its orders. */
+    record ListedTrade(long taker, long maker, long price, long size) {}
+
+    BitstampEvents(ShadowMarket market, String symbol, Set<ListedTrade> listed) {
+        this.listed = listed;
         Matcher pair = PAIR.matcher(symbol);
         String currency = pair.matches() ? pair.group(2) : "USD";
         this.market = market;
@@ -75,25 +84,33 @@ final class BitstampEvents {
         return pair.find() ? pair.group(1) + pair.group(2) : "BTCUSD";
     }
 
-    /** Checks a list of trades, and returns their number. */
-    static long countTrades(InputStream content) throws IOException {
+    static boolean namesPair(String path) {
+        return PAIR.matcher(path.toUpperCase(Locale.ROOT)).find();
+    }
+
+    /** Adds the trades of a list to a set, and counts them as those of the venue. */
+    static void readTrades(InputStream content, Set<ListedTrade> into, ShadowMarket market) throws IOException {
         NumberedLines lines = new NumberedLines(content);
         List<String> fields = List.of(TRADES.split(","));
-        long count = 0;
         lines.next();
         for (String line = lines.next(); line != null; line = lines.next()) {
             try {
                 String[] cells = cells(line, fields.size());
-                for (int cell = 0; cell < cells.length - 1; cell++) {
-                    NumberedLines.scaled(fields.get(cell), cells[cell], cell == 3 || cell == 4 ? DECIMALS : 0);
+                long[] numbers = new long[cells.length - 1];
+                Arrays.setAll(
+                        numbers, at -> NumberedLines.scaled(fields.get(at), cells[at], at == 3 || at == 4 ? DECIMALS : 0));
+                int side = oneOf("side", cells[cells.length - 1], List.of("buy", "sell"));
+                if (into.add(new ListedTrade(numbers[5 + side], numbers[6 - side], numbers[3], numbers[4]))) {
+                    market.countVenueTrade();
                 }
-                oneOf("side", cells[cells.length - 1], List.of("buy", "sell"));
+                if (into.size() > ShadowMarket.MAX_ORDERS) {
+                    throw new IllegalArgumentException(
+                            "the lists have more than " + ShadowMarket.MAX_ORDERS + " trades. Name fewer of them");
+                }
             } catch (IllegalArgumentException damaged) {
                 throw NumberedLines.damage(lines.number(), damaged);
             }
-            count++;
         }
-        return count;
     }
 
     /** Reads a file of orders, and returns the number of its trades. */
@@ -198,18 +215,22 @@ final class BitstampEvents {
         List<Execution> executions = new ArrayList<>();
         int at = row.action == 'n' ? first + 1 : first;
         long left = row.size;
+        boolean scored = true;
         for (; at + 1 < rows.size() && rows.get(at).id == row.id; at += 2) {
             Row own = rows.get(at);
             Row met = rows.get(at + 1);
             if (isTrade(own, met) && book.find(met.id) == null && row.action == 'n' && own.size < left) {
                 // The resting order is older than the recording. Its size follows from what the taker has traded.
                 book.add(met.id, met.buy, met.price, met.size + left - own.size);
+                scored = false;
             }
             left = own.size;
             Order maker = book.find(met.id);
             if (maker == null || !isTrade(own, met) || met.size >= maker.size) {
                 break;
             }
+            scored &= listed.remove(new ListedTrade(own.id, met.id, met.price, maker.size - met.size))
+                    && maker.price == met.price;
             // Bitstamp does not send every change of a price.
             book.modify(maker, met.price, maker.size);
             executions.add(new Execution(maker, maker.size - met.size));
@@ -219,7 +240,7 @@ final class BitstampEvents {
             return first + 1;
         }
         boolean isCancelled = at < rows.size() && rows.get(at).id == row.id && rows.get(at).action == 'd';
-        take(row, rows.get(at - 2), isCancelled, executions);
+        take(row, rows.get(at - 2), isCancelled, executions, scored);
         for (int met = at - 1; met > first; met -= 2) {
             if (rows.get(met).action == 'd' && rows.get(met).size > 0) {
                 apply(rows.get(met));
@@ -232,18 +253,19 @@ final class BitstampEvents {
         return own.action != 'n' && met.action != 'n' && own.buy != met.buy && own.price == met.price;
     }
 
-    private void take(Row first, Row last, boolean isCancelled, List<Execution> executions) {
+    private void take(Row first, Row last, boolean isCancelled, List<Execution> executions, boolean scored) {
         Order former = book.find(first.id);
         if (former != null) {
             book.reduce(former, former.size);
         }
-        book.removePassed(first.buy, last.price, executions);
+        boolean passed = book.removePassed(first.buy, last.price, executions);
         long traded = executions.stream().mapToLong(Execution::size).sum();
         boolean hasLimit = first.action == 'n' && !first.isMarket();
         boolean rests = last.action != 'd' && last.size > 0 && !first.isMarket() && !isCancelled;
         long limit = hasLimit ? first.price : last.price;
         // If a remainder will rest in the book, the taker gets only the traded size, so that it is not counted twice.
-        book.take(first.buy, limit, hasLimit && !rests ? Math.max(first.size, traded) : traded, executions);
+        long size = hasLimit && !rests ? Math.max(first.size, traded) : traded;
+        book.take(first.buy, limit, size, executions, scored && !passed);
         trades += executions.size();
         if (rests) {
             book.add(first.id, first.buy, limit, last.size);

@@ -26,7 +26,10 @@ final class EventSpool implements AutoCloseable {
     private static final int FILL_BYTES = 16;
     private static final int BUY = 1;
     private static final int TAKING = 2;
-    private static final int PLACE_SHIFT = 2;
+    private static final int SCORED = 4;
+    private static final int STATUS = 8;
+    private static final int PLACE_SHIFT = 4;
+    private static final List<BookEvent.Status> STATUSES = List.of(BookEvent.Status.values());
     private static final List<BookEvent.Place> PLACES = List.of(BookEvent.Place.values());
 
     /** Not a channel, because interrupting one reader would close a channel for all. */
@@ -58,10 +61,12 @@ final class EventSpool implements AutoCloseable {
                         order.price(),
                         order.size());
             case BookEvent.Taking taker -> {
-                put((taker.buy() ? BUY : 0) | TAKING, taker.fills().size(), taker.limit(), taker.size());
+                int flags = (taker.buy() ? BUY : 0) | TAKING | (taker.scored() ? SCORED : 0);
+                put(flags, taker.fills().size(), taker.limit(), taker.size());
                 taker.fills()
                         .forEach(fill -> room(FILL_BYTES).putLong(fill.id()).putLong(fill.size()));
             }
+            case BookEvent.StatusChange change -> put(STATUS, STATUSES.indexOf(change.status()), 0, 0);
         }
     }
 
@@ -160,6 +165,9 @@ final class EventSpool implements AutoCloseable {
             long idOrCount = buffer.getLong();
             long price = buffer.getLong() / steps.tick;
             long size = buffer.getLong() / steps.lot;
+            if ((flags & STATUS) != 0) {
+                return new BookEvent.StatusChange(time, steps.instrument, STATUSES.get((int) idOrCount));
+            }
             if ((flags & TAKING) == 0) {
                 BookEvent.Place place = PLACES.get(flags >> PLACE_SHIFT);
                 return new BookEvent.Resting(time, steps.instrument, idOrCount, buy, price, size, place);
@@ -168,7 +176,7 @@ final class EventSpool implements AutoCloseable {
             while (fills.size() < idOrCount) {
                 fills.add(new BookEvent.Fill(need(FILL_BYTES).getLong(), buffer.getLong() / steps.lot));
             }
-            return new BookEvent.Taking(time, steps.instrument, buy, price, size, fills);
+            return new BookEvent.Taking(time, steps.instrument, buy, price, size, fills, (flags & SCORED) != 0);
         }
 
         private ByteBuffer need(int bytes) {

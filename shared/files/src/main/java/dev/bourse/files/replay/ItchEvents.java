@@ -2,6 +2,7 @@ package dev.bourse.files.replay;
 
 import dev.bourse.files.format.ItchMessage;
 import dev.bourse.files.replay.ShadowBook.Order;
+import dev.bourse.market.replay.BookEvent.Status;
 import dev.bourse.platform.file.BoundedInput;
 import java.io.BufferedInputStream;
 import java.io.EOFException;
@@ -10,6 +11,7 @@ import java.io.InputStream;
 import java.util.BitSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
@@ -25,6 +27,12 @@ final class ItchEvents {
 
     private final BitSet chosenLocates = new BitSet();
     private final Set<ShadowBook> begun = new HashSet<>();
+
+    /** The last trading action of each stock. It applies during system hours, unless there is an operational halt. */
+    private final Map<String, Status> actions = new HashMap<>();
+
+    private final Set<String> operationalHalts = new HashSet<>();
+    private boolean closed;
 
     ItchEvents(ShadowMarket market, long midnight) {
         this.market = market;
@@ -87,10 +95,43 @@ final class ItchEvents {
                     market.omit(Omission.AUCTION_TRADE);
                 }
             }
+            case 'S' -> applySystemEvent();
+            case 'H', 'h' -> {
+                if (market.wants(message.stock())) {
+                    applyHalt(message.stock());
+                }
+            }
             default -> {
                 // The other messages do not change the book.
             }
         }
+    }
+
+    /** Nasdaq matches from the start of system hours (S) to their end (E), and not only in market hours. */
+    private void applySystemEvent() {
+        if ("OSEC".indexOf(message.code()) >= 0) {
+            closed = message.code() != 'S';
+            actions.keySet().forEach(this::tellStatus);
+        }
+    }
+
+    /** A stock is halted (H), trades (T), or takes orders for its reopening in a pause (P) or a quotation period (Q). */
+    private void applyHalt(String symbol) {
+        char code = message.code();
+        if (message.type() == 'H') {
+            actions.put(symbol, code == 'T' ? Status.CONTINUOUS : code == 'H' ? Status.HALTED : Status.PRE_OPEN);
+        } else if (message.isOfNasdaq() && code == 'H') {
+            operationalHalts.add(symbol);
+        } else if (message.isOfNasdaq()) {
+            operationalHalts.remove(symbol);
+        }
+        tellStatus(symbol);
+    }
+
+    private void tellStatus(String symbol) {
+        Status own = actions.computeIfAbsent(symbol, _ -> Status.CONTINUOUS);
+        Status open = operationalHalts.contains(symbol) ? Status.HALTED : own;
+        market.statuses.tell(symbol, time(), closed ? Status.CLOSED : open);
     }
 
     private void add() {
@@ -102,11 +143,12 @@ final class ItchEvents {
         if (side != 'B' && side != 'S') {
             throw new IllegalArgumentException("the side must be B or S, but has the code " + (int) side);
         }
-        setTime();
+        market.at(time(), 0);
         chosenLocates.set(message.locate());
         ShadowBook book = market.book(symbol, ShadowMarket.Notation.US_STOCK);
         if (begun.add(book)) {
             book.clear();
+            tellStatus(symbol);
         }
         book.add(message.reference(), side == 'B', message.price(), message.shares());
         books.put(message.reference(), book);
@@ -116,13 +158,16 @@ final class ItchEvents {
         long reference = message.reference();
         ShadowBook book = books.get(reference);
         Order order = book == null ? null : book.find(reference);
+        if (message.type() == 'E') {
+            market.countVenueTrade();
+        }
         if (book == null || order == null) {
             market.omit(Omission.UNKNOWN_ORDER);
             return;
         }
-        setTime();
+        market.at(time(), 0);
         switch (message.type()) {
-            case 'E' -> book.execute(order, message.shares());
+            case 'E' -> execute(book, order);
             case 'C' -> executeAtPrice(book, order);
             case 'X' -> book.reduce(order, message.shares());
             case 'D' -> book.reduce(order, order.size);
@@ -138,18 +183,23 @@ final class ItchEvents {
 
     private void executeAtPrice(ShadowBook book, Order order) {
         if (message.isPrintable() && message.price() == order.price) {
-            book.execute(order, message.shares());
+            market.countVenueTrade();
+            execute(book, order);
         } else {
             market.omit(Omission.AUCTION_TRADE);
             book.reduce(order, message.shares());
         }
     }
 
-    private void setTime() {
+    private void execute(ShadowBook book, Order order) {
+        book.execute(List.of(new ShadowBook.Execution(order, message.shares())), true);
+    }
+
+    private long time() {
         if (!message.hasValidTime()) {
             throw new IllegalArgumentException(
                     "the time must be within one day, but is " + message.nanoOfDay() + " ns");
         }
-        market.at(midnight + message.nanoOfDay() / 1_000, 0);
+        return midnight + message.nanoOfDay() / 1_000;
     }
 }

@@ -4,6 +4,7 @@ import dev.bourse.files.LobsterReader;
 import dev.bourse.files.NumberedLines;
 import dev.bourse.files.replay.ShadowBook.Order;
 import dev.bourse.files.replay.ShadowBook.Quote;
+import dev.bourse.market.replay.BookEvent.Status;
 import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -28,6 +29,7 @@ final class LobsterEvents {
             try {
                 market.at(midnight + reader.nanoOfDay() / 1_000, 0);
                 if (first) {
+                    closeOverNight(midnight);
                     book.clear();
                 }
                 apply();
@@ -40,6 +42,13 @@ final class LobsterEvents {
         }
     }
 
+    private void closeOverNight(long midnight) {
+        if (book.lastTime() > 0 && book.lastTime() < midnight) {
+            market.statuses.tell(book.symbol, book.lastTime() + 1, Status.CLOSED);
+            market.statuses.tell(book.symbol, market.time(), Status.CONTINUOUS);
+        }
+    }
+
     private void apply() {
         switch (reader.type()) {
             case SUBMIT -> book.add(reader.orderId(), reader.isBuy(), reader.price(), reader.size());
@@ -47,7 +56,8 @@ final class LobsterEvents {
             case EXECUTE_HIDDEN -> market.omit(Omission.HIDDEN_TRADE);
             case CROSS -> market.omit(Omission.AUCTION_TRADE);
             case HALT -> {
-                // Nothing to do, because the recording has no trades during a halt.
+                Status resumed = reader.price() == 0 ? Status.PRE_OPEN : Status.CONTINUOUS;
+                market.statuses.tell(book.symbol, market.time(), reader.price() < 0 ? Status.HALTED : resumed);
             }
         }
     }

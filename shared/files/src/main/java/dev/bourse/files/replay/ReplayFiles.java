@@ -17,6 +17,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -38,6 +39,8 @@ public final class ReplayFiles {
     private final BinanceEvents binance;
     private final Map<String, BitstampEvents> bitstamp = new HashMap<>();
     private final List<String> notes = new ArrayList<>();
+    private final Set<BitstampEvents.ListedTrade> listedTrades = new HashSet<>();
+    private boolean hasTradeList;
     private boolean needsDate;
     private boolean needsSymbol;
 
@@ -79,7 +82,19 @@ public final class ReplayFiles {
             }
         };
         for (Path path : paths) {
-            SourceFile.forEach(path, options.maxRatio(), listener, this::readFile);
+            // The orders of Bitstamp are compared with its lists of trades, wherever these are among the files.
+            SourceFile.forEach(path, options.maxRatio(), new ReadListener() {}, file -> {
+                if (BitstampEvents.areTrades(file.headText())) {
+                    readFile(file, content -> readBitstampTrades(file, content));
+                }
+            });
+        }
+        for (Path path : paths) {
+            SourceFile.forEach(path, options.maxRatio(), listener, file -> {
+                if (!BitstampEvents.areTrades(file.headText())) {
+                    readFile(file, content -> readContent(file, content));
+                }
+            });
         }
         if (options.hints().date().isPresent() && !needsDate) {
             throw new IOException("--date is for ITCH and LOBSTER. The times of this recording have their dates");
@@ -87,8 +102,7 @@ public final class ReplayFiles {
         if (options.hints().symbol().isPresent() && !needsSymbol) {
             throw new IOException("--symbol is for Bitstamp and LOBSTER. Choose from this recording with --symbols");
         }
-        notes.addAll(market.notes());
-        recording.finish(market.books(), notes);
+        recording.finish(market, notes);
         Set<String> missing = new TreeSet<>(symbols);
         recording.listings().forEach(listing -> missing.remove(listing.symbol()));
         if (!missing.isEmpty()) {
@@ -98,14 +112,19 @@ public final class ReplayFiles {
                             : ". Among its symbols are " + String.join(", ", market.passedOver())));
         }
         if (recording.listings().isEmpty()) {
-            throw new IOException(String.join(" ", notes) + " So the recording has no order to play.");
+            throw new IOException(String.join(" ", recording.notes()) + " So the recording has no order to play.");
         }
     }
 
-    private void readFile(SourceFile file) throws IOException {
+    /** Reads the content of a file, and returns a description of its format. */
+    private interface ContentReader {
+        String read(InputStream content) throws IOException;
+    }
+
+    private void readFile(SourceFile file, ContentReader reader) throws IOException {
         market.beginFile();
         try (InputStream content = file.open()) {
-            notes.add(file.name() + ": " + readContent(file, content) + ".");
+            notes.add(file.name() + ": " + reader.read(content) + ".");
             recording.endFile();
         } catch (IOException | IllegalArgumentException | UncheckedIOException unreadable) {
             String reason = FileFailures.message(unreadable);
@@ -114,7 +133,6 @@ public final class ReplayFiles {
         }
     }
 
-    /** Reads a file, and returns a description of its format. */
     private String readContent(SourceFile file, InputStream content) throws IOException {
         String head = file.headText();
         if (DbnReader.begins(file.head())) {
@@ -128,12 +146,6 @@ public final class ReplayFiles {
         }
         if (BitstampEvents.areOrders(head)) {
             return readBitstamp(file, content);
-        }
-        if (BitstampEvents.areTrades(head)) {
-            return String.format(
-                    Locale.ROOT,
-                    "a list of %,d trades of Bitstamp, which is only counted",
-                    BitstampEvents.countTrades(content));
         }
         if (BinanceEvents.begins(head)) {
             binance.read(content);
@@ -158,9 +170,20 @@ public final class ReplayFiles {
         if (!market.wants(symbol)) {
             return "left out, since it has " + symbol;
         }
-        long trades = bitstamp.computeIfAbsent(symbol, _ -> new BitstampEvents(market, symbol))
+        long trades = bitstamp.computeIfAbsent(symbol, _ -> new BitstampEvents(market, symbol, listedTrades))
                 .read(content);
-        return String.format(Locale.ROOT, "order events of Bitstamp, as %s, with %,d trades", symbol, trades);
+        return String.format(Locale.ROOT, "order events of Bitstamp, as %s, which show %,d trades", symbol, trades)
+                + (hasTradeList ? "" : ". For a score, name the list of trades too");
+    }
+
+    private String readBitstampTrades(SourceFile file, InputStream content) throws IOException {
+        String symbol = symbolOr(BitstampEvents.symbolOf(file.name()));
+        if (BitstampEvents.namesPair(file.name()) && !market.wants(symbol)) {
+            return "left out, since it has " + symbol;
+        }
+        hasTradeList = true;
+        BitstampEvents.readTrades(content, listedTrades, market);
+        return "the trades of Bitstamp, for the score";
     }
 
     private String readLobster(SourceFile file) throws IOException {

@@ -117,6 +117,16 @@ final class ShadowBook {
         return count;
     }
 
+    /** Whether any order waits outside. */
+    boolean isCrossed() {
+        return !bids.waiting.isEmpty() || !asks.waiting.isEmpty();
+    }
+
+    /** The time of the last change, or 0. */
+    long lastTime() {
+        return lastTime;
+    }
+
     /** The venue's ids of all orders. */
     Collection<Long> names() {
         return named.keySet();
@@ -165,18 +175,23 @@ final class ShadowBook {
     }
 
     /**
-     * Executes a taker of which only this trade is known. Better levels that it did not trade with are taken out of the
-     * book for the moment.
+     * Executes a taker of which only the trades at one price are known. Better levels that it did not trade with are
+     * taken out of the book for the moment.
+     *
+     * @param scored whether the trades test the matching, unless the book has to be changed for them
      */
-    void execute(Order order, long size) {
-        if (order.level != null) {
-            List.copyOf(side(order.buy).upTo(order.price, false)).forEach(better -> turn(side(order.buy), better));
-        }
-        take(!order.buy, order.price, size, List.of(new Execution(order, size)));
+    void execute(List<Execution> executions, boolean scored) {
+        Order first = executions.getFirst().order;
+        List<Level> better =
+                first.level == null ? List.of() : List.copyOf(side(first.buy).upTo(first.price, false));
+        better.forEach(level -> turn(side(first.buy), level));
+        long size = executions.stream().mapToLong(Execution::size).sum();
+        take(!first.buy, first.price, size, executions, scored && better.isEmpty());
     }
 
     /** Executes a taker whose limit, size and trades are known. */
-    void take(boolean buy, long limit, long size, List<Execution> executions) {
+    void take(boolean buy, long limit, long size, List<Execution> executions, boolean scored) {
+        boolean forced = !scored;
         List<BookEvent.Fill> fills = new ArrayList<>();
         for (Execution execution : executions) {
             Level level = execution.order.level;
@@ -187,13 +202,14 @@ final class ShadowBook {
                     // The trade proves that this order was in the venue's book, so the orders that block it were not.
                     List.copyOf(side(buy).upTo(level.price, true)).forEach(stale -> turn(side(buy), stale));
                     turn(side(!buy), level);
+                    forced = true;
                 }
                 fills.add(new BookEvent.Fill(execution.order.id, execution.size));
             }
         }
         executions.forEach(execution -> subtract(execution.order, execution.size));
         if (!fills.isEmpty()) {
-            market.emit(new BookEvent.Taking(time(), index, buy, limit, size, fills));
+            market.emit(new BookEvent.Taking(time(), index, buy, limit, size, fills, !forced));
         }
         admit(side(!buy));
         admit(side(buy));
@@ -201,8 +217,9 @@ final class ShadowBook {
 
     /**
      * Removes the orders that a taker skipped on its way to a price. The recording must have missed their deletions.
+     * Returns whether there were any.
      */
-    void removePassed(boolean takerBuys, long price, List<Execution> executions) {
+    boolean removePassed(boolean takerBuys, long price, List<Execution> executions) {
         List<Order> passed = new ArrayList<>();
         side(!takerBuys).upTo(price, false).forEach(level -> passed.addAll(level.orders));
         passed.removeAll(executions.stream().map(Execution::order).collect(Collectors.toSet()));
@@ -210,6 +227,7 @@ final class ShadowBook {
             market.omit(Omission.PASSED_ORDER);
             reduce(order, order.size);
         }
+        return !passed.isEmpty();
     }
 
     /**
@@ -222,7 +240,7 @@ final class ShadowBook {
             Order ahead = order.level.orders.getFirst();
             reduce(ahead, ahead.size);
         }
-        execute(order, size);
+        execute(List.of(new Execution(order, size)), false);
     }
 
     /** The first order of a level that has no venue id and at least this size. */

@@ -27,6 +27,8 @@ final class ShadowMarket {
     private static final int NAMED_SYMBOLS = 20;
     private static final long YEAR_2200 = 7_258_118_400_000_000L;
 
+    final VenueStatuses statuses = new VenueStatuses();
+
     private final Set<String> chosen;
     private final Consumer<BookEvent> events;
     private final Map<String, ShadowBook> books = new LinkedHashMap<>();
@@ -35,6 +37,7 @@ final class ShadowMarket {
     private long time;
     private long lastId;
     private int open;
+    private long venueTrades;
 
     /**
      * How a format writes an instrument.
@@ -127,6 +130,15 @@ final class ShadowMarket {
 
     void closed() {
         open--;
+    }
+
+    /** Counts a trade that the venue has reported, and that matching should make. */
+    void countVenueTrade() {
+        venueTrades++;
+    }
+
+    long venueTrades() {
+        return venueTrades;
     }
 
     void omit(Omission what) {

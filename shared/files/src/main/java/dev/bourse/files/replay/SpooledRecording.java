@@ -7,8 +7,10 @@ import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Collects the events of a recording, and finds the tick and the lot of each instrument from them. */
 final class SpooledRecording implements MarketRecording {
@@ -20,6 +22,7 @@ final class SpooledRecording implements MarketRecording {
     private long firstTime = Long.MAX_VALUE;
     private long lastTime;
     private int peakOrders;
+    private long venueTrades;
 
     /** The greatest common divisors of an instrument's prices and sizes, and the best prices before its first trade. */
     private static final class Seen {
@@ -54,6 +57,7 @@ final class SpooledRecording implements MarketRecording {
                 taker.fills().forEach(fill -> of.note(0, fill.size()));
                 of.hasTraded = true;
             }
+            case BookEvent.StatusChange _ -> throw new IllegalStateException("the statuses are added at the end");
         }
         firstTime = Math.min(firstTime, event.time());
         lastTime = Math.max(lastTime, event.time());
@@ -65,9 +69,10 @@ final class SpooledRecording implements MarketRecording {
     }
 
     /** Ends the collection. Books that have never shown an order are not listed. */
-    void finish(List<ShadowBook> books, List<String> allNotes) {
-        notes = List.copyOf(allNotes);
-        for (ShadowBook book : books) {
+    void finish(ShadowMarket market, List<String> fileNotes) {
+        venueTrades = market.venueTrades();
+        List<BookEvent.StatusChange> changes = new ArrayList<>();
+        for (ShadowBook book : market.books()) {
             Seen of = seen[steps.size()];
             ShadowMarket.Notation notation = book.notation;
             long tick = divisor(notation.coarsestTick(), of.prices);
@@ -75,6 +80,7 @@ final class SpooledRecording implements MarketRecording {
             steps.add(new EventSpool.Steps(listings.size(), tick, lot));
             peakOrders = Math.min(peakOrders + book.peak(), ShadowMarket.MAX_ORDERS);
             if (of.prices != 0) {
+                changes.addAll(market.statuses.of(book.symbol, steps.size() - 1, firstTime, lastTime));
                 listings.add(new Listing(
                         book.symbol,
                         notation.currency(),
@@ -83,6 +89,12 @@ final class SpooledRecording implements MarketRecording {
                         (of.bid != 0 ? of.bid : of.ask) / tick));
             }
         }
+        changes.sort(Comparator.comparingLong(BookEvent::time));
+        changes.forEach(spool::add);
+        spool.endRun();
+        notes = Stream.of(fileNotes, market.statuses.notes(), market.notes())
+                .flatMap(List::stream)
+                .toList();
     }
 
     private static long divisor(long known, long number) {
@@ -107,6 +119,11 @@ final class SpooledRecording implements MarketRecording {
     @Override
     public int peakOrders() {
         return peakOrders;
+    }
+
+    @Override
+    public long venueTrades() {
+        return venueTrades;
     }
 
     @Override

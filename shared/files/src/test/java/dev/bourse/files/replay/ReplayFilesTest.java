@@ -3,6 +3,7 @@ package dev.bourse.files.replay;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.files.format.ItchMessage;
 import dev.bourse.market.replay.BookEvent;
 import dev.bourse.market.replay.MarketRecording;
 import java.io.ByteArrayOutputStream;
@@ -63,6 +64,7 @@ class ReplayFilesTest {
                         + taker.fills().stream()
                                 .map(fill -> " " + fill.size() + " of #" + fill.id())
                                 .collect(Collectors.joining(","));
+            case BookEvent.StatusChange change -> change.status().name();
         };
     }
 
@@ -324,5 +326,177 @@ class ReplayFilesTest {
                         "#1 ask 7 at 100 last");
         assertRefused(
                 file("twice", dbnHeader(), mbo("AA", 1, 9, 1, 0), mbo("AA", 1, 9, 1, 0)), ", record 2: the order");
+    }
+
+    /** Sets both times of a record of DBN. */
+    private static byte[] at(int second, byte[] order) {
+        ByteBuffer bytes = ByteBuffer.wrap(order).order(ByteOrder.LITTLE_ENDIAN);
+        return bytes.putLong(8, second * 1_000_000_000L)
+                .putLong(order.length == 56 ? 40 : 16, second * 1_000_000_000L)
+                .array();
+    }
+
+    private static byte[] status(int second, int action, char isTrading) {
+        ByteBuffer bytes = ByteBuffer.allocate(40).order(ByteOrder.LITTLE_ENDIAN);
+        bytes.put(new byte[] {10, 0x12, 0, 0}).putInt(42).putShort(24, (short) action);
+        return at(second, bytes.put(30, (byte) isTrading).array());
+    }
+
+    /** The changes of status, each with its second after the first event. */
+    private static List<String> statuses(Path... files) throws IOException {
+        try (MarketRecording recording = ReplayFiles.open(List.of(files), Set.of())) {
+            List<String> changes = new ArrayList<>();
+            recording.events().forEachRemaining(event -> {
+                if (event instanceof BookEvent.StatusChange change && change.instrument() == 0) {
+                    changes.add((change.time() - recording.firstTime()) / 1_000_000 + " " + change.status());
+                }
+            });
+            return changes;
+        }
+    }
+
+    /** How many trades test the matching, and how many the venue has reported. */
+    private static String scored(Path... files) throws IOException {
+        try (MarketRecording recording = ReplayFiles.open(List.of(files), Set.of())) {
+            List<BookEvent.Fill> fills = new ArrayList<>();
+            recording.events().forEachRemaining(event -> {
+                if (event instanceof BookEvent.Taking taker && taker.scored()) {
+                    fills.addAll(taker.fills());
+                }
+            });
+            return fills.size() + " of " + recording.venueTrades();
+        }
+    }
+
+    @Test
+    void aTradeOfDbnIsOneTakerAndComesAfterTheCancelsOfItsEvent() throws IOException {
+        Path orders = file(
+                "orders",
+                dbnHeader(),
+                mbo("AA", 1, 100, 1, 128),
+                mbo("AA", 2, 100, 2, 128),
+                mbo("AA", 3, 100, 1, 128),
+                mbo("TB", 9, 100, 7, 0),
+                mbo("FA", 3, 100, 1, 0),
+                mbo("FA", 2, 100, 5, 0),
+                mbo("FA", 77, 100, 1, 0),
+                mbo("CA", 3, 100, 1, 0),
+                mbo("MA", 2, 100, 4, 0),
+                mbo("CA", 1, 100, 1, 128));
+
+        assertThat(events(orders))
+                .as("1 is the taker's own order, 2 an iceberg, and 77 older than the file")
+                .endsWith("#1 ask 0 at 100 kept", "buy 3 to 100: 1 of #3, 2 of #2", "#4 ask 4 at 100 last");
+        assertThat(scored(orders)).isEqualTo("2 of 3");
+    }
+
+    private Path dbnWithAuction() throws IOException {
+        return file(
+                "orders",
+                dbnHeader(),
+                at(10, mbo("AA", 1, 100, 10, 128)),
+                at(12, mbo("AB", 2, 101, 4, 128)),
+                at(15, mbo("TN", 0, 100, 4, 0)),
+                at(15, mbo("FN", 1, 100, 4, 0)),
+                at(15, mbo("FN", 2, 100, 4, 0)),
+                at(15, mbo("CB", 2, 101, 4, 0)),
+                at(15, mbo("MA", 1, 100, 6, 128)),
+                at(17, mbo("TB", 9, 100, 1, 0)),
+                at(17, mbo("FA", 1, 100, 1, 0)),
+                at(17, mbo("MA", 1, 100, 5, 128)),
+                at(19, mbo("AB", 3, 101, 4, 128)));
+    }
+
+    @Test
+    void withoutStatusRecordsAVenueDoesNotTradeBetweenTwoTradesIfItsBookWasCrossed() throws IOException {
+        assertThat(statuses(dbnWithAuction())).containsExactly("0 PRE_OPEN", "5 CONTINUOUS", "7 PRE_OPEN");
+    }
+
+    @Test
+    void theStatusRecordsOfDbnCountInEitherOrderOfTheFiles() throws IOException {
+        Path status = file(
+                "status",
+                dbnHeader(),
+                status(1, 12, 'N'),
+                status(11, 1, 'N'),
+                status(12, 14, '~'),
+                status(14, 6, 'Y'),
+                status(18, 8, 'N'),
+                status(99, 7, 'Y'));
+
+        assertThat(statuses(dbnWithAuction(), status))
+                .isEqualTo(statuses(status, dbnWithAuction()))
+                .containsExactly("0 CLOSED", "1 PRE_OPEN", "4 CONTINUOUS", "8 HALTED");
+    }
+
+    private static byte[] itchStatus(int second, char type, String fields) {
+        int length = ItchMessage.lengthOf(type);
+        return ByteBuffer.allocate(2 + length)
+                .putShort((short) length)
+                .put((byte) type)
+                .putLong(5, second * 1_000_000_000L)
+                .put(13, fields.getBytes(StandardCharsets.UTF_8))
+                .array();
+    }
+
+    @Test
+    void aStockOfItchTradesInSystemHoursUnlessItIsHalted() throws IOException {
+        Path day = file(
+                "01302019.NASDAQ_ITCH50",
+                itchStatus(0, 'S', "O"),
+                itchStatus(0, 'H', "ACME    T"),
+                offer(5, "ACME", 100, 10_000),
+                itchStatus(2, 'S', "S"),
+                itchStatus(3, 'H', "ACME    H"),
+                itchStatus(4, 'H', "ACME    Q"),
+                itchStatus(5, 'H', "ACME    T"),
+                itchStatus(6, 'h', "ACME    BH"),
+                itchStatus(7, 'h', "ACME    QH"),
+                itchStatus(8, 'h', "ACME    QT"),
+                itchStatus(9, 'S', "M"),
+                itchStatus(10, 'S', "E"),
+                itch('D', 19, 5).putLong(5, 11_000_000_000L).array());
+
+        assertThat(String.join(", ", statuses(day)))
+                .isEqualTo("0 CLOSED, 1 CONTINUOUS, 2 HALTED, 3 PRE_OPEN, 4 CONTINUOUS, 6 HALTED, 7 CONTINUOUS, 9 CLOSED");
+    }
+
+    @Test
+    void lobsterHasItsHaltsAndIsClosedBetweenItsDays() throws IOException {
+        Path first = file("ONE_2012-06-21_message_1.csv", """
+                1,1,7,5,100,1
+                2,7,0,0,-1,-1
+                3,7,0,0,0,-1
+                4,7,0,0,1,-1
+                5,4,7,1,100,1
+                """);
+        Path second = file("ONE_2012-06-22_message_1.csv", "1,1,8,1,100,1\n");
+
+        assertThat(String.join(", ", statuses(first, second)))
+                .isEqualTo("0 CONTINUOUS, 1 HALTED, 2 PRE_OPEN, 3 CONTINUOUS, 4 CLOSED, 86400 CONTINUOUS");
+        assertThat(scored(first)).isEqualTo("0 of 0");
+    }
+
+    @Test
+    void theTradesOfBitstampCountAgainstItsList() throws IOException {
+        Path orders = file("orders.csv", BITSTAMP + """
+                1,0,1000,100,5,created,ask
+                2,0,1001,100,1,created,bid
+                2,0,1001,100,0,deleted,bid
+                1,0,1001,100,4,changed,ask
+                3,0,1002,100,1,created,bid
+                3,0,1002,100,0,deleted,bid
+                1,0,1002,100,3,changed,ask
+                1,0,1003,100,1,changed,ask
+                """);
+        Path trades = file("trades.csv", """
+                trade_id,timestamp,exchange_timestamp,price,amount,buy_order_id,sell_order_id,side
+                1,0,1001,100,1,2,1,buy
+                2,0,1003,100,1,4,1,buy
+                3,0,1003,100,1,5,1,buy
+                """);
+
+        assertThat(scored(orders, trades)).isEqualTo("1 of 3");
+        assertThat(scored(orders)).isEqualTo("0 of 0");
     }
 }

@@ -36,14 +36,28 @@ public sealed interface BookEvent {
      * An order arrives and trades at once. What it does not trade is cancelled.
      *
      * @param fills its recorded trades, each of which takes its size off a resting order
+     * @param scored whether these trades test the matching: the venue has reported them, and the book was not changed to
+     *     fit them
      */
-    record Taking(long time, int instrument, boolean buy, long limit, long size, List<Fill> fills)
+    record Taking(long time, int instrument, boolean buy, long limit, long size, List<Fill> fills, boolean scored)
             implements BookEvent {
         /** Copies the list. */
         public Taking {
             fills = List.copyOf(fills);
         }
     }
+
+    /** What the venue does with orders. */
+    enum Status {
+        /** It collects them, and does not match them. */
+        PRE_OPEN,
+        CONTINUOUS,
+        HALTED,
+        CLOSED
+    }
+
+    /** From now on, the instrument has this status. One without any such event trades continuously. */
+    record StatusChange(long time, int instrument, Status status) implements BookEvent {}
 
     /** A recorded trade, at the price of the resting order with this id. */
     record Fill(long id, long size) {}

@@ -28,13 +28,19 @@ public interface MarketRecording extends AutoCloseable {
     /** A bound for the number of orders that rest at the same time. */
     int peakOrders();
 
+    /**
+     * How many trades with displayed orders the venue itself has reported outside of auctions, including those that cannot
+     * be played. It is 0 for files whose trades cannot test the matching.
+     */
+    long venueTrades();
+
     /** What a user has to know: the formats of the files, and what is left out. */
     List<String> notes();
 
-    /** All events from the first, in the order of their times. */
+    /** All events in the order of their times. Only the first status of an instrument comes before the first time. */
     Iterator<BookEvent> events();
 
-    /** A calendar that never closes, because the recording already reflects the hours and auctions of its venue. */
+    /** A calendar that never closes, because the events have the hours and halts of the venue. */
     default TradingCalendar calendar() {
         return TradingCalendar.of(TradingCalendar.CONTINUOUS);
     }

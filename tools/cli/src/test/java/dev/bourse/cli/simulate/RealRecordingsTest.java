@@ -76,6 +76,9 @@ class RealRecordingsTest {
             704,1741100403470,1741100403400,49995.0,0.15,1,10,sell
             """;
 
+    private static final String NO_SCORE =
+            "No score, because the files have no trades of the venue that could test the matching.";
+
     @TempDir
     Path folder;
 
@@ -108,28 +111,30 @@ class RealRecordingsTest {
         Path orders = Files.writeString(folder.resolve("orders.csv"), BITSTAMP_ORDERS.replace("\n", "\r\n"));
 
         assertThat(replayBitstamp(orders, BITSTAMP_TRADES))
-                .isEqualTo("4 of 4 recorded trades were reproduced by matching. Other trades: 0.");
+                .isEqualTo("Matching reproduced 4 of the venue's 4 trades.");
     }
 
     @Test
     @Tag("long")
-    void matchingTheOrdersOfBitstampMakesItsTradesWithoutKnowingTheirList() throws IOException {
+    void matchingTheOrdersOfBitstampMakesItsTrades() throws IOException {
         String trades = Files.readString(UsTrades.shared("orders/bitstamp-2026/trades.csv"));
 
         assertThat(replayBitstamp(UsTrades.shared("orders/bitstamp-2026/orders.csv.gz"), trades))
-                .as("one has met an order whose deletion is missing")
-                .isEqualTo("283 of 284 recorded trades were reproduced by matching. Other trades: 1.");
+                .as("the recording lacks some deletions and changes of price")
+                .isEqualTo("Matching reproduced 281 of the venue's 284 trades. Played without a test: 2."
+                        + " Other trades: 1.");
     }
 
     /** Compares the trades that matching makes with their list, and returns the score. */
-    private static String replayBitstamp(Path orders, String trades) throws IOException {
+    private String replayBitstamp(Path orders, String trades) throws IOException {
         List<String> recorded = trades.lines()
                 .skip(1)
                 .map(line -> line.split(","))
                 .map(row -> row[2] + " " + scaled(row[3], 0) + " " + scaled(row[4], 8) + " " + row[7])
                 .toList();
         List<String> made = new ArrayList<>();
-        try (var recording = ReplayFiles.open(List.of(orders), Set.of())) {
+        Path list = Files.writeString(folder.resolve("trades.csv"), trades);
+        try (var recording = ReplayFiles.open(List.of(orders, list), Set.of())) {
             ReplayFlow flow = new ReplayFlow(recording);
             SimulatedExchange exchange = exchange(flow, recording);
             exchange.observe(new OutputObserver() {
@@ -154,7 +159,7 @@ class RealRecordingsTest {
 
         assertThat(replayBinance(file, Files.readString(file), 1))
                 .as("the first of the five trades is older than the book")
-                .isEqualTo("4 of 4 recorded trades were reproduced by matching. Other trades: 0.");
+                .isEqualTo(NO_SCORE + " Played without a test: 4.");
     }
 
     @Test
@@ -164,7 +169,7 @@ class RealRecordingsTest {
         try (InputStream content = new GZIPInputStream(Files.newInputStream(file))) {
             // A fault would last, and each comparison takes a millisecond.
             assertThat(replayBinance(file, new String(content.readAllBytes(), StandardCharsets.UTF_8), 10))
-                    .isEqualTo("9,756 of 9,756 recorded trades were reproduced by matching. Other trades: 0.");
+                    .isEqualTo(NO_SCORE + " Played without a test: 9,756.");
         }
     }
 

@@ -39,14 +39,14 @@ class SimulateReplayTest {
     }
 
     @Test
-    void aReplayWritesItsTradesAndSaysHowManyWereReproduced() throws IOException {
+    void aReplayWritesItsTradesAndHasNoScoreWithoutThoseOfTheVenue() throws IOException {
         Path result = simulate(ORDERS);
 
         assertThat(Files.readAllLines(result.resolve("trades.csv")))
                 .containsExactly("time,symbol,price,quantity,side", "1777689380600000,ETHEUR,100.5,0.25,buy");
         assertThat(result.resolve("report.txt"))
                 .content()
-                .contains("1 of 1 recorded trades were reproduced by matching. Other trades: 0.");
+                .contains("For a score, name the list of trades too.", "No score, because", "Played without a test: 1.");
     }
 
     @Test

@@ -13,6 +13,9 @@ final class PlayedTaker {
     /** The time at which the flow continues even if the outputs have not arrived. */
     final long deadline;
 
+    /** Whether its trades test the matching. */
+    final boolean scored;
+
     /** Its number in the exchange, 0 until it is accepted. */
     long orderId;
 
@@ -25,7 +28,8 @@ final class PlayedTaker {
 
     private record Match(PlayedOrder maker, long size) {}
 
-    PlayedTaker(long clientId, long deadline) {
+    PlayedTaker(long clientId, long deadline, boolean scored) {
+        this.scored = scored;
         this.clientId = clientId;
         this.deadline = deadline;
     }

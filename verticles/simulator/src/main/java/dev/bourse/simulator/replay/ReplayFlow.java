@@ -33,6 +33,8 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
@@ -47,6 +49,8 @@ import org.jspecify.annotations.Nullable;
  * no liquidity is taken twice, and the book returns to the recorded one as the recording removes the orders that own
  * orders have traded with.
  *
+ * <p>Each instrument has the phase that it had at its venue.
+ *
  * <p>The flow waits for the outputs of each taker before it goes on, so late outputs change no result. It names its
  * orders by client order ids, and needs to wait for nothing else.
  */
@@ -54,6 +58,13 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
     private static final int MAX_PARTS = 256;
     private static final int ORDERS_PER_ACCOUNT = 4_000;
     private static final long PATIENCE = TimeUnit.SECONDS.toMicros(5);
+    private static final long DAY = TimeUnit.DAYS.toMicros(1);
+
+    /**
+     * At midnight UTC, the calendar opens each instrument that is not halted. So those that must not trade are halted from
+     * this long before it until this long after it.
+     */
+    private static final long AROUND_MIDNIGHT = TimeUnit.SECONDS.toMicros(1);
 
     /** The speed of a flow that keeps the recorded times. */
     private static final double UNSHIFTED = 0;
@@ -62,11 +73,22 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
     private final double speed;
     private final List<FlowInstrument> instruments;
     private final Iterator<BookEvent> events;
-    private final Map<Long, PlayedOrder> orders = new LinkedHashMap<>();
+    private final SequencedMap<Long, PlayedOrder> orders = new LinkedHashMap<>();
     private final Map<Long, Part> unanswered = new HashMap<>();
     private final Map<Long, Part> byOrderId = new HashMap<>();
     private final SequencedSet<PlayedOrder> toCorrect = new LinkedHashSet<>();
     private final OwnQueues ownQueues = new OwnQueues();
+    private final Map<Integer, PlayedPhase> phases = new HashMap<>();
+
+    /** The instruments whose phase may differ from the recorded one. */
+    private final Set<PlayedPhase> toMove = new LinkedHashSet<>();
+
+    private boolean movesAreDue;
+    private boolean nearMidnight;
+
+    /** When {@link #nearMidnight} changes. */
+    private long midnightDue = NEVER;
+
     private List<FlowStart.Listed> listed = List.of();
     private List<Integer> accounts = List.of();
     private Set<Integer> accountSet = Set.of();
@@ -83,8 +105,8 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
     private boolean firstIsTaker;
     private boolean firstIsFilled;
 
-    private long recorded;
     private long reproduced;
+    private long unscored;
     private long other;
     private long withOwn;
     private long refused;
@@ -117,9 +139,9 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
         return new ReplayFlow(recording, speed);
     }
 
-    /** How closely the exchange has followed the recording so far. */
+    /** How closely the exchange has followed the recording, once that is over. */
     public ReplayScore score() {
-        return new ReplayScore(recorded, reproduced, other, withOwn, refused);
+        return new ReplayScore(recording.venueTrades(), reproduced, unscored, other, withOwn, refused);
     }
 
     /** Whether the last event has been played. The last book stays. */
@@ -144,6 +166,7 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
     @Override
     public void join(FlowStart start) {
         listed = start.instruments();
+        listed.forEach(each -> phases.put(each.id(), new PlayedPhase(each.id(), each.phase())));
         accounts = start.accounts();
         accountSet = Set.copyOf(accounts);
         joined = start.time();
@@ -157,9 +180,13 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
         if (taker != null) {
             return taker.done ? now : taker.deadline;
         }
-        if (!toCorrect.isEmpty()) {
+        if (!toCorrect.isEmpty() || movesAreDue) {
             return now;
         }
+        return Math.min(midnightDue, nextEventTime());
+    }
+
+    private long nextEventTime() {
         if (next == null) {
             return NEVER;
         }
@@ -174,15 +201,57 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
             taker = null;
         } else if (!toCorrect.isEmpty()) {
             correct(toCorrect.removeFirst(), commands);
+        } else if (midnightDue <= time) {
+            long shifted = Math.floorMod(time + AROUND_MIDNIGHT, DAY);
+            nearMidnight = shifted < 2 * AROUND_MIDNIGHT;
+            midnightDue = time - shifted + (nearMidnight ? 2 * AROUND_MIDNIGHT : DAY);
+            listed.forEach(each -> toMove.add(phaseOf(each.id())));
+            movesAreDue |= nextEventTime() > time;
+        } else if (movesAreDue) {
+            movesAreDue = false;
+            for (PlayedPhase phase : List.copyOf(toMove)) {
+                if (!phase.awaitsAuction()) {
+                    toMove.remove(phase);
+                    move(phase, nearMidnight && phase.recorded != Phase.CONTINUOUS ? Phase.HALTED : phase.recorded, commands);
+                }
+            }
         } else if (next != null) {
-            BookEvent event = next;
-            next = events.hasNext() ? events.next() : null;
-            int instrumentId = listed.get(event.instrument()).id();
-            switch (event) {
-                case BookEvent.Resting resting -> rest(resting, instrumentId, commands);
-                case BookEvent.Taking taking -> take(taking, instrumentId, commands);
+            play(next, commands);
+        }
+    }
+
+    /** A phase begins after all events of its moment, so that own orders cannot meet what the venue's auction took. */
+    private void play(BookEvent event, FlowCommands commands) {
+        PlayedPhase phase = phaseOf(listed.get(event.instrument()).id());
+        if (event instanceof BookEvent.Taking && move(phase, Phase.CONTINUOUS, commands)) {
+            // The trade proves that the venue was matching, even if its status came later.
+            toMove.add(phase);
+            return;
+        }
+        next = events.hasNext() ? events.next() : null;
+        switch (event) {
+            case BookEvent.Resting resting -> rest(resting, phase.instrumentId, commands);
+            case BookEvent.Taking taking -> take(taking, phase.instrumentId, commands);
+            case BookEvent.StatusChange change -> {
+                phase.recorded = Phase.valueOf(change.status().name());
+                toMove.add(phase);
+                midnightDue = midnightDue == NEVER ? now : midnightDue;
             }
         }
+        movesAreDue = !toMove.isEmpty() && (next == null || next.time() > event.time());
+    }
+
+    private PlayedPhase phaseOf(int instrumentId) {
+        return Objects.requireNonNull(phases.get(instrumentId));
+    }
+
+    private boolean move(PlayedPhase phase, @Nullable Phase to, FlowCommands commands) {
+        boolean wasShut = phase.isShut();
+        boolean moved = phase.moveTo(to, commands);
+        if (wasShut && !phase.isShut()) {
+            correctAll(phase.instrumentId);
+        }
+        return moved;
     }
 
     private void rest(BookEvent.Resting event, int instrumentId, FlowCommands commands) {
@@ -191,7 +260,13 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
         while (event.place() != BookEvent.Place.KEPT && !order.parts.isEmpty()) {
             cancelNewest(order, commands);
         }
-        order.outside = event.place() == BookEvent.Place.OUTSIDE;
+        if (event.place() == BookEvent.Place.LAST) {
+            // After a halt, the missing orders are entered in the order of this map.
+            orders.putLast(event.id(), order);
+        }
+        boolean outside = event.place() == BookEvent.Place.OUTSIDE && event.size() > 0;
+        phaseOf(instrumentId).outside += (outside ? 1 : 0) - (order.outside ? 1 : 0);
+        order.outside = outside;
         order.price = event.price();
         order.size = event.size();
         if (order.size == 0) {
@@ -201,9 +276,8 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
     }
 
     private void take(BookEvent.Taking event, int instrumentId, FlowCommands commands) {
-        PlayedTaker played = new PlayedTaker(++clientId, now + PATIENCE);
+        PlayedTaker played = new PlayedTaker(++clientId, now + PATIENCE, event.scored());
         for (BookEvent.Fill fill : event.fills()) {
-            recorded++;
             PlayedOrder maker = orders.get(fill.id());
             if (maker != null) {
                 played.expect(maker, fill.size());
@@ -233,6 +307,9 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
             } else {
                 resize(newest, newest.quantity - less, commands);
             }
+        }
+        if (phaseOf(order.instrumentId).isShut()) {
+            return;
         }
         if (shortage > 0 && !order.parts.isEmpty()) {
             // The parts need to be kept apart only if one of the user's orders is between them. Otherwise they trade as
@@ -381,7 +458,8 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
     private void count(@Nullable Part second, long quantity) {
         if (firstIsTaker && taker != null && second != null) {
             boolean same = taker.traded(second.order, quantity);
-            reproduced += same ? 1 : 0;
+            reproduced += same && taker.scored ? 1 : 0;
+            unscored += same && !taker.scored ? 1 : 0;
             other += same ? 0 : 1;
         } else {
             boolean first = firstIsTaker || firstIsPart;
@@ -398,13 +476,20 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
         }
     }
 
-    /** Corrects the book after a halt, during which the exchange refused the recording's commands. */
+    /** After an operator's halt, during which the exchange refused the recording's commands, the flow catches up. */
     @Override
     public void onPhaseChanged(PhaseChangedDecoder event) {
-        if (event.phase() != Phase.HALTED && event.phase() != Phase.CLOSED) {
-            orders.values().stream()
-                    .filter(order -> order.instrumentId == event.instrumentId())
-                    .forEach(toCorrect::add);
+        PlayedPhase phase = phases.get(event.instrumentId());
+        if (phase != null && phase.changedByOther(event.phase()) && !PlayedPhase.refusesOrders(event.phase())) {
+            correctAll(event.instrumentId());
+            toMove.add(phase);
+            movesAreDue = true;
         }
+    }
+
+    private void correctAll(int instrumentId) {
+        orders.values().stream()
+                .filter(order -> order.instrumentId == instrumentId)
+                .forEach(toCorrect::add);
     }
 }

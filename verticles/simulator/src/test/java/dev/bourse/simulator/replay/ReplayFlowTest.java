@@ -6,11 +6,13 @@ import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.market.replay.BookEvent;
 import dev.bourse.market.replay.BookEvent.Place;
+import dev.bourse.market.replay.BookEvent.Status;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.simulator.FlowCommands;
 import dev.bourse.simulator.FlowInstrument;
@@ -51,7 +53,11 @@ class ReplayFlowTest {
     }
 
     private static BookEvent bought(int second, long id, long price, long size) {
-        return new BookEvent.Taking(at(second), 0, true, price, size, List.of(new BookEvent.Fill(id, size)));
+        return new BookEvent.Taking(at(second), 0, true, price, size, List.of(new BookEvent.Fill(id, size)), true);
+    }
+
+    private static BookEvent status(int second, Status status) {
+        return new BookEvent.StatusChange(at(second), 0, status);
     }
 
     private record Events(List<BookEvent> all) implements MarketRecording {
@@ -73,6 +79,11 @@ class ReplayFlowTest {
         @Override
         public int peakOrders() {
             return all.size();
+        }
+
+        @Override
+        public long venueTrades() {
+            return all.stream().filter(BookEvent.Taking.class::isInstance).count();
         }
 
         @Override
@@ -188,6 +199,10 @@ class ReplayFlowTest {
             exchange.send(order.build().command(0, exchange.ownAccount()));
         }
 
+        String phase() {
+            return exchange.view().book(1).phase().name();
+        }
+
         Map<Long, Long> asks() {
             OrderBook book = exchange.view().book(1);
             long[] prices = new long[10];
@@ -238,7 +253,7 @@ class ReplayFlowTest {
             Market market = play(ask(0, 1, 100, 10), ask(0, 2, 100, 20), bought(0, 1, 100, 10), bought(0, 2, 100, 5));
 
             assertThat(market.after(0).asks()).isEqualTo(Map.of(100L, 15L));
-            assertThat(market.flow.score()).isEqualTo(new ReplayScore(2, 2, 0, 0, 0));
+            assertThat(market.flow.score()).isEqualTo(new ReplayScore(2, 2, 0, 0, 0, 0));
             assertThat(market.flow.isOver()).isTrue();
         }
 
@@ -250,7 +265,7 @@ class ReplayFlowTest {
             assertThat(market.after(2).ownFills).isEmpty();
             assertThat(market.after(3).ownFills).containsExactly("5 at 100");
             assertThat(market.asks()).as("the recorded rest").isEqualTo(Map.of(100L, 12L));
-            assertThat(market.flow.score()).isEqualTo(new ReplayScore(2, 1, 1, 1, 0));
+            assertThat(market.flow.score()).isEqualTo(new ReplayScore(2, 1, 0, 1, 1, 0));
         }
 
         @Test
@@ -291,7 +306,7 @@ class ReplayFlowTest {
             market.after(0).take(100, 10);
 
             assertThat(market.after(1).asks()).isEqualTo(Map.of(100L, 20L));
-            assertThat(market.flow.score()).isEqualTo(new ReplayScore(0, 0, 0, 1, 0));
+            assertThat(market.flow.score()).isEqualTo(new ReplayScore(0, 0, 0, 0, 1, 0));
         }
 
         @Test
@@ -310,7 +325,7 @@ class ReplayFlowTest {
                     ask(0, 1, 100, 10),
                     ask(0, 2, 101, 4),
                     ask(0, 3, 102, 20),
-                    new BookEvent.Taking(at(1), 0, true, 101, 10, fills));
+                    new BookEvent.Taking(at(1), 0, true, 101, 10, fills, true));
             market.after(0).take(100, 10);
 
             assertThat(market.after(1).asks()).isEqualTo(Map.of(102L, 20L));
@@ -367,7 +382,7 @@ class ReplayFlowTest {
 
             assertThat(market.after(2).asks()).isEqualTo(Map.of(100L, 10L));
             assertThat(market.flow.score().sentence())
-                    .isEqualTo("0 of 1 recorded trades were reproduced by matching. Other trades: 1.");
+                    .isEqualTo("Matching reproduced 0 of the venue's 1 trades. Other trades: 1.");
         }
 
         @Test
@@ -376,6 +391,77 @@ class ReplayFlowTest {
 
             assertThat(market.after(0).asks()).isEqualTo(Map.of(100L, 5L << 40));
             assertThat(market.after(1).asks()).isEqualTo(Map.of(100L, 7L));
+        }
+
+        @Test
+        void anOrderBeforeTheOpenWaitsAndGetsOnlyWhatTheVenuesAuctionHasLeft() {
+            Market market = play(
+                    status(0, Status.PRE_OPEN),
+                    ask(0, 1, 98, 10),
+                    ask(0, 2, 100, 10),
+                    new BookEvent.Resting(at(1), 0, 3, true, 99, 10, Place.OUTSIDE),
+                    status(2, Status.CONTINUOUS),
+                    new BookEvent.Resting(at(3), 0, 3, true, 99, 0, Place.OUTSIDE),
+                    ask(3, 1, 98, 0));
+            market.after(0).send(NewOrder.of(1).type(OrderType.MARKET).quantity(4).timeInForce(TimeInForce.IOC));
+
+            assertThat(market.after(2).ownFills).as("the recorded book is still crossed").isEmpty();
+            assertThat(market.after(3).ownFills).containsExactly("4 at 100");
+            assertThat(market.phase()).isEqualTo("CONTINUOUS");
+        }
+
+        @Test
+        void aRecordedHaltRefusesOwnOrdersAndKeepsTheRecordedQueue() {
+            Market market = play(
+                    ask(0, 1, 100, 10),
+                    status(1, Status.HALTED),
+                    ask(2, 2, 100, 20),
+                    placed(2, 1, 100, 12, Place.LAST),
+                    status(3, Status.CONTINUOUS),
+                    bought(3, 2, 100, 5));
+            market.after(1).take(100, 1);
+
+            assertThat(market.after(2).phase()).isEqualTo("HALTED");
+            assertThat(market.after(3).asks()).isEqualTo(Map.of(100L, 27L));
+            assertThat(market.flow.score()).isEqualTo(new ReplayScore(1, 1, 0, 0, 0, 0));
+        }
+
+        @Test
+        void aTradeAfterTheRecordedCloseIsPlayedAndTheMarketStaysClosed() {
+            Market market = play(ask(0, 1, 100, 10), status(1, Status.CLOSED), bought(2, 1, 100, 4));
+
+            assertThat(market.after(2).asks()).isEqualTo(Map.of(100L, 6L));
+            assertThat(market.phase()).isEqualTo("CLOSED");
+        }
+
+        @Test
+        void theRecordingDoesNotEndAnOperatorsHaltAndHasItsOwnPhaseAfterIt() {
+            Market market = play(status(0, Status.PRE_OPEN), status(1, Status.CONTINUOUS), status(2, Status.CLOSED));
+            SimulatedExchange exchange = market.after(0).exchange;
+            exchange.send(exchange.writer().changePhase(0, 1, Phase.HALTED));
+
+            assertThat(market.after(1).phase()).isEqualTo("HALTED");
+            market.after(2);
+            exchange.send(exchange.writer().changePhase(0, 1, Phase.CONTINUOUS));
+            assertThat(market.after(3).phase()).isEqualTo("CLOSED");
+        }
+
+        @Test
+        void aRecordedPhaseLastsOverMidnight() {
+            Market market = play(status(0, Status.PRE_OPEN), ask(0, 1, 100, 10), ask(200_000, 1, 100, 0));
+            market.after(0).rest(Side.BUY, 100, 4);
+
+            assertThat(market.after(190_000).phase()).isEqualTo("PRE_OPEN");
+            assertThat(market.ownFills).isEmpty();
+        }
+
+        @Test
+        void aTradeForWhichTheBookWasChangedIsNotReproduced() {
+            List<BookEvent.Fill> fills = List.of(new BookEvent.Fill(1, 4));
+            Market market = play(ask(0, 1, 100, 10), new BookEvent.Taking(at(0), 0, true, 100, 4, fills, false));
+
+            assertThat(market.after(0).flow.score().sentence())
+                    .isEqualTo("Matching reproduced 0 of the venue's 1 trades. Played without a test: 1.");
         }
 
         @Test

@@ -236,6 +236,11 @@ class LiveFlowTest {
         }
 
         @Override
+        public long venueTrades() {
+            return 0;
+        }
+
+        @Override
         public List<String> notes() {
             return List.of();
         }
