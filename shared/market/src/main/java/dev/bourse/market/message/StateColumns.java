@@ -109,7 +109,7 @@ public final class StateColumns {
             case TIME -> Unit.TIME;
             case LAST, SESSION_OPEN, SESSION_HIGH, SESSION_LOW, BID, ASK, SPREAD, LAST_BID, LAST_ASK, PREVIOUS_CLOSE ->
                 Unit.PRICE;
-            case RELATIVE_VOLUME -> Unit.PERCENT;
+            case RELATIVE_VOLUME, SESSION_RELATIVE_VOLUME, CHANGE_5M -> Unit.PERCENT;
             case SIZE, BID_SIZE, ASK_SIZE -> Unit.SIZE;
             case SESSION_VOLUME -> Unit.VOLUME;
             case SESSION_VWAP,

@@ -67,6 +67,10 @@ public enum StateField {
     BREAKOUT_MINUTES,
     /** The volume per minute since the previous minute began, in percent of that of the session's earlier minutes. */
     RELATIVE_VOLUME,
+    /** The volume of the session, in percent of what earlier sessions had by this time of the day. */
+    SESSION_RELATIVE_VOLUME,
+    /** The change of {@link #LAST} in percent, since the minute five minutes ago began. */
+    CHANGE_5M,
     /** The decimals of the other columns, see {@link StateDecimals}. Not shown to people. */
     DECIMALS;
 

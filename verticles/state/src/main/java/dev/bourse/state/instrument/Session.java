@@ -25,6 +25,8 @@ final class Session {
     private final WideSum notional = new WideSum();
     private final PreviousClose previous = new PreviousClose();
     private final SessionMinutes minutes = new SessionMinutes();
+    private final RecentPrices recent = new RecentPrices();
+    private final UsualVolume usual = new UsualVolume();
     private long start = Long.MAX_VALUE;
     private long end = Long.MIN_VALUE;
     private long priceCount;
@@ -42,6 +44,8 @@ final class Session {
             previous.priced();
         }
         minutes.add(time, price, size, flags);
+        recent.advance(time, range.close());
+        usual.advance(time - start, boundedVolume(), TickFlags.closesBar(flags) ? size : 0);
         range.add(time, price, flags);
         if (!TickFlags.isBarPart(flags)) {
             count(1, price, size, flags);
@@ -74,6 +78,8 @@ final class Session {
     private void begin(MarketCalendar.Intervals days, long time) {
         previous.follow(range, start);
         minutes.clear();
+        recent.clear();
+        usual.begin(boundedVolume());
         start = days.start(time);
         end = days.end();
         priceCount = 0;
@@ -89,6 +95,8 @@ final class Session {
         range.adjust(ofPrices);
         previous.adjust(ofPrices);
         minutes.adjust(ofPrices, ofSizes);
+        recent.adjust(ofPrices);
+        usual.adjust(ofSizes);
         prices.multiply(ofPrices);
         BigInteger before = volume.value();
         volume.multiply(ofSizes);
@@ -123,6 +131,14 @@ final class Session {
         record[at + StateField.PREVIOUS_CLOSE.ordinal()] = added ? previous.price() : StateField.ABSENT;
         record[at + StateField.BREAKOUT_MINUTES.ordinal()] = added ? minutes.breakoutMinutes() : StateField.ABSENT;
         record[at + StateField.RELATIVE_VOLUME.ordinal()] = added ? minutes.relativeVolume() : StateField.ABSENT;
+        record[at + StateField.SESSION_RELATIVE_VOLUME.ordinal()] =
+                added ? usual.relative(boundedVolume()) : StateField.ABSENT;
+        record[at + StateField.CHANGE_5M.ordinal()] =
+                added ? recent.change(range.close(), range.open()) : StateField.ABSENT;
+    }
+
+    private long boundedVolume() {
+        return volume.fitsLong() ? volume.longValue() : Long.MAX_VALUE;
     }
 
     /** Writes the session's averages, multiplied by {@code fine}. */
@@ -145,6 +161,8 @@ final class Session {
         if (snapshot.since(3)) {
             previous.transfer(snapshot);
             minutes.transfer(snapshot);
+            recent.transfer(snapshot);
+            usual.transfer(snapshot);
         }
     }
 }

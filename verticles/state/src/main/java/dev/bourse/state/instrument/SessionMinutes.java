@@ -15,7 +15,7 @@ final class SessionMinutes {
     /** The relative volume needs at least this many earlier minutes to compare with. */
     private static final int USUAL_MINUTES = 3;
     /** 100 % in the units of the column. */
-    private static final double WHOLE = 1e6;
+    static final double WHOLE = 1e6;
 
     private static final long NONE = -2;
 

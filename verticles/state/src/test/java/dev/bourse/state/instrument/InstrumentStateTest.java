@@ -48,9 +48,11 @@ class InstrumentStateTest {
                     .isEqualTo(applied);
             if (applied) {
                 long[] record = record(state, rules);
-                // These depend on the order of arrival, and SessionMinutesTest has their rules.
+                // These depend on the order of arrival, and tests of their own have their rules.
                 record[StateField.BREAKOUT_MINUTES.ordinal()] = StateField.ABSENT;
                 record[StateField.RELATIVE_VOLUME.ordinal()] = StateField.ABSENT;
+                record[StateField.SESSION_RELATIVE_VOLUME.ordinal()] = StateField.ABSENT;
+                record[StateField.CHANGE_5M.ordinal()] = StateField.ABSENT;
                 assertThat(record).as("tick %d %s", number, tick).isEqualTo(reference.record());
             }
         }

@@ -371,6 +371,7 @@ class TickKindsTest {
                     .list()
                     .forEach(column -> columns.put(column.name(), text(column.value(instrument, record))));
             columns.keySet().removeAll(List.of("sequence", "breakout_minutes", "relative_volume"));
+            columns.keySet().removeAll(List.of("session_relative_volume", "change_5m"));
             return columns;
         }
 
