@@ -44,7 +44,7 @@ public final class DerivedTopics {
         if (sides.length < 2 || !Instrument.isSymbol(symbol) || !Instrument.isDerived(symbol)) {
             throw new IllegalArgumentException("a definition must have the form ^NAME = FORMULA");
         }
-        if (formulas.putIfAbsent(symbol, FormulaParser.parse(sides[1], formulas.keySet())) != null) {
+        if (formulas.putIfAbsent(symbol, TopicParser.parse(sides[1], formulas.keySet())) != null) {
             throw new IllegalArgumentException("the name must be new, but '" + symbol + "' is already defined");
         }
     }
