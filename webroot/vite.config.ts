@@ -5,12 +5,11 @@ import { budget } from './build/budget.mjs';
 /** Server for the development of the page: that of `./bourse run`, or BOURSE_SERVER. */
 const server = process.env['BOURSE_SERVER'] ?? 'http://127.0.0.1:8080';
 
-/** The page, and the panels that are in front at the first visit. */
-const FIRST_SCREEN = [
-  'src/main.ts',
-  'alerts/service.ts',
-  ...['watchlist', 'details', 'chart', 'book', 'orders', 'ticket', 'tape'].map((name) => `/${name}-panel.ts`),
-];
+/** The page, and the panels that are in front in each layout with which a first visit can begin. */
+const FIRST_SCREENS = [
+  ['watchlist', 'details', 'chart', 'book', 'orders', 'ticket', 'tape'],
+  ['scanner', 'chart', 'sectors', 'signals', 'news'],
+].map((panels) => ['src/main.ts', 'alerts/service.ts', ...panels.map((name) => `src/${name}/${name}-panel.ts`)]);
 
 /** Drops the themes that come with dockview, which are most of its styles. */
 const withoutDockThemes = {
@@ -50,7 +49,7 @@ export default defineConfig({
     },
   },
   css: { postcss: { plugins: [withoutDockThemes] } },
-  plugins: [budget(300_000, FIRST_SCREEN), fontLicense],
+  plugins: [...FIRST_SCREENS.map((modules) => budget(300_000, modules)), fontLicense],
   server: {
     fs: { allow: ['.', '../clients/typescript', '../docs/reference/settings.md'] },
     proxy: {

@@ -14,6 +14,7 @@ export const PANELS: readonly PanelType[] = [
     key: '/',
     load: () => import('./watchlist/watchlist-panel.ts'),
   },
+  { id: 'scanner', title: 'Scanner', group: 'Market', linked: true, load: () => import('./scanner/scanner-panel.ts') },
   { id: 'details', title: 'Details', group: 'Market', linked: true, load: () => import('./details/details-panel.ts') },
   {
     id: 'sectors',

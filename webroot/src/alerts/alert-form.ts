@@ -11,12 +11,10 @@ import { field, segments } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
 import { toast } from '../kit/toast.ts';
 import { fetchSignals } from '../rest.ts';
-import type { AnyAlert } from './alert.ts';
+import type { AlertDraft } from './alert.ts';
 import { changeAlerts, keeper } from './service.ts';
 import { conditionText } from './wording.ts';
 import './alerts.css';
-
-type Draft = Pick<AnyAlert, 'symbol'> & Partial<AnyAlert>;
 
 const TYPES = [
   { value: 'price', label: 'Price' },
@@ -40,7 +38,7 @@ function whileWhat(): string {
   return session.state === 'in' ? 'even if this page is closed' : 'as long as this page is open';
 }
 
-export async function openAlertForm(draft: Draft): Promise<void> {
+export async function openAlertForm(draft: AlertDraft): Promise<void> {
   const { symbol, id = newClientId(), engine } = draft;
   const input = Object.assign(document.createElement('input'), {
     value: fieldText(draft.price ?? ''),

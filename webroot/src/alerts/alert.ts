@@ -2,6 +2,8 @@ import type { Schema } from '../../../clients/typescript/src/bourse.ts';
 import { compare, decimal } from '../format/decimal.ts';
 
 export type AnyAlert = Schema<'Alert'>;
+/** An alert on one instrument, as far as it is known when its form opens. */
+export type AlertDraft = Partial<AnyAlert> & { readonly symbol: string };
 export type Firing = Schema<'Firing'>;
 export type AlertList = Schema<'AlertList'>;
 
@@ -29,6 +31,6 @@ export function directionTo(price: string, last: string): Alert['direction'] {
 /** The alerts of a list that wait for a price. */
 export function onPrices({ alerts = [] }: AlertList): readonly Alert[] {
   return alerts.flatMap(({ id, symbol, price, direction }) =>
-    price === undefined || direction === undefined ? [] : [{ id, symbol, price, direction }],
+    symbol === undefined || price === undefined || direction === undefined ? [] : [{ id, symbol, price, direction }],
   );
 }

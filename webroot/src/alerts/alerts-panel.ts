@@ -23,7 +23,7 @@ interface Row {
 const { session } = trading;
 
 const COLUMNS: readonly Column<Row>[] = [
-  { title: 'Symbol', text: ({ alert }) => alert.symbol },
+  { title: 'Symbol', text: (row) => symbolOf(row) ?? 'All' },
   {
     title: 'Condition',
     wrap: true,
@@ -40,15 +40,14 @@ const COLUMNS: readonly Column<Row>[] = [
     title: '',
     numeric: true,
     cell: ({ alert, firing }) => {
-      const { id: _, ...again } = alert;
-      return firing === undefined
-        ? [
-            iconButton('edit', 'Change', () => openAlertForm(alert)),
-            iconButton('trash', 'Remove', () => removeAlert(alert)),
-          ]
-        : alert.repeat
-          ? nothing
-          : iconButton('refresh', 'Set again', () => openAlertForm(again));
+      const { id, symbol, ...again } = alert;
+      if (firing === undefined) {
+        const change = symbol && iconButton('edit', 'Change', () => openAlertForm({ ...alert, symbol }));
+        return [change, iconButton('trash', 'Remove', () => removeAlert({ id }))];
+      }
+      return !alert.repeat && symbol
+        ? iconButton('refresh', 'Set again', () => openAlertForm({ ...again, symbol }))
+        : nothing;
     },
   },
 ];
@@ -59,8 +58,11 @@ export function mount(panel: Panel): void {
     label: 'Alerts',
     columns: COLUMNS,
     key: ({ alert, firing }) => (firing === undefined ? `waits ${alert.id}` : firing.id),
-    empty: 'No alerts. An alert tells you when a price is reached or a signal is given.',
-    activate: ({ alert }) => panel.select(alert.symbol),
+    empty: 'No alerts. An alert tells you when a price is reached, a signal is given or a scan finds something.',
+    activate: (row) => {
+      const symbol = symbolOf(row);
+      return symbol && panel.select(symbol);
+    },
     tools: () => tools(panel.symbol.value),
   });
   table.element.classList.add('alerts');
@@ -80,6 +82,10 @@ export function mount(panel: Panel): void {
     alertSound.watch(table.refresh, until);
     panel.symbol.watch(table.refresh, until);
   });
+}
+
+function symbolOf({ alert, firing }: Row): string | undefined {
+  return alert.symbol ?? firing?.symbols?.[0];
 }
 
 function notFired(alert: AnyAlert): unknown {

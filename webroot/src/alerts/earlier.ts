@@ -57,7 +57,7 @@ async function moveAll(all: readonly KeptAlert[], until: AbortSignal): Promise<R
         toast(`Earlier alerts that do not wait until your next visit: ${left.size}. ${error.message}`, 'warning');
         break;
       }
-      const name = `${alert.symbol}: ${conditionText(documentOf(alert))}`;
+      const name = `${alert.symbol ?? 'All'}: ${conditionText(documentOf(alert))}`;
       toast(`An earlier alert is removed (${name}). ${error.message}`, 'warning');
     }
     left.delete(alert.id);

@@ -1,8 +1,9 @@
 /* The alerts of somebody who is not signed in. The browser keeps them, and the page checks them as a gateway does. */
 import { Problem, type Schema } from '../../../clients/typescript/src/bourse.ts';
 import { applied, loadActions, pricingTime } from '../actions/applied.ts';
-import { inPresentTerms, priceAfter } from '../actions/terms.ts';
+import { inPresentTerms, presentSymbol, priceAfter } from '../actions/terms.ts';
 import { stored } from '../kit/storage.ts';
+import { marketTime } from '../market-time.ts';
 import { server } from '../rest.ts';
 import { directionTo, type AlertCalls, type AnyAlert, type Firing } from './alert.ts';
 
@@ -13,6 +14,7 @@ type Progress = Pick<Schema<'MarketCondition'>, 'startTime' | 'searchTime' | 'sp
 
 /** One call checks this many. */
 const MAX_ALERTS = 100;
+const MAX_SCANS = 10;
 const MAX_FIRINGS = 100;
 /** Microseconds after each firing during which a repeating alert ignores signals. */
 const QUIET = 60_000_000;
@@ -22,6 +24,8 @@ export const keptAlerts = stored<readonly KeptAlert[]>('alerts', []);
 const firings = stored<readonly Firing[]>('firings', []);
 /** How far this window has searched. An alert waits from the moment at which the window first sees its terms. */
 const progress = new Map<string, Progress>();
+/** The symbols that this window knows to be in each scan, and the time from which its alert may fire. */
+const scanned = new Map<string, { readonly inside: readonly string[]; readonly startTime: number }>();
 
 export const inBrowser: AlertCalls = {
   async list(known) {
@@ -43,6 +47,8 @@ export const inBrowser: AlertCalls = {
       throw new Problem(400, 'invalid-field', now.detail ?? `${terms.symbol} has no price yet`);
     } else if (others.length >= MAX_ALERTS) {
       throw new Problem(409, 'too-many-alerts', `You have ${MAX_ALERTS} alerts. Remove one first`);
+    } else if (terms.scan !== undefined && others.filter(({ scan }) => scan).length >= MAX_SCANS) {
+      throw new Problem(409, 'too-many-alerts', `You have ${MAX_SCANS} alerts on scans. Remove one first`);
     }
     const { price } = terms;
     const usual = price && { direction: directionTo(price, now.price ?? price) };
@@ -50,6 +56,7 @@ export const inBrowser: AlertCalls = {
     const index = keptAlerts.value.findIndex((each) => each.id === id);
     keptAlerts.set(index < 0 ? [alert, ...others] : keptAlerts.value.with(index, alert));
     progress.set(keyOf(alert), { startTime: now.nextTime ?? 0 });
+    takeScan(alert, now);
     return documentOf(alert);
   },
 
@@ -63,7 +70,7 @@ export const inBrowser: AlertCalls = {
 };
 
 export function documentOf({ pricedAt: _, firedAt: __, ...alert }: KeptAlert): AnyAlert {
-  return { ...alert, type: alert.price === undefined ? 'signal' : 'price' };
+  return { ...alert, type: alert.scan !== undefined ? 'scan' : alert.price === undefined ? 'signal' : 'price' };
 }
 
 /** An alert without its id and its state. */
@@ -75,15 +82,22 @@ export function termsOf(alert: KeptAlert): Schema<'NewAlert'> {
 /** Follows the splits and new symbols that the exchange has made. */
 export async function convertedAlerts(alerts: readonly KeptAlert[]): Promise<readonly KeptAlert[]> {
   await loadActions();
-  return inPresentTerms(applied.value, alerts, (old, convert) =>
-    old.price === undefined ? old : { ...old, price: convert(old.price) },
+  const hasSymbol = (alert: KeptAlert): alert is KeptAlert & { symbol: string } => alert.symbol !== undefined;
+  return alerts.flatMap((alert) =>
+    hasSymbol(alert)
+      ? inPresentTerms(applied.value, [alert], (old, convert) =>
+          old.price === undefined ? old : { ...old, price: convert(old.price) },
+        )
+      : alert,
   );
 }
 
 async function checkAll(): Promise<void> {
   const alerts = keptAlerts.read().slice(0, MAX_ALERTS);
   const keys = alerts.map(keyOf);
-  [...progress.keys()].filter((key) => !keys.includes(key)).forEach((key) => progress.delete(key));
+  for (const known of [progress, scanned]) {
+    [...known.keys()].filter((key) => !keys.includes(key)).forEach((key) => known.delete(key));
+  }
   if (alerts.length === 0) {
     return;
   }
@@ -108,11 +122,12 @@ function take(alert: KeptAlert, result: Result): void {
   if (status === 'unavailable') {
     return;
   } else if (symbol !== alert.symbol || missing !== alert.missing) {
-    replace(alert, { ...rest, symbol, ...(missing && { missing }) });
+    replace(alert, { ...rest, ...(symbol && { symbol }), ...(missing && { missing }) });
   } else if (status === 'met') {
     progress.set(key, { startTime: time + QUIET });
     fire(alert, time, result);
   } else if (status === 'waiting') {
+    takeScan(alert, result);
     progress.set(key, before ? { ...before, searchTime: result.searchTime ?? 0 } : { startTime: result.nextTime ?? 0 });
   } else if (status === 'split') {
     // Only the analysis knows the splits of a feed.
@@ -126,11 +141,34 @@ function take(alert: KeptAlert, result: Result): void {
   }
 }
 
+/** Fires for the symbols that are new in a scan, by the rules of a gateway. */
+function takeScan(alert: KeptAlert, { symbols }: Result): void {
+  const now = marketTime() * 1_000;
+  const before = scanned.get(keyOf(alert));
+  if (symbols === undefined || now < (before?.startTime ?? 0)) {
+    return;
+  }
+  const known = before?.inside.map((symbol) => presentSymbol(applied.value, symbol)) ?? symbols;
+  const entered = symbols.filter((symbol) => !known.includes(presentSymbol(applied.value, symbol)));
+  if (before !== undefined && entered.length > 0) {
+    scanned.set(keyOf(alert), { inside: symbols, startTime: now + QUIET });
+    fire(alert, now, { symbols: entered });
+  } else if (before === undefined || (symbols.length < known.length && now >= before.startTime + QUIET)) {
+    scanned.set(keyOf(alert), { inside: symbols, startTime: now });
+  }
+}
+
 /** Of several windows, only the first finds the alert still waiting. */
-function fire(alert: KeptAlert, time: number, { price = alert.price, signal }: Partial<Result>, seen = false): void {
+function fire(
+  alert: KeptAlert,
+  time: number,
+  { price = alert.price, signal, symbols }: Partial<Result>,
+  seen = false,
+): void {
   const earlier = firings.read();
   const isTold = earlier.some((each) => each.alert.id === alert.id && Math.abs(each.time - time) < QUIET);
-  if (replace(alert, alert.repeat ? alert : undefined) && !(alert.repeat && isTold)) {
+  const stays = alert.repeat === true || alert.scan !== undefined;
+  if (replace(alert, stays ? alert : undefined) && !(stays && isTold)) {
     const firing: Firing = {
       id: `${alert.id}-${time}`,
       number: (earlier[0]?.number ?? 0) + 1,
@@ -138,6 +176,7 @@ function fire(alert: KeptAlert, time: number, { price = alert.price, signal }: P
       time,
       ...(price && { price }),
       ...(signal && { signal }),
+      ...(symbols && { symbols }),
       delivery: { status: 'none', attempts: 0 },
       seen,
     };
@@ -155,18 +194,25 @@ function replace(alert: KeptAlert, next: KeptAlert | undefined): boolean {
   return index >= 0;
 }
 
-function keyOf({ id, price, direction, engine, class: name, pricedAt }: KeptAlert): string {
-  return JSON.stringify([id, price, direction, engine, name, pricedAt]);
+function keyOf({ id, price, direction, engine, class: name, scan, pricedAt }: KeptAlert): string {
+  return JSON.stringify([id, price, direction, engine, name, scan, pricedAt]);
 }
 
 function conditionOf(alert: KeptAlert): Schema<'MarketCondition'> {
   const { repeat: _, ...terms } = termsOf(alert);
   const searched = progress.get(keyOf(alert));
-  return searched === undefined ? present(terms) : { ...terms, ...searched };
+  return searched === undefined || terms.scan !== undefined ? present(terms) : { ...terms, ...searched };
 }
 
-function present({ symbol, engine, class: name }: Omit<Schema<'NewAlert'>, 'type'>): Schema<'MarketCondition'> {
-  return { symbol, type: 'present', ...(engine && { engine }), ...(name && { class: name }) };
+function present({
+  symbol = '',
+  engine,
+  class: name,
+  scan,
+}: Omit<Schema<'NewAlert'>, 'type'>): Schema<'MarketCondition'> {
+  return scan === undefined
+    ? { symbol, type: 'present', ...(engine && { engine }), ...(name && { class: name }) }
+    : { type: 'scan', scan };
 }
 
 async function check(conditions: Schema<'MarketCondition'>[]): Promise<readonly Result[]> {

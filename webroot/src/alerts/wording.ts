@@ -4,8 +4,14 @@ import { humanise } from '../format/word.ts';
 import { reasonText } from '../signals/reason.ts';
 import type { AnyAlert, Firing } from './alert.ts';
 
+/** The number of instruments that a message names. */
+const NAMED = 5;
+
 /** Such as `Rises to 105.00` or `Signal: New high, each time`. */
-export function conditionText({ direction, price, class: name, engine, repeat }: AnyAlert): string {
+export function conditionText({ direction, price, class: name, engine, repeat, ...rest }: AnyAlert): string {
+  if (rest.scan !== undefined) {
+    return `Enters ${rest.name ?? rest.scan}`;
+  }
   if (direction !== undefined && price !== undefined) {
     return `${humanise(direction)} to ${formatDecimal(price)}`;
   }
@@ -20,19 +26,25 @@ export function missingText({ missing, symbol, engine }: AnyAlert): string | und
     {
       symbol: `${symbol} is not traded now`,
       engine: `The engine ${engine} is not running`,
+      scan: 'A column of the scan no longer exists',
       class: 'No engine gives this signal now',
     }[missing]
   );
 }
 
-/** Why the signal of a firing was given. */
-export function reasonOf({ signal }: Firing): string | undefined {
-  return signal && reasonText(signal.reason);
+/** Why the signal of a firing was given, or which instruments have entered a scan. */
+export function reasonOf({ signal, symbols }: Firing): string | undefined {
+  return signal === undefined ? symbols?.join(', ') : reasonText(signal.reason);
 }
 
 /** Such as `ACME has risen to 105.02`. */
 export function firingText(firing: Firing): string {
-  const { symbol, direction } = firing.alert;
+  const { symbol, direction, name, scan } = firing.alert;
+  const { symbols } = firing;
+  if (symbols !== undefined) {
+    const more = symbols.length > NAMED ? ` and ${symbols.length - NAMED} more` : '';
+    return `New in ${name ?? scan}: ${symbols.slice(0, NAMED).join(', ')}${more}`;
+  }
   const price = firing.price && formatDecimal(firing.price);
   return direction === undefined
     ? `${symbol}${price ? ` at ${price}` : ''}: ${reasonOf(firing)}`

@@ -1,6 +1,16 @@
 import { MarketWindow } from '../frame/market.ts';
 import { signalOf } from '../frame/signals.ts';
-import type { ChartPart, ChartQuery, Frame, RowQuery, SignalPart, Summary, View } from '../frame/wire.ts';
+import type {
+  ChartPart,
+  ChartQuery,
+  Frame,
+  RowQuery,
+  ScanPart,
+  ScanQuery,
+  SignalPart,
+  Summary,
+  View,
+} from '../frame/wire.ts';
 import type { Cause, Phase } from './health.ts';
 import type { Link, LinkListener } from './link.ts';
 
@@ -40,6 +50,7 @@ export class Feed {
   time = 0;
 
   private readonly windows = new Map<number, { query: RowQuery; market: MarketWindow; listener: RowListener }>();
+  private readonly scans = new Map<number, { query: ScanQuery; listener: (part: ScanPart) => void }>();
   private readonly charts = new Map<number, { query: ChartQuery; listener: (part: ChartPart) => void }>();
   private readonly signalListeners = new Map<number, { listener: SignalListener; neutral: boolean }>();
   private readonly summaryListeners = new Map<number, (summary: Summary) => void>();
@@ -72,6 +83,7 @@ export class Feed {
   get view(): View {
     return {
       windows: Array.from(this.windows, ([id, { query }]) => ({ ...query, id })),
+      ...(this.scans.size > 0 && { scans: Array.from(this.scans, ([id, { query }]) => ({ ...query, id })) }),
       charts: Array.from(this.charts, ([id, { query }]) => ({ ...query, id })),
       signals: this.signalListeners.size > 0,
       ...([...this.signalListeners.values()].some(({ neutral }) => neutral) && { neutral: true }),
@@ -87,6 +99,11 @@ export class Feed {
       this.viewChanged();
     };
     return { ...this.add(this.windows, window), market: window.market, change };
+  }
+
+  /** Follows the result of a scan. Each part replaces the one before. */
+  scan(query: ScanQuery, listener: (part: ScanPart) => void): Subscription {
+    return this.add(this.scans, { query, listener });
   }
 
   /** Follows bars. The first part of each connection has `replace`. */
@@ -138,7 +155,7 @@ export class Feed {
     }
   }
 
-  private handOut({ time, skipped, windows, rows, charts, signals, signalsSkipped, summary }: Frame): void {
+  private handOut({ time, skipped, windows, rows, scans, charts, signals, signalsSkipped, summary }: Frame): void {
     this.time = time;
     for (const [id, { market, listener }] of this.windows) {
       const changed = market.apply(
@@ -148,6 +165,9 @@ export class Feed {
       if (changed !== 0) {
         notify(listener, market, changed);
       }
+    }
+    for (const { id, ...part } of scans ?? []) {
+      notify(this.scans.get(id)?.listener ?? (() => {}), part);
     }
     for (const { id, ...part } of charts ?? []) {
       const chart = this.charts.get(id);

@@ -32,11 +32,34 @@ export interface ChartQuery {
   readonly indicators?: string;
 }
 
+/** Maximum length of a scan, and maximum number of its rows. */
+export const LONGEST_SCAN = 500;
+export const MAX_SCAN_ROWS = 100;
+
+export interface ScanQuery {
+  readonly scan: string;
+  readonly limit: number;
+}
+
+/** An instrument with a decimal text for each column of its scan. Unknown values are null. */
+export type ScanRow = readonly [symbol: string, ...values: (string | null)[]];
+
+/** The first matches of a scan, or an error, whose place in the text is from `start` to before `end`. */
+export interface ScanPart {
+  readonly total?: number;
+  readonly columns?: readonly (readonly [name: string, unit: string])[];
+  readonly rows?: readonly ScanRow[];
+  readonly error?: string;
+  readonly start?: number;
+  readonly end?: number;
+}
+
 type WithId<T> = T & { readonly id: number };
 
 /** The visible content of the page, as sent to the server. */
 export interface View {
   readonly windows: readonly WithId<RowQuery>[];
+  readonly scans?: readonly WithId<ScanQuery>[];
   readonly charts: readonly WithId<ChartQuery>[];
   readonly signals: boolean;
   /** Whether signals include the returns to an engine's normal class. */
@@ -149,6 +172,7 @@ export interface Frame {
   readonly skipped: number;
   readonly live: boolean;
   readonly windows?: readonly WithId<WindowPart>[];
+  readonly scans?: readonly WithId<ScanPart>[];
   readonly rows?: readonly RowTuple[];
   readonly charts?: readonly WithId<Partial<ChartPart>>[];
   readonly summary?: Summary;

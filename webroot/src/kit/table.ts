@@ -67,6 +67,12 @@ export class DataTable<Row> {
     this.refresh();
   }
 
+  /** Like `setRows`, and renders at once. It is for a caller who has waited for its turn. */
+  drawRows(rows: readonly Row[]): void {
+    this.rows = rows;
+    this.render();
+  }
+
   /** Shows the newest rows even if they are held. Call it after the user has asked for other rows. */
   release(): void {
     this.shown = [];

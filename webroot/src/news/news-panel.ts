@@ -9,12 +9,13 @@ import { marketTime } from '../market-time.ts';
 import { fetchNews, type NewsItem } from '../rest.ts';
 import { showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
+import { newsSpan } from './span.ts';
 import './news.css';
 
 const LIMIT = 50;
 const PAUSE = 2_000;
 
-/** The newest items of all instruments or of the selected one. A click on a symbol selects it. */
+/** The newest items of all instruments or of the selected one. A click opens the chart at the moment of the item. */
 export function mount(panel: Panel): void {
   const scope = panel.setting<'all' | 'selected'>('scope', 'all');
   const filter = new Value<string | undefined>(undefined);
@@ -77,12 +78,16 @@ function keyOf({ vendor, id }: NewsItem): string {
   return `${vendor},${id}`;
 }
 
-function row({ vendor, time, symbols, headline, summary, url, simulated }: NewsItem, panel: Panel): unknown {
+function row(item: NewsItem, panel: Panel): unknown {
+  const { vendor, time, symbols, headline, summary, url, simulated } = item;
+  const reveal = (symbol = symbols.find((each) => each === panel.symbol.value) ?? symbols[0]): void =>
+    symbol === undefined ? undefined : panel.reveal(newsSpan(symbol, item));
+  const clicked = ({ target }: Event): unknown => (target as Element).closest('a, button') ?? reveal();
   const button = (symbol: string): unknown =>
-    html`<button type="button" aria-current=${symbol === panel.symbol.value} @click=${() => panel.select(symbol)}>
+    html`<button type="button" aria-current=${symbol === panel.symbol.value} @click=${() => reveal(symbol)}>
       ${symbol}
     </button>`;
-  return html`<li data-testid="news-item">
+  return html`<li data-testid="news-item" @click=${clicked}>
     <div>
       ${symbols.map(button)}
       <span class="gap"></span>

@@ -5,17 +5,22 @@ const IS_LOW = globalThis.innerHeight < 800;
 const BOOK = tabs(32, 'book', IS_LOW ? 'trades' : 'ladder');
 const TICKET = IS_LOW ? tabs(21, 'ticket', 'ladder') : split(21, tabs(66, 'ticket'), tabs(34, 'trades'));
 
+function scanner(size: number, scan: string, ...behind: readonly string[]): Layout {
+  return { size, tabs: [{ type: 'scanner', settings: { scan } }, ...behind.map((type) => ({ type }))], active: 0 };
+}
+
 /** What a narrow screen shows in place of all panels of a preset. */
 export const NARROW_PRESETS: Readonly<Record<string, Layout>> = {
+  Watch: split(1, tabs(1, 'scanner', 'chart', 'sectors', 'signals', 'news', 'watchlist', 'details', 'alerts', 'chat')),
   Trade: split(1, tabs(1, 'watchlist', 'chart', 'book', 'ticket', 'positions', 'orders')),
 };
 
 export const PRESETS: Record<string, Layout> = {
   Watch: split(
     1,
-    tabs(30, 'watchlist'),
-    split(46, tabs(56, 'chart'), tabs(44, 'sectors')),
-    split(24, tabs(56, 'details', 'alerts'), tabs(44, 'news', 'signals', 'chat')),
+    split(29, scanner(4, 'movers', 'watchlist'), ...(IS_LOW ? [] : [scanner(3, 'now')]), scanner(3, 'volume')),
+    split(43, tabs(54, 'chart'), tabs(46, 'sectors')),
+    split(28, tabs(58, 'signals', 'details', 'alerts'), tabs(42, 'news', 'chat')),
   ),
   Trade: split(
     1,

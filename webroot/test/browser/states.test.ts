@@ -19,7 +19,7 @@ import { operate } from './harness/system.ts';
 import { panel } from './harness/workspace.ts';
 
 /* The panels by the source of their data. */
-const ANALYSIS = ['watchlist', 'details', 'sectors', 'chart', 'signals', 'news'];
+const ANALYSIS = ['watchlist', 'scanner', 'details', 'sectors', 'chart', 'signals', 'news'];
 const BOOKS = ['book', 'ladder', 'trades', 'depth', 'heatmap'];
 const ACCOUNT = ['orders', 'fills', 'positions', 'journal', 'balances', 'transfers', 'reports', 'keys'];
 const SYSTEM = ['cluster', 'latency', 'queues', 'day', 'overview', 'capacities'];
@@ -58,7 +58,8 @@ describe('each panel shows each of its states', () => {
     await expectState('loading');
     await expectState('empty', async () => {
       interruptFeed(network);
-      network.rewriteFrames(({ windows = [] }) => ({
+      network.rewriteFrames(({ windows = [], scans = [] }) => ({
+        scans: scans.map(({ id }) => ({ id, total: 0 })),
         windows: windows.map((window) => ({ ...window, total: 0, instruments: [] })),
       }));
       await panel(page, 'signals').getByRole('radio', { name: 'This instrument' }).press('Enter');
@@ -124,7 +125,7 @@ async function openWithoutData(
       // The page asks if the symbol exists before the panels get it.
       await page.route('**/analysis/states/*', (route) => route.fulfill({ json: {} }), { times: 1 });
       network.freeze(/stream/);
-      network.rewriteFrames(() => ({ windows: [], charts: [] }));
+      network.rewriteFrames(() => ({ windows: [], scans: [], charts: [] }));
     },
   });
   const seen = await page.evaluateHandle(recordStates);

@@ -3739,7 +3739,7 @@ paths:
     post:
       operationId: checkConditions
       tags: [Analysis]
-      summary: Check whether prices were reached or signals were given
+      summary: Check whether prices were reached or signals were given, or run a scan
       description: No login needed. It searches the kept trades, candles and signals, and stores nothing. A gateway outside the cluster checks its alerts with it, and so does a page without a user.
       security: []
       requestBody:
@@ -7523,10 +7523,12 @@ components:
     NewAlert:
       type: object
       additionalProperties: false
-      required: [symbol, type]
+      required: [type]
       properties:
-        symbol: {$ref: '#/components/schemas/InstrumentSymbol'}
-        type: {type: string, enum: [price, signal]}
+        symbol: {$ref: '#/components/schemas/InstrumentSymbol', description: 'Required, except for the type scan'}
+        type: {type: string, enum: [price, signal, scan]}
+        scan: {type: string, minLength: 1, maxLength: 500, description: 'A scan such as change > 2 and relative_volume > 300. The alert stays, and fires when instruments enter it'}
+        name: {type: string, minLength: 1, maxLength: 64, description: What you call the scan}
         price: {$ref: '#/components/schemas/AlertPrice'}
         direction: {type: string, enum: [rises, falls], description: 'Without it, the way from the last price to that of the alert'}
         engine: {type: string, minLength: 1, maxLength: 64, description: 'Only signals of this engine, which must be running'}
@@ -7535,17 +7537,19 @@ components:
       examples: [{symbol: ACME, type: price, price: '105.00'}]
     Alert:
       type: object
-      required: [id, symbol, type]
+      required: [id, type]
       properties:
         id: {type: string}
-        symbol: {type: string, description: It follows a change of the symbol}
-        type: {type: string, enum: [price, signal]}
+        symbol: {type: string, description: 'It follows a change of the symbol. An alert on a scan has none'}
+        type: {type: string, enum: [price, signal, scan]}
+        scan: {type: string}
+        name: {type: string}
         price: {$ref: '#/components/schemas/DecimalText', description: 'It follows splits'}
         direction: {type: string, enum: [rises, falls]}
         engine: {type: string}
         class: {type: string}
         repeat: {type: boolean}
-        missing: {type: string, enum: [symbol, engine, class], description: 'What no longer exists, so that the alert cannot fire until it returns'}
+        missing: {type: string, enum: [symbol, engine, class, scan], description: 'What no longer exists, so that the alert cannot fire until it returns'}
       examples: [{id: acme-high, symbol: ACME, type: price, direction: rises, price: '105.00'}]
     Firing:
       type: object
@@ -7554,7 +7558,8 @@ components:
         id: {type: string, description: The header webhook-id of its webhook}
         number: {type: integer, format: int64, description: 'Counts your firings from 1, and jumps after a restore'}
         alert: {$ref: '#/components/schemas/Alert'}
-        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the trade or the signal'}
+        time: {$ref: '#/components/schemas/Timestamp', description: 'Time of the trade or the signal, or of the check of a scan'}
+        symbols: {type: array, items: {type: string}, description: 'The instruments that have entered a scan, in its order'}
         price: {$ref: '#/components/schemas/DecimalText', description: 'Price of the trade or the signal'}
         signal: {$ref: '#/components/schemas/Signal'}
         delivery: {$ref: '#/components/schemas/FiringDelivery'}
@@ -7609,10 +7614,11 @@ components:
     MarketCondition:
       type: object
       additionalProperties: false
-      required: [symbol, type]
+      required: [type]
       properties:
-        symbol: {$ref: '#/components/schemas/InstrumentSymbol'}
-        type: {type: string, enum: [price, signal, present], description: 'present is never met. Its result has the last price, and the times for a condition that starts now'}
+        symbol: {$ref: '#/components/schemas/InstrumentSymbol', description: 'Required, except for the type scan'}
+        type: {type: string, enum: [price, signal, present, scan], description: 'present and scan are never met. The result of present has the last price, and the times for a condition that starts now. That of scan has its symbols'}
+        scan: {type: string, minLength: 1, maxLength: 500}
         price: {type: string, maxLength: 100, pattern: '^-?\d+(\.\d+)?$', description: a decimal number as text}
         direction: {type: string, enum: [rises, falls]}
         engine: {type: string, minLength: 1, maxLength: 64}
@@ -7632,8 +7638,9 @@ components:
       required: [status]
       properties:
         status: {type: string, enum: [waiting, met, split, unknown, unavailable], description: 'With split, convert the price and ask again. With unavailable, just ask again. With unknown, see missing'}
-        missing: {type: string, enum: [symbol, engine, class], description: The field whose value the analysis does not know}
-        detail: {type: string, description: For a missing engine or class a sentence with those that exist}
+        missing: {type: string, enum: [symbol, engine, class, scan], description: The field whose value the analysis does not know}
+        detail: {type: string, description: 'For a missing engine or class a sentence with those that exist, and for a wrong scan the place of the error'}
+        symbols: {type: array, items: {type: string}, description: 'The first 100 matches of a scan, in its order'}
         symbol: {type: string, description: The present symbol}
         time: {$ref: '#/components/schemas/Timestamp', description: 'When the condition was met'}
         price: {$ref: '#/components/schemas/DecimalText', description: 'The price that has met it, or the last one for the type present'}

@@ -90,7 +90,7 @@ class UserAlertsIT {
         JsonArray results = new JsonArray();
         for (Object each : new JsonObject(body).getJsonArray("conditions")) {
             JsonObject condition = (JsonObject) each;
-            String symbol = condition.getString("symbol");
+            String symbol = condition.getString("symbol", condition.getString("scan"));
             String key = symbol + " " + condition.getString("price", condition.getString("engine"));
             results.add(JsonObject.of("symbol", symbol).mergeIn(RESULTS.getOrDefault(key, WAITING)));
             QUERIES.merge(key, 1, Integer::sum);
@@ -292,6 +292,28 @@ class UserAlertsIT {
                             .getString("direction"))
                     .isEqualTo("falls");
         }
+    }
+
+    @Test
+    void aScanFiresOnceForWhatEntersItAndAWrongOneIsRefused() {
+        String sam = user("sam");
+        RESULTS.put("gap > 1 null", JsonObject.of("status", "waiting", "symbols", JsonArray.of("OLD")));
+        RESULTS.put("gap null", JsonObject.of("status", "unknown", "missing", "scan", "detail", "At character 4"));
+        assertThat(expect(400, first.call("PUT", "/v1/alerts/s", sam, JsonObject.of("type", "scan", "scan", "gap")))
+                        .json()
+                        .getString("detail"))
+                .isEqualTo("At character 4");
+        expect(200, first.call("PUT", "/v1/alerts/s", sam, JsonObject.of("type", "scan", "scan", "gap > 1")));
+
+        RESULTS.put("gap > 1 null", JsonObject.of("status", "waiting", "symbols", JsonArray.of("NEW", "OLD")));
+
+        await().pollInterval(Polling.SLOW).until(() -> !items(second, sam, "firings").isEmpty());
+        int asked = QUERIES.getOrDefault("gap > 1 null", 0);
+        await().until(() -> QUERIES.getOrDefault("gap > 1 null", 0) > asked + 4);
+        assertThat(items(first, sam, "firings"))
+                .map(firing -> firing.getJsonArray("symbols"))
+                .containsExactly(JsonArray.of("NEW"));
+        assertThat(values(first, sam, "alerts", "scan")).containsExactly("gap > 1");
     }
 
     @Test

@@ -74,7 +74,7 @@ public final class WebGroup implements Group {
                 node.name());
         NewsService news = new NewsService(node, NewsService.Options.from(settings));
         WebServer server = new WebServer(
-                node, options, localUpstreams, updates, news, ChatService.Options.from(settings), observer::refresh);
+                node, options, localUpstreams, updates, news, ChatService.Options.from(settings), observer);
         node.telemetry().health().ready("web", observer::readiness);
         return store(node, settings)
                 .compose(loaded -> vertx.deployVerticle(server))

@@ -24,6 +24,7 @@ import dev.bourse.web.market.SignalLog;
 import dev.bourse.web.market.SortedRowsCache;
 import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.HistoryQueries;
+import dev.bourse.web.observe.MarketObserver;
 import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.proxy.ApiProxy;
 import dev.bourse.web.proxy.SandboxRun;
@@ -31,16 +32,19 @@ import dev.bourse.web.proxy.Upstream;
 import dev.bourse.web.proxy.Upstreams;
 import dev.bourse.web.rest.AnalysisApi;
 import dev.bourse.web.rest.BarLookup;
+import dev.bourse.web.scan.AlertScans;
 import dev.bourse.web.site.SecurityHandler;
 import dev.bourse.web.site.StaticFileHandler;
 import dev.bourse.web.stream.AnalysisStream;
 import dev.bourse.web.view.BrowserClients;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
+import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.http.HttpServerOptions;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
@@ -52,6 +56,8 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +87,7 @@ public final class WebServer extends VerticleBase {
     private final Upstreams upstreams;
     private final Clock marketClock;
     private final ConflatingBuffer updates;
-    private final Runnable onInstrumentsAdded;
+    private final MarketObserver observer;
     private final MarketView market = new MarketView();
     private final SignalLog signals = new SignalLog();
     private final AtomicReference<@Nullable Universe> changed = new AtomicReference<>();
@@ -93,11 +99,12 @@ public final class WebServer extends VerticleBase {
     private final AnalysisStream stream;
     private final ConnectionGuard guard;
     private final FairPool warmUps;
+    private @Nullable MessageConsumer<JsonObject> ofGateways;
     private volatile int port;
 
     /**
      * @param localUpstreams groups of this process that answer API calls, unless the options name others
-     * @param onInstrumentsAdded called after instruments were added, because this process may have missed their states
+     * @param observer fills {@code updates}
      */
     public WebServer(
             Node node,
@@ -106,7 +113,7 @@ public final class WebServer extends VerticleBase {
             ConflatingBuffer updates,
             NewsService news,
             ChatService.Options chatOptions,
-            Runnable onInstrumentsAdded) {
+            MarketObserver observer) {
         this.node = node;
         this.options = options;
         this.upstreams = localUpstreams.except(options.upstreams());
@@ -114,7 +121,7 @@ public final class WebServer extends VerticleBase {
         this.updates = updates;
         this.news = news;
         this.chatOptions = chatOptions;
-        this.onInstrumentsAdded = onInstrumentsAdded;
+        this.observer = observer;
         this.sortedRowsCache =
                 new SortedRowsCache(market, options.sortInterval().toMillis());
         this.charts = new Charts(market, options.chartInterval().toMillis());
@@ -175,9 +182,30 @@ public final class WebServer extends VerticleBase {
         return Future.all(news.start(context), chat.start())
                 .compose(
                         loaded -> vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader())))
-                .compose(files -> rest.router(
-                                vertx, stream, chat, new ConditionChecks(node, context), MAX_QUERIES, node.clock())
+                .compose(files -> rest.router(vertx, stream, chat, checks(), MAX_QUERIES, node.clock())
                         .compose(api -> listen(router(files, api, bridge))));
+    }
+
+    /** Answers the scans of the cluster's gateways, and returns what answers the conditions of other callers. */
+    private AnalysisApi.Checks checks() {
+        AlertScans scans = new AlertScans(clients.scans(), () -> observer.readiness().up());
+        BiFunction<JsonArray, Function<JsonObject, Party>, JsonArray> scanner =
+                (conditions, owner) -> new JsonArray(conditions.stream()
+                        .map(JsonObject.class::cast)
+                        .map(each -> scans.check(each.getString("scan"), owner.apply(each), node.clock().monotonicMillis()).json())
+                        .toList());
+        ofGateways = node.vertx().eventBus().<JsonObject>consumer(ConditionChecks.SCANS, query -> context.runOnContext(
+                own -> query.reply(scanner.apply(
+                        query.body().getJsonArray("conditions"),
+                        each -> Party.of(each.getString(ConditionChecks.OWNER))))));
+        ConditionChecks checks = new ConditionChecks(node, context);
+        return (conditions, caller) ->
+                checks.check(conditions, asked -> Future.succeededFuture(scanner.apply(asked, each -> caller)));
+    }
+
+    @Override
+    public Future<?> stop() {
+        return ofGateways == null ? Future.succeededFuture() : ofGateways.unregister().otherwiseEmpty();
     }
 
     private OwnerQueries ownerQueries() {
@@ -314,7 +342,8 @@ public final class WebServer extends VerticleBase {
         int before = market.instruments().size();
         updates.setInstruments(InstrumentTable.of(universe), market, signals);
         if (market.instruments().size() > before) {
-            onInstrumentsAdded.run();
+            // This process may have missed the states of the new ones.
+            observer.refresh();
         }
     }
 }

@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /**
  * Asks the owners of states and signals whether conditions were met. An owner that does not answer fails only its own
@@ -30,6 +31,12 @@ import java.util.TreeSet;
 public final class ConditionChecks {
     /** The most conditions of one call. */
     public static final int MAX_CONDITIONS = 100;
+
+    /** The address at which any web process answers the conditions of the type scan. */
+    public static final String SCANS = "web.scans";
+
+    /** A field that only the cluster's own processes add to such a condition: whose share of the work it uses. */
+    public static final String OWNER = "owner";
 
     private static final long TIMEOUT_MILLIS = 2_000;
     private static final int MAX_SIGNALS = 200;
@@ -55,12 +62,44 @@ public final class ConditionChecks {
 
     /** One result for each condition. */
     public Future<List<Api.ConditionResult>> check(List<Api.MarketCondition> conditions) {
+        return check(conditions, scans -> this.<JsonArray>ask(SCANS, JsonObject.of("conditions", scans)));
+    }
+
+    /** @param scanner answers the conditions of the type scan */
+    public Future<List<Api.ConditionResult>> check(
+            List<Api.MarketCondition> conditions, Function<JsonArray, Future<JsonArray>> scanner) {
+        JsonArray scans = new JsonArray();
+        conditions.stream().filter(ConditionChecks::isScan).forEach(scan -> scans.add(scan.json()));
+        Future<JsonArray> scanned = scans.isEmpty() ? Future.succeededFuture(scans) : scanner.apply(scans);
+        return checkInstruments(conditions.stream().filter(each -> !isScan(each)).toList())
+                .compose(others -> scanned.transform(answer -> {
+                    List<Api.ConditionResult> results = new ArrayList<>();
+                    int scan = 0;
+                    for (Api.MarketCondition condition : conditions) {
+                        if (!isScan(condition)) {
+                            results.add(others.get(results.size() - scan));
+                        } else if (answer.succeeded()) {
+                            results.add(new Api.ConditionResult(answer.result().getJsonObject(scan++)));
+                        } else {
+                            results.add(new Api.ConditionResult().status("unavailable"));
+                            scan++;
+                        }
+                    }
+                    return Future.succeededFuture(results);
+                }));
+    }
+
+    private static boolean isScan(Api.MarketCondition condition) {
+        return condition.type().equals("scan");
+    }
+
+    private Future<List<Api.ConditionResult>> checkInstruments(List<Api.MarketCondition> conditions) {
         Universe universe = node.instruments().universe();
         List<Api.ConditionResult> results = new ArrayList<>();
         Map<Integer, List<Check>> pricesByPartition = new HashMap<>();
         Map<Integer, List<Check>> signalsByInstrument = new HashMap<>();
         for (Api.MarketCondition condition : conditions) {
-            Optional<Instrument> found = universe.bySymbol(condition.symbol());
+            Optional<Instrument> found = condition.symbol().flatMap(universe::bySymbol);
             Api.ConditionResult result =
                     new Api.ConditionResult().status(found.isPresent() ? "unavailable" : "unknown");
             results.add(found.isPresent() ? result : result.missing("symbol"));

@@ -4,6 +4,7 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.web.market.RowQuery;
 import dev.bourse.web.market.Sort;
+import dev.bourse.web.scan.Scan;
 import dev.bourse.web.view.PageView;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -32,6 +33,9 @@ final class ViewRequest {
                 list(body, "charts", JsonObject.class, PageView.MAX_CHARTS)
                         .map(ViewRequest::chart)
                         .toList(),
+                list(body, "scans", JsonObject.class, PageView.MAX_SCANS)
+                        .map(ViewRequest::scan)
+                        .toList(),
                 flag(body, "signals"),
                 flag(body, "summary"),
                 flag(body, "neutral"));
@@ -55,6 +59,16 @@ final class ViewRequest {
                 new RowQuery(search, sort, flag(window, "descending")),
                 (int) number(window, "offset", PageView.MAX_OFFSET),
                 (int) number(window, "limit", PageView.MAX_ROWS));
+    }
+
+    private static PageView.ScanView scan(JsonObject scan) {
+        String text = text(scan, "scan");
+        if (text.length() > Scan.MAX_LENGTH) {
+            throw invalid("scan", text, "a text of up to " + Scan.MAX_LENGTH + " characters");
+        }
+        return new PageView.ScanView(
+                (int) number(scan, "id", Integer.MAX_VALUE),
+                new Scan.Query(text, (int) number(scan, "limit", Scan.MAX_ROWS)));
     }
 
     private static PageView.ChartView chart(JsonObject chart) {

@@ -80,7 +80,7 @@ public final class InstrumentTable {
     }
 
     /** All slots in the order of their symbols. Must not be modified. */
-    int[] bySymbol() {
+    public int[] bySymbol() {
         return bySymbol;
     }
 

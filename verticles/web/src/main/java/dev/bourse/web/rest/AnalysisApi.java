@@ -8,7 +8,6 @@ import dev.bourse.market.message.Signal;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.SignalRequest;
-import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Contract;
@@ -101,6 +100,12 @@ public final class AnalysisApi {
     private final NewsService news;
     private final Supplier<Optional<Simulation>> simulation;
 
+    /** Checks conditions for a caller, whose share of the work its scans use. */
+    @FunctionalInterface
+    public interface Checks {
+        Future<List<Api.ConditionResult>> check(List<Api.MarketCondition> conditions, Party caller);
+    }
+
     public AnalysisApi(
             MarketView market,
             SignalLog signals,
@@ -124,7 +129,7 @@ public final class AnalysisApi {
      * @param maxQueries queries to other groups at a time
      */
     public Future<Router> router(
-            Vertx vertx, AnalysisStream stream, ChatService chat, ConditionChecks checks, int maxQueries, Clock clock) {
+            Vertx vertx, AnalysisStream stream, ChatService chat, Checks checks, int maxQueries, Clock clock) {
         return Contract.readAll(vertx).map(all -> {
             Contract contract = Contract.of(all, GROUP);
             SignalExplanations explanations = new SignalExplanations(owners, history);
@@ -135,7 +140,6 @@ public final class AnalysisApi {
                     .put("analysisState", answering(this::state))
                     .put("analysisCandles", answering(request -> candles(vertx, request)))
                     .put("venueBooks", answering(this::books))
-                    .put("checkConditions", answering(request -> check(checks, request)))
                     .put("listNews", answering(news::list))
                     .put("sendNews", answering(news::accept))
                     .put(
@@ -155,15 +159,19 @@ public final class AnalysisApi {
             router.post(ChatService.PREFIX + "/*")
                     .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             router.get(PREFIX + "/stream").handler(stream.start(vertx, contract));
-            router.route().subRouter(ContractRouter.create(vertx, contract, shared(operations, maxQueries, clock)));
+            ContractRouter.Service checking = (operation, context) -> new Operations(contract)
+                    .put(operation, answering(request -> check(checks, request, partyOf(context))))
+                    .answer(operation, context);
+            router.route()
+                    .subRouter(ContractRouter.create(vertx, contract, shared(operations, checking, maxQueries, clock)));
             return router;
         });
     }
 
     /** Gives each address a share of the calls that ask other groups, or that search. */
-    private static ContractRouter.Service shared(Operations operations, int maxQueries, Clock clock) {
-        Function<RoutingContext, Party> address =
-                context -> Party.of(ConnectionGuard.of(context).client());
+    private static ContractRouter.Service shared(
+            Operations operations, ContractRouter.Service checking, int maxQueries, Clock clock) {
+        Function<RoutingContext, Party> address = AnalysisApi::partyOf;
         // A call makes up to two queries at once.
         ContractRouter.Service queries = ContractRouter.sharing(
                 new FairPool("calls of the analysis", FairPool.Shares.inParts(maxQueries / 2, PARTS)),
@@ -176,7 +184,7 @@ public final class AnalysisApi {
         ContractRouter.Service explanations =
                 ContractRouter.sharing(new FairPool("explanations", EXPLANATIONS), address, past);
         ContractRouter.Service checks =
-                ContractRouter.sharing(new FairPool("checks of conditions", CHECKS), address, operations);
+                ContractRouter.sharing(new FairPool("checks of conditions", CHECKS), address, checking);
         TokenBuckets<Party> rates = new TokenBuckets<>(SEARCHES_PER_SECOND, SEARCH_BURST, MAX_ADDRESSES);
         ContractRouter.Service searches = (operation, context) -> {
             rates.admit(address.apply(context), clock.monotonicNanos());
@@ -191,6 +199,10 @@ public final class AnalysisApi {
                     default -> operations;
                 })
                 .answer(operation, context);
+    }
+
+    private static Party partyOf(RoutingContext context) {
+        return Party.of(ConnectionGuard.of(context).client());
     }
 
     private static Operations.Handler answering(Function<ApiRequest, Future<JsonObject>> answers) {
@@ -290,7 +302,7 @@ public final class AnalysisApi {
                         .json());
     }
 
-    private static Future<JsonObject> check(ConditionChecks checks, ApiRequest request) {
+    private static Future<JsonObject> check(Checks checks, ApiRequest request, Party caller) {
         List<Api.MarketCondition> conditions = new ArrayList<>();
         for (Object sent : (List<?>)
                 Objects.requireNonNull(Objects.requireNonNull(request.body()).get("conditions"))) {
@@ -306,9 +318,16 @@ public final class AnalysisApi {
                 throw Problem.of(ErrorCode.MISSING_FIELD, "A condition of the type price needs price and direction")
                         .field("conditions");
             }
+            String subject = condition.getString("type").equals("scan") ? "scan" : "symbol";
+            if (!condition.containsKey(subject) || (condition.containsKey("scan") && condition.size() > 2)) {
+                throw Problem.of(
+                                ErrorCode.INVALID_FIELD,
+                                "A condition must have a symbol, or else only the type scan and a scan")
+                        .field("conditions");
+            }
             conditions.add(new Api.MarketCondition(condition));
         }
-        return checks.check(conditions)
+        return checks.check(conditions, caller)
                 .map(results -> new Api.ConditionResults().results(results).json());
     }
 

@@ -27,6 +27,7 @@ public final class BrowserClient {
 
     ShownWindow[] windows = {};
     ShownChart[] charts = {};
+    ShownScan[] scans = {};
     boolean removed;
     long instrumentsVersion;
     long rowsVersion;

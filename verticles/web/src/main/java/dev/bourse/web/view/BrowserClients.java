@@ -11,6 +11,7 @@ import dev.bourse.web.market.RowQuery;
 import dev.bourse.web.market.SignalLog;
 import dev.bourse.web.market.SignalRing;
 import dev.bourse.web.market.SortedRowsCache;
+import dev.bourse.web.scan.Scans;
 import dev.bourse.web.view.BrowserClient.ShownChart;
 import dev.bourse.web.view.FrameSink.Reason;
 import java.util.ArrayList;
@@ -56,6 +57,7 @@ public final class BrowserClients {
     private final SignalLog signals;
     private final SortedRowsCache sortedRowsCache;
     private final Charts charts;
+    private final Scans scans;
     private final Timing timing;
     private final FrameWriter writer;
     private final List<List<BrowserClient>> groups =
@@ -80,6 +82,7 @@ public final class BrowserClients {
         this.signals = signals;
         this.sortedRowsCache = sortedRowsCache;
         this.charts = charts;
+        this.scans = new Scans(market);
         this.timing = timing;
         chartPlaces = new FairPool("different charts", FairPool.Shares.inParts(maxCharts, PARTS_OF_CHARTS));
         this.writer = new FrameWriter(market, signals);
@@ -95,6 +98,11 @@ public final class BrowserClients {
      * @param stale time without ticks after which frames are marked as not live
      */
     public record Timing(long frame, long heartbeat, long timeout, long stale) {}
+
+    /** The scans of the clients, with which alerts share their results and their allowance. */
+    public Scans scans() {
+        return scans;
+    }
 
     /** Adds a client. It gets frames after its first view. */
     public BrowserClient connect(FrameSink sink, Party party, long nowMillis) {
@@ -132,6 +140,8 @@ public final class BrowserClients {
         ShownChart[] shownCharts =
                 view.charts().stream().map(chart -> acquire(client, chart)).toArray(ShownChart[]::new);
         client.debtMillis += COST_MILLIS * (sortedRowsCache.size() + charts.size() - shared);
+        ShownScan[] shownScans =
+                view.scans().stream().map(scan -> acquire(client, scan)).toArray(ShownScan[]::new);
         release(client);
         PageView before = client.view;
         if (before == null || !before.signals() || before.neutral() != view.neutral()) {
@@ -145,6 +155,7 @@ public final class BrowserClients {
         client.view = view;
         client.windows = windows;
         client.charts = shownCharts;
+        client.scans = shownScans;
         client.instrumentsVersion = market.instrumentsVersion();
     }
 
@@ -198,6 +209,7 @@ public final class BrowserClients {
             }
         }
         lastTurn = current;
+        scans.work(nowMillis);
     }
 
     private void serve(BrowserClient client, long nowMillis) {
@@ -220,6 +232,11 @@ public final class BrowserClients {
         for (ShownWindow window : client.windows) {
             if (window.sorted != null) {
                 sortedRowsCache.refresh(window.sorted, nowMillis);
+            }
+        }
+        for (ShownScan shown : client.scans) {
+            if (shown.scan != null) {
+                scans.request(shown.scan, client.party, nowMillis);
             }
         }
         if (!writer.hasNewData(client, view) && !client.throttle.isIdleFor(nowMillis, timing.heartbeat())) {
@@ -282,7 +299,26 @@ public final class BrowserClients {
         }
     }
 
+    private ShownScan acquire(BrowserClient client, PageView.ScanView view) {
+        try {
+            ShownScan shown = new ShownScan(view, scans.acquire(view.query(), client.party), "");
+            for (ShownScan before : client.scans) {
+                if (before.view.equals(view) && before.scan == shown.scan) {
+                    shown.sentVersion = before.sentVersion;
+                }
+            }
+            return shown;
+        } catch (Problem full) {
+            return new ShownScan(view, null, full.detail());
+        }
+    }
+
     private void release(BrowserClient client) {
+        for (ShownScan shown : client.scans) {
+            if (shown.scan != null) {
+                scans.release(shown.scan);
+            }
+        }
         for (ShownWindow window : client.windows) {
             if (window.sorted != null && sortedRowsCache.release(window.sorted)) {
                 free(window.sorted.query());

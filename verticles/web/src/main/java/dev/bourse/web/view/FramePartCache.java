@@ -10,7 +10,9 @@ import dev.bourse.web.chart.Chart;
 import dev.bourse.web.market.MarketSummary;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
+import dev.bourse.web.scan.Scan;
 import java.util.Map;
+import java.util.Objects;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +29,7 @@ final class FramePartCache {
     private final byte[][] signals = new byte[2 * SignalLog.CAPACITY][];
     private final long[] signalNumbers = new long[2 * SignalLog.CAPACITY];
     private final Map<Chart, ChartChange> chartChanges = new WeakHashMap<>();
+    private final Map<Scan, EncodedScan> scans = new WeakHashMap<>();
     private long instrumentsVersion = -1;
     private byte[][] instruments = {};
     private EncodedRow[] rows = {};
@@ -38,6 +41,9 @@ final class FramePartCache {
 
     @SuppressWarnings("ArrayRecordComponent") // Never compared.
     private record ChartChange(long from, long to, byte[] json) {}
+
+    @SuppressWarnings("ArrayRecordComponent") // Never compared.
+    private record EncodedScan(long version, byte[] json) {}
 
     FramePartCache(MarketView market, SignalLog log) {
         this.market = market;
@@ -101,6 +107,17 @@ final class FramePartCache {
             chartChanges.put(chart, change);
         }
         return change.json();
+    }
+
+    /** The fields of a scan that has a result. */
+    byte[] scan(Scan scan) {
+        EncodedScan encoded = scans.get(scan);
+        if (encoded == null || encoded.version() != scan.version()) {
+            ShownScan.write(out.clear(), Objects.requireNonNull(scan.result()));
+            encoded = new EncodedScan(scan.version(), out.copy());
+            scans.put(scan, encoded);
+        }
+        return encoded.json();
     }
 
     long summaryVersion() {

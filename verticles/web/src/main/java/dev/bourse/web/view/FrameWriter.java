@@ -45,6 +45,11 @@ final class FrameWriter {
     }
 
     boolean hasNewData(BrowserClient client, PageView view) {
+        for (ShownScan shown : client.scans) {
+            if (shown.sentVersion != shown.version()) {
+                return true;
+            }
+        }
         for (ShownWindow window : client.windows) {
             if (window.hasNewData(market, client.rowsVersion)) {
                 return true;
@@ -68,6 +73,7 @@ final class FrameWriter {
         out.field("skipped").number(skipped);
         out.field("live").bool(live);
         windows(client);
+        scans(client);
         charts(client);
         if (view.signals()) {
             signals(client, view.neutral());
@@ -131,6 +137,22 @@ final class FrameWriter {
                 }
             }
         }
+    }
+
+    private void scans(BrowserClient client) {
+        for (ShownScan shown : client.scans) {
+            if (shown.sentVersion != shown.version() && (!listOpen || out.length() < FULL_BYTES)) {
+                item("scans").begin('{').field("id").number(shown.view.id());
+                if (shown.scan == null) {
+                    out.field("error").string(shown.refusal);
+                } else {
+                    out.encoded(parts.scan(shown.scan));
+                }
+                out.end('}');
+                shown.sentVersion = shown.version();
+            }
+        }
+        endList();
     }
 
     private void charts(BrowserClient client) {

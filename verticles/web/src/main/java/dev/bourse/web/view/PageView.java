@@ -3,6 +3,7 @@ package dev.bourse.web.view;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.web.market.RowQuery;
+import dev.bourse.web.scan.Scan;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -14,7 +15,15 @@ import java.util.stream.IntStream;
  * @param neutral whether it displays neutral signals too
  */
 public record PageView(
-        List<Window> windows, List<ChartView> charts, boolean signals, boolean summary, boolean neutral) {
+        List<Window> windows,
+        List<ChartView> charts,
+        List<ScanView> scans,
+        boolean signals,
+        boolean summary,
+        boolean neutral) {
+
+    /** Maximum number of scans. */
+    public static final int MAX_SCANS = 12;
     /** Maximum number of windows. */
     public static final int MAX_WINDOWS = 32;
 
@@ -33,6 +42,8 @@ public record PageView(
     public PageView {
         windows = List.copyOf(windows);
         charts = List.copyOf(charts);
+        scans = List.copyOf(scans);
+        requireDistinct("scans", scans.stream().mapToInt(ScanView::id));
         requireDistinct("windows", windows.stream().mapToInt(Window::id));
         requireDistinct("charts", charts.stream().mapToInt(ChartView::id));
         int rows = windows.stream().mapToInt(Window::limit).sum();
@@ -42,7 +53,12 @@ public record PageView(
         }
     }
 
-    /** A view without neutral signals. */
+    /** A view without scans. */
+    public PageView(List<Window> windows, List<ChartView> charts, boolean signals, boolean summary, boolean neutral) {
+        this(windows, charts, List.of(), signals, summary, neutral);
+    }
+
+    /** A view without scans and neutral signals. */
     public PageView(List<Window> windows, List<ChartView> charts, boolean signals, boolean summary) {
         this(windows, charts, signals, summary, false);
     }
@@ -66,6 +82,9 @@ public record PageView(
             return symbols.size();
         }
     }
+
+    /** A scan that a panel displays. */
+    public record ScanView(int id, Scan.Query query) {}
 
     /** A chart that a panel displays. */
     public sealed interface ChartView {

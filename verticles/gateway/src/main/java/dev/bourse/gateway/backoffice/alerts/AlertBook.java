@@ -35,6 +35,11 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
         static final Limits VERIFIED = new Limits(100, 100, 30);
         /** These limits are low, because anybody can register an unverified user. */
         static final Limits UNVERIFIED = new Limits(20, 20, 5);
+
+        /** How many of the alerts may be on scans, each of which reads all instruments. */
+        int scans() {
+            return alerts / 10;
+        }
     }
 
     /** Where firings go. Address and secret are both secrets. */
@@ -65,6 +70,14 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
 
     /** Adds an alert, or replaces the one with its id. */
     AlertBook put(Alert alert, Limits limits) {
+        long scans = alerts.stream()
+                .filter(each -> each.condition() instanceof Alert.OnScan && !each.id().equals(alert.id()))
+                .count();
+        if (alert.condition() instanceof Alert.OnScan && scans >= limits.scans()) {
+            throw Problem.of(
+                    ErrorCode.TOO_MANY_ALERTS,
+                    "You have " + scans + " alerts on scans, and the limit is " + limits.scans() + ". Remove one first");
+        }
         Optional<Alert> before =
                 alerts.stream().filter(each -> each.id().equals(alert.id())).findFirst();
         if (before.isPresent()) {
@@ -98,10 +111,14 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
             return this;
         }
         Delivery delivery = new Delivery(webhook.isPresent() ? Status.PENDING : Status.NONE, 0, 0, "");
-        Firing firing = new Firing(Math.max(newest(), skipped) + 1, id, alert.without(""), cause, delivery);
-        AlertBook rest = alert.condition() instanceof Alert.OnSignal signal && signal.repeats()
-                ? replace(alert, alert.startingAt(cause.time() + QUIET_MICROS))
-                : remove(alert.id());
+        Alert fired = alert.condition() instanceof Alert.OnScan scan ? alert.on(scan.with(List.of())) : alert;
+        Firing firing = new Firing(Math.max(newest(), skipped) + 1, id, fired.without(""), cause, delivery);
+        AlertBook rest = switch (alert.condition()) {
+            case Alert.OnPrice price -> remove(alert.id());
+            case Alert.OnSignal signal ->
+                signal.repeats() ? replace(alert, alert.startingAt(cause.time() + QUIET_MICROS)) : remove(alert.id());
+            case Alert.OnScan scan -> this;
+        };
         return rest.withFirings(
                 Stream.concat(Stream.of(firing), firings.stream()).limit(limits.firings()));
     }

@@ -18,15 +18,24 @@ import java.math.BigDecimal;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /** The calls for a user's own alerts, firings and webhook. */
 final class AlertCalls {
     private static final int MAX_TEXT_LENGTH = 64;
+    private static final int MAX_SCAN = 500;
     private static final int MAX_URL = 1_000;
     private static final int SECRET_BYTES = 32;
     private static final int REMEMBERED = 10_000;
+    private static final String NO_ANALYSIS = "Alerts need the analysis, which does not answer";
+
+    /** The fields of each type of alert. */
+    private static final Map<String, List<String>> FIELDS = Map.of(
+            "price", List.of("symbol", "price", "direction"),
+            "signal", List.of("symbol", "engine", "class", "repeat"),
+            "scan", List.of("scan", "name"));
 
     private final FeatureContext gateway;
     private final AlertBooks books;
@@ -89,28 +98,55 @@ final class AlertCalls {
     private Future<Reply> set(Request request) {
         String user = admit(request);
         String id = id(request);
-        Function<Api.ConditionResult, Alert.Condition> condition = condition(request.body());
-        return present(request.body())
+        Fields body = request.body();
+        String type = body.text("type", MAX_TEXT_LENGTH);
+        for (String field : List.of("symbol", "price", "direction", "engine", "class", "repeat", "scan", "name")) {
+            if (body.has(field) && !FIELDS.getOrDefault(type, List.of()).contains(field)) {
+                throw Problem.of(ErrorCode.INVALID_FIELD, field + " is not allowed with the type " + type)
+                        .field(field);
+            }
+        }
+        return (type.equals("scan") ? onScan(id, body, user) : onInstrument(id, body))
+                .compose(alert -> books.change(user, book -> book.put(alert, books.limits(user)))
+                        .map(Reply.ok(AlertJson.document(alert))));
+    }
+
+    private Future<Alert> onInstrument(String id, Fields body) {
+        Function<Api.ConditionResult, Alert.Condition> condition = condition(body);
+        return present(body)
                 .map(now -> new Alert(
                         id,
                         now.symbol().orElseThrow(),
                         condition.apply(now),
                         now.nextTime().orElseThrow(),
-                        now.splitTime().orElseThrow()))
-                .compose(alert -> books.change(user, book -> book.put(alert, books.limits(user)))
-                        .map(Reply.ok(AlertJson.document(alert))));
+                        now.splitTime().orElseThrow()));
+    }
+
+    /** Refuses a wrong scan. The instruments that are in it already fire nothing. */
+    private Future<Alert> onScan(String id, Fields body, String user) {
+        String scan = body.text("scan", MAX_SCAN);
+        String name = body.text("name", MAX_TEXT_LENGTH, "");
+        return analysis.check(List.of(AlertJson.condition(scan, user, gateway.users())))
+                .otherwise(List.of(new Api.ConditionResult().status("unavailable")))
+                .map(List::getFirst)
+                .map(result -> switch (result.status()) {
+                    case "waiting" ->
+                        new Alert(
+                                id,
+                                "",
+                                new Alert.OnScan(scan, name, result.symbols()),
+                                gateway.marketClock().millis() * 1_000,
+                                0);
+                    case "unknown" ->
+                        throw Problem.of(ErrorCode.INVALID_FIELD, result.detail().orElseThrow()).field("scan");
+                    default ->
+                        throw Problem.of(ErrorCode.UNAVAILABLE, result.detail().orElse(NO_ANALYSIS)).retryAfter(1);
+                });
     }
 
     /** Returns a function of the instrument's current state, because the default direction depends on the price. */
     private static Function<Api.ConditionResult, Alert.Condition> condition(Fields body) {
-        boolean onPrice = body.text("type", MAX_TEXT_LENGTH).equals("price");
-        for (String field : onPrice ? List.of("engine", "class", "repeat") : List.of("price", "direction")) {
-            if (body.has(field)) {
-                throw Problem.of(ErrorCode.INVALID_FIELD, field + " is not allowed with the type " + body.value("type"))
-                        .field(field);
-            }
-        }
-        if (!onPrice) {
+        if (body.text("type", MAX_TEXT_LENGTH).equals("signal")) {
             Alert.Condition signal = new Alert.OnSignal(
                     body.text("engine", MAX_TEXT_LENGTH, ""),
                     body.text("class", MAX_TEXT_LENGTH, ""),
@@ -159,7 +195,7 @@ final class AlertCalls {
                         yield beforeFirstTrade(symbol);
                     }
                     default ->
-                        throw Problem.of(ErrorCode.UNAVAILABLE, "Alerts need the analysis, which does not answer")
+                        throw Problem.of(ErrorCode.UNAVAILABLE, NO_ANALYSIS)
                                 .retryAfter(1);
                 });
     }

@@ -4,9 +4,11 @@ import static dev.bourse.platform.api.ApiDocument.unlessEmpty;
 
 import dev.bourse.gateway.backoffice.alerts.AlertBook.Outcome;
 import dev.bourse.gateway.backoffice.alerts.AlertBook.Webhook;
+import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.access.EncryptionKey;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.api.Api;
+import dev.bourse.platform.cluster.ConditionChecks;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -41,7 +43,7 @@ final class AlertJson {
     }
 
     static Api.Alert document(Alert alert) {
-        Api.Alert json = new Api.Alert().id(alert.id()).symbol(alert.symbol()).missing(unlessEmpty(alert.missing()));
+        Api.Alert json = new Api.Alert().id(alert.id()).symbol(unlessEmpty(alert.symbol())).missing(unlessEmpty(alert.missing()));
         return switch (alert.condition()) {
             case Alert.OnPrice(Alert.Direction direction, BigDecimal price) ->
                 json.type("price").direction(direction).price(price);
@@ -50,6 +52,7 @@ final class AlertJson {
                         .engine(unlessEmpty(engine))
                         .class_(unlessEmpty(signalClass))
                         .repeat(repeats);
+            case Alert.OnScan scan -> json.type("scan").scan(scan.scan()).name(unlessEmpty(scan.name()));
         };
     }
 
@@ -61,6 +64,7 @@ final class AlertJson {
                 .number(firing.number())
                 .alert(document(firing.alert()))
                 .time(cause.time())
+                .symbols(cause.symbols().isEmpty() ? null : cause.symbols())
                 .price(unlessEmpty(cause.price()));
         return cause.signal().isEmpty() ? json : json.signal(new Api.Signal(new JsonObject(cause.signal())));
     }
@@ -80,12 +84,23 @@ final class AlertJson {
                 .result(outcome.result());
     }
 
+    /**
+     * The condition of a scan. Anybody can register users, so those who are not verified have one share of the work
+     * together.
+     */
+    static Api.MarketCondition condition(String scan, String user, Users users) {
+        Api.MarketCondition json = new Api.MarketCondition().type("scan").scan(scan);
+        json.json().put(ConditionChecks.OWNER, users.isVerified(user) ? user : "");
+        return json;
+    }
+
     /** The condition as it is sent to the analysis. */
-    static Api.MarketCondition condition(Alert alert, long searchTime) {
+    static Api.MarketCondition condition(AlertRound.Waiting waiting, Users users) {
+        Alert alert = waiting.alert();
         Api.MarketCondition json = new Api.MarketCondition()
                 .symbol(alert.symbol())
                 .startTime(alert.startTime())
-                .searchTime(searchTime)
+                .searchTime(waiting.searchTime())
                 .splitTime(alert.splitTime());
         return switch (alert.condition()) {
             case Alert.OnPrice onPrice ->
@@ -94,6 +109,7 @@ final class AlertJson {
                         .price(onPrice.price().toPlainString());
             case Alert.OnSignal onSignal ->
                 json.type("signal").engine(unlessEmpty(onSignal.engine())).class_(unlessEmpty(onSignal.signalClass()));
+            case Alert.OnScan onScan -> condition(onScan.scan(), waiting.user(), users);
         };
     }
 
@@ -148,6 +164,9 @@ final class AlertJson {
     private static Api.Alert stored(Alert alert) {
         Api.Alert stored = document(alert);
         stored.json().put("startTime", alert.startTime()).put("splitTime", alert.splitTime());
+        if (alert.condition() instanceof Alert.OnScan scan) {
+            stored.json().put("inside", new JsonArray(scan.inside()));
+        }
         return stored;
     }
 
@@ -161,17 +180,25 @@ final class AlertJson {
     }
 
     private static Alert alert(Api.Alert stored) {
-        Alert.Condition condition = stored.price().isPresent()
-                ? new Alert.OnPrice(
+        Alert.Condition condition = switch (stored.type()) {
+            case "price" ->
+                new Alert.OnPrice(
                         Alert.Direction.valueOf(stored.direction().orElseThrow().toUpperCase(Locale.ROOT)),
-                        stored.price().orElseThrow())
-                : new Alert.OnSignal(
+                        stored.price().orElseThrow());
+            case "scan" ->
+                new Alert.OnScan(
+                        stored.scan().orElseThrow(),
+                        stored.name().orElse(""),
+                        stored.json().getJsonArray("inside").stream().map(String::valueOf).toList());
+            default ->
+                new Alert.OnSignal(
                         stored.engine().orElse(""),
                         stored.class_().orElse(""),
                         stored.repeat().orElseThrow());
+        };
         return new Alert(
                 stored.id(),
-                stored.symbol(),
+                stored.symbol().orElse(""),
                 condition,
                 stored.json().getLong("startTime"),
                 stored.json().getLong("splitTime"),
@@ -198,7 +225,8 @@ final class AlertJson {
         return new Firing.Cause(
                 firing.time(),
                 firing.price().map(BigDecimal::toPlainString).orElse(""),
-                firing.signal().map(signal -> signal.json().encode()).orElse(""));
+                firing.signal().map(signal -> signal.json().encode()).orElse(""),
+                firing.symbols());
     }
 
     private static <T> JsonArray array(List<T> items, Function<T, JsonObject> writer) {

@@ -15,6 +15,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -91,7 +92,7 @@ final class AlertWatch {
 
     private Future<?> check(AlertRound round, List<Waiting> batch) {
         return analysis.check(batch.stream()
-                        .map(waiting -> AlertJson.condition(waiting.alert(), waiting.searchTime()))
+                        .map(waiting -> AlertJson.condition(waiting, gateway.users()))
                         .toList())
                 .andThen(answer -> {
                     if (answer.failed()) {
@@ -115,6 +116,9 @@ final class AlertWatch {
     private Future<?> take(
             AlertRound round, Waiting waiting, Api.ConditionResult result, List<CorporateAction> splits) {
         Alert alert = waiting.alert();
+        if (alert.condition() instanceof Alert.OnScan) {
+            return takeScan(waiting, result);
+        }
         Optional<ListedInstrument> listed = gateway.exchange().model().instrument(alert.symbol());
         String symbol =
                 result.symbol().orElse(listed.map(ListedInstrument::symbol).orElse(alert.symbol()));
@@ -138,7 +142,7 @@ final class AlertWatch {
                     waiting, after(alert, untold).startingAt(untold.getLast().time() + 1_000));
         }
         if (status.equals("met")) {
-            return fire(waiting, AlertJson.cause(result.json()));
+            return fire(waiting, AlertJson.cause(result.json()), alert);
         }
         if (status.equals("waiting")) {
             round.searched(waiting, searchTime);
@@ -159,11 +163,33 @@ final class AlertWatch {
         return listed.isPresent() && field.equals("symbol") ? "" : field;
     }
 
-    private Future<?> fire(Waiting waiting, Firing.Cause cause) {
+    private Future<?> takeScan(Waiting waiting, Api.ConditionResult result) {
+        Alert alert = waiting.alert();
+        if (result.status().equals("unavailable")) {
+            unchecked.increment();
+            return Future.succeededFuture();
+        }
+        String missing = result.missing().orElse("");
+        if (!missing.isEmpty() || !alert.missing().isEmpty()) {
+            return missing.equals(alert.missing()) ? Future.succeededFuture() : replace(waiting, alert.without(missing));
+        }
+        long now = gateway.marketClock().millis() * 1_000;
+        UnaryOperator<String> present = symbol ->
+                gateway.exchange().model().instrument(symbol).map(ListedInstrument::symbol).orElse(symbol);
+        return alert.scanned(result.symbols(), now, present)
+                .<Future<?>>map(step -> step.entered().isEmpty()
+                        ? replace(waiting, step.next())
+                        : fire(waiting, new Firing.Cause(now, "", "", step.entered()), step.next()))
+                .orElseGet(Future::succeededFuture);
+    }
+
+    /** @param next takes the place of an alert that firing leaves as it is */
+    private Future<?> fire(Waiting waiting, Firing.Cause cause, Alert next) {
         String id = ids.get();
         long skipped = gateway.exchange().model().timelines().current().offset(NUMBER_STEP);
         String user = waiting.user();
-        return books.change(user, book -> book.fire(waiting.alert(), cause, id, skipped, books.limits(user)))
+        return books.change(user, book -> book.fire(waiting.alert(), cause, id, skipped, books.limits(user))
+                        .replace(waiting.alert(), next))
                 .onSuccess(change -> fired.add(change.after().equals(change.before()) ? 0 : 1));
     }
 

@@ -44,7 +44,7 @@ public interface AnalysisChecks {
                         .putHeader(HttpHeaders.CONTENT_TYPE, "application/json")
                         .setTimeout(TIMEOUT_MILLIS)))
                 .compose(request -> request.send(new Api.MarketConditions()
-                                .conditions(conditions)
+                                .conditions(withoutOwners(conditions))
                                 .json()
                                 .toBuffer())
                         .expecting(HttpResponseExpectation.SC_OK)
@@ -52,5 +52,11 @@ public interface AnalysisChecks {
                         .timeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS)
                         .onFailure(late -> request.reset()))
                 .map(body -> new Api.ConditionResults(body.toJsonObject()).results());
+    }
+
+    /** Web does not know a gateway outside the cluster, so all its scans count for its address. */
+    private static List<Api.MarketCondition> withoutOwners(List<Api.MarketCondition> conditions) {
+        conditions.forEach(condition -> condition.json().remove(ConditionChecks.OWNER));
+        return conditions;
     }
 }

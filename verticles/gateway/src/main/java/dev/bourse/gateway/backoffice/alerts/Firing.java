@@ -1,5 +1,7 @@
 package dev.bourse.gateway.backoffice.alerts;
 
+import java.util.List;
+
 /**
  * An alert has fired.
  *
@@ -13,8 +15,14 @@ record Firing(long number, String id, Alert alert, Cause cause, Delivery deliver
      * @param time microseconds since 1970
      * @param price a decimal, empty if a signal has none
      * @param signal the JSON document of a signal, empty for a price
+     * @param symbols those that have entered a scan
      */
-    record Cause(long time, String price, String signal) {}
+    record Cause(long time, String price, String signal, List<String> symbols) {
+
+        Cause(long time, String price, String signal) {
+            this(time, price, signal, List.of());
+        }
+    }
 
     /**
      * How far the webhook has got.

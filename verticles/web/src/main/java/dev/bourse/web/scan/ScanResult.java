@@ -1,0 +1,21 @@
+package dev.bourse.web.scan;
+
+import java.math.BigDecimal;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a run of a scan has given. */
+public sealed interface ScanResult {
+
+    /**
+     * @param total the number of all matches
+     * @param rows the first of them in the scan's order
+     */
+    record Matches(int total, List<ScanColumn> columns, List<Match> rows) implements ScanResult {}
+
+    /** An instrument with a value for each column, which is null if it is unknown. */
+    record Match(String symbol, List<@Nullable BigDecimal> values) {}
+
+    /** The scan is wrong, in its characters from {@code start} to before {@code end}. */
+    record Refused(String reason, int start, int end) implements ScanResult {}
+}

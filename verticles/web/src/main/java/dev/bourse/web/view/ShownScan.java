@@ -1,0 +1,53 @@
+package dev.bourse.web.view;
+
+import dev.bourse.web.scan.Scan;
+import dev.bourse.web.scan.ScanColumn;
+import dev.bourse.web.scan.ScanResult;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/** A scan of a client's view, with the result that the client has received. */
+final class ShownScan {
+
+    final PageView.ScanView view;
+
+    /** Null if there was no room for it. */
+    final @Nullable Scan scan;
+
+    final String refusal;
+    long sentVersion;
+
+    ShownScan(PageView.ScanView view, @Nullable Scan scan, String refusal) {
+        this.view = view;
+        this.scan = scan;
+        this.refusal = refusal;
+    }
+
+    long version() {
+        return scan == null ? -1 : scan.version();
+    }
+
+    /** Writes the fields of a result. Values are texts, so that a price keeps its decimals. */
+    static void write(JsonWriter out, ScanResult result) {
+        switch (result) {
+            case ScanResult.Refused refused -> {
+                out.field("error").string(refused.reason());
+                out.field("start").number(refused.start()).field("end").number(refused.end());
+            }
+            case ScanResult.Matches matches -> {
+                out.field("total").number(matches.total()).field("columns").begin('[');
+                for (ScanColumn column : matches.columns()) {
+                    out.begin('[').string(column.name());
+                    out.string(column.unit().name().toLowerCase(Locale.ROOT)).end(']');
+                }
+                out.end(']').field("rows").begin('[');
+                for (ScanResult.Match match : matches.rows()) {
+                    out.begin('[').string(match.symbol());
+                    match.values().forEach(value -> out.string(value == null ? null : value.toPlainString()));
+                    out.end(']');
+                }
+                out.end(']');
+            }
+        }
+    }
+}

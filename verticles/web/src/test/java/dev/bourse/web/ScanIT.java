@@ -1,0 +1,64 @@
+package dev.bourse.web;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.cluster.ConditionChecks;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.web.WebOptions.Timeouts;
+import dev.bourse.web.proxy.Upstreams;
+import io.vertx.core.Vertx;
+import io.vertx.core.json.JsonArray;
+import io.vertx.core.json.JsonObject;
+import io.vertx.junit5.VertxExtension;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/** Scans over a real socket, and over the event bus as a gateway asks for them. */
+@ExtendWith(VertxExtension.class)
+class ScanIT {
+
+    @Test
+    void aBrowserAndAGatewayGetTheMatchesOfAScanAndThePlaceOfAnError(Vertx vertx) throws Exception {
+        FakeCluster cluster = new FakeCluster(vertx, 100);
+        WebGroup web = new WebGroup(Upstreams.NONE, Timeouts.DEFAULT.withQuery(Duration.ofSeconds(20)));
+        web.deploy(cluster.node(), Settings.of(Map.of("web.port", "0"))).await(20, TimeUnit.SECONDS);
+        try {
+            await().until(() -> cluster.health().readiness().values().stream().allMatch(status -> status.up()));
+            Browser browser = Browser.raw(vertx, web.port());
+            browser.register();
+            browser.request("view", view("x".repeat(501)), "long");
+            assertThat(browser.reply("long").getString("message")).startsWith("scan must be a text of up to 500");
+
+            browser.request("view", view("change > 20"), null);
+            cluster.publish(11, 7, 12_345);
+            browser.frame(frame -> frame.encode().contains("[\"S00011\",\"123.45\",\"23.45\""));
+
+            ConditionChecks checks = new ConditionChecks(cluster.node(), vertx.getOrCreateContext());
+            List<Api.MarketCondition> conditions = List.of(
+                    scan("change > 20"), new Api.MarketCondition().type("present").symbol("NONE"), scan("change >"));
+            await().untilAsserted(() -> assertThat(checks.check(conditions).await(20, TimeUnit.SECONDS))
+                    .map(result -> result.symbols() + result.missing().orElse("") + result.detail().orElse(""))
+                    .containsExactly(
+                            "[S00011]",
+                            "[]symbol",
+                            "[]scanAt character 9 of the scan: expected a number or a column such as change,"
+                                    + " but found the end"));
+        } finally {
+            web.stop().await(20, TimeUnit.SECONDS);
+        }
+    }
+
+    private static JsonObject view(String scan) {
+        return JsonObject.of("scans", JsonArray.of(JsonObject.of("id", 1, "scan", scan, "limit", 10)));
+    }
+
+    private static Api.MarketCondition scan(String text) {
+        return new Api.MarketCondition(JsonObject.of("type", "scan", "scan", text, ConditionChecks.OWNER, "ann"));
+    }
+}

@@ -1,0 +1,135 @@
+package dev.bourse.web.scan;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.http.limit.Party;
+import dev.bourse.web.StateBatches;
+import dev.bourse.web.market.ConflatingBuffer;
+import dev.bourse.web.market.InstrumentTable;
+import dev.bourse.web.market.MarketView;
+import dev.bourse.web.market.SignalLog;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import net.jqwik.api.Arbitraries;
+import net.jqwik.api.Arbitrary;
+import net.jqwik.api.ForAll;
+import net.jqwik.api.Property;
+import net.jqwik.api.Provide;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What scans mean. All instruments have opened at 100.00. */
+class ScanTest {
+    private final MarketView market = new MarketView();
+
+    ScanTest() {
+        ConflatingBuffer updates = new ConflatingBuffer();
+        SignalLog log = new SignalLog();
+        List<String> symbols = List.of("UP", "DOWN", "GAP", "BANK", "^INDEX", "NEVER");
+        Universe universe = Universe.of(symbols.stream()
+                .map(symbol -> new Instrument(symbols.indexOf(symbol), symbol, 2, 0, 1, 1, 10_000))
+                .toList());
+        updates.setInstruments(InstrumentTable.of(universe), market, log);
+        StateBatches states = new StateBatches().state(0, 30, 90_000, 10_200).previousClose(10_000);
+        states.state(1, 20, 90_000, 9_700).previousClose(10_000);
+        states.state(2, 10, 30_000, 10_003).previousClose(8_000);
+        states.state(3, 40, 89_500, 10_000).state(4, 1, 90_000, 20_000);
+        updates.live(states.batch(), 0);
+        updates.drainTo(market, log);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        last > 0                                         | BANK DOWN GAP UP
+        change >= 2 and session_volume >= 300            | UP
+        change>2                                         | GAP
+        change != 0 order by abs(change) desc            | GAP DOWN UP
+        change <= 0 order by change asc                  | DOWN BANK
+        change < 0 or change > 0 and gap > 20            | DOWN GAP
+        (change < 0 or change > 0) and gap > 20          | GAP
+        last - session_open = 0.03                       | GAP
+        last > 90 + 2 * 5 and not last / 2 > 50.5        | GAP
+        not gap > 20                                     | DOWN UP
+        gap > 20 or last = 100                           | BANK GAP
+        last > 0 order by gap desc                       | GAP DOWN UP BANK
+        last / (change - change) > 0                     | ''
+        age >= 60                                        | GAP
+        turnover = 102 * 300                             | UP
+        symbol(B*, ?P) and not symbol(BANK)              | UP
+        """)
+    void aScanFindsItsInstrumentsInItsOrderAndAnUnknownValueMatchesNothing(String scan, String symbols) {
+        assertThat(((ScanResult.Matches) run(scan, 10))
+                        .rows().stream().map(ScanResult.Match::symbol).collect(Collectors.joining(" ")))
+                .isEqualTo(symbols);
+    }
+
+    @Test
+    void aResultCountsAllMatchesAndShowsTheNamedColumnsOfTheFirstOnes() {
+        ScanResult.Matches matches = (ScanResult.Matches) run("session_vwap > 0 and age < 99 order by gap desc", 2);
+
+        assertThat(matches.total()).isEqualTo(4);
+        assertThat(matches.columns()).map(ScanColumn::name).containsExactly("last", "change", "session_vwap", "gap");
+        assertThat(matches.rows())
+                .map(row -> row.symbol() + " " + row.values())
+                .containsExactly("GAP [100.03, 25.04, 100.03, 25.00]", "DOWN [97.00, -3.00, 97.00, 0.00]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        [chnage] > 2                       | a number or a column such as change
+        change > 2 and [volume] > 3        | a number or a column such as session_volume
+        change > [2%]                      | a plain number
+        [last-bid] > 2                     | spaces around + - * /
+        change[]                           | one of < <= > >= = !=, but found the end
+        change [=>] 2                      | one of < <= > >= = !=
+        change [and] gap > 1               | one of < <= > >= = !=
+        change > 2 and gap [order] by last | one of < <= > >= = !=
+        1 < change [<] 2                   | and or or after a condition
+        change > 2 [AND] gap > 1           | and, or, order by or the end
+        (change > 2[]                      | an operator or )
+        change > []                        | a number or a column
+        change > 2 order [last]            | by
+        change > 2 order by last [down]    | asc, desc or the end
+        last > 2 * ([gap] > 1)             | a number and not a condition
+        [index](BANK*) > 1                 | the function abs or symbol
+        symbol([^INDEX])                   | a symbol
+        """)
+    void aWrongScanIsRefusedWithThePlaceOfItsError(String marked, String reason) {
+        ScanResult.Refused refused = (ScanResult.Refused) run(marked.replaceAll("[\\[\\]]", ""), 10);
+
+        assertThat(List.of(refused.start(), refused.end()))
+                .containsExactly(marked.indexOf('['), marked.indexOf(']') - 1);
+        assertThat(refused.reason()).contains(reason);
+    }
+
+    @Test
+    void wordsBracketsAndPatternsAreBounded() {
+        assertThat(run("1 + ".repeat(50) + "1 > 0", 1))
+                .isEqualTo(new ScanResult.Refused("expected the end after at most 100 words, but found '1'", 200, 201));
+        assertThat(run("abs(".repeat(17) + "1", 1).toString()).contains("16 nested brackets");
+        assertThat(run("symbol(A) or ".repeat(18) + "symbol(*A*B*)", 1).toString()).contains("33 characters");
+    }
+
+    @Property
+    void noTextMakesARunFail(@ForAll("texts") String text) {
+        assertThat(run(text, 2)).isNotNull();
+    }
+
+    @Provide
+    Arbitrary<String> texts() {
+        String words = "9".repeat(400) + " last gap time 0 -1 + - * / < = and or not ( ) , ' abs( symbol( order by";
+        return Arbitraries.of(words.split(" ")).list().ofMaxSize(9).map(list -> String.join(" ", list));
+    }
+
+    private ScanResult run(String text, int limit) {
+        Scans scans = new Scans(market);
+        Scan scan = scans.acquire(new Scan.Query(text, limit), Party.of("ann"));
+        scans.request(scan, Party.of("ann"), 0);
+        scans.work(0);
+        return Objects.requireNonNull(scan.result());
+    }
+}

@@ -1,0 +1,180 @@
+/* Changes the user's scans and their alerts. */
+import { html, nothing } from 'lit';
+import { messageOf } from '../account/problem-text.ts';
+import { alertList, changeAlerts, keeper, removeAlert } from '../alerts/service.ts';
+import { newClientId } from '../client-id.ts';
+import { formatPlain } from '../format/number.ts';
+import { LONGEST_SCAN, type ScanPart } from '../frame/wire.ts';
+import { field } from '../kit/controls.ts';
+import { confirm, openDialog } from '../kit/dialog.ts';
+import { closeOn } from '../kit/schedule.ts';
+import { toast } from '../kit/toast.ts';
+import { during, Value } from '../kit/value.ts';
+import { feed } from '../shell/services.ts';
+import { alertIdOf, COLUMNS, MAX_SCANS, ownScans, type NamedScan } from './scans.ts';
+
+const EXAMPLE = 'change >= 2 and relative_volume >= 300 order by change desc';
+/** The server gets the text when the user has stopped typing for this long. */
+const TYPED_AFTER = 300;
+const PREVIEW_ROWS = 5;
+
+/** Opens the editor for a scan of the user, for a copy of a ready-made one, or for a new one. */
+export async function editScan(from: NamedScan | undefined, saved: (id: string) => void): Promise<void> {
+  const isOwn = from !== undefined && ownScans.value.includes(from);
+  if (!isOwn && ownScans.value.length >= MAX_SCANS) {
+    toast(`You have ${MAX_SCANS} scans. Delete one first.`, 'error');
+    return;
+  }
+  const id = isOwn ? from.id : newClientId();
+  const name = Object.assign(document.createElement('input'), { required: true, maxLength: 40, pattern: '.*\\S.*' });
+  const input = Object.assign(document.createElement('textarea'), {
+    rows: 3,
+    maxLength: LONGEST_SCAN,
+    autofocus: true,
+  });
+  Object.assign(input, { spellcheck: false, autocapitalize: 'off', value: from?.scan ?? EXAMPLE });
+  name.value = isOwn ? from.name : `My ${from?.name.toLowerCase() ?? 'scan'}`;
+  const asked = new Value(input.value);
+  const closed = new AbortController();
+  /** The server's answer, and the text that it is about. */
+  let answer: ScanPart & { readonly scan?: string } = {};
+  let isSaving = false;
+  let timer: ReturnType<typeof setTimeout> | undefined;
+  let dialog = { close: (): void => {}, update: (): void => {} };
+
+  /** Only a scan that the server has accepted is saved. */
+  const settle = (): void => {
+    const { scan, error, start, end } = answer;
+    if (isSaving && scan === input.value) {
+      isSaving = false;
+      if (error === undefined) {
+        save({ id, name: name.value.trim(), scan: scan.trim() });
+        saved(id);
+        dialog.close();
+      } else {
+        input.focus();
+        input.setSelectionRange(start ?? 0, end ?? 0);
+      }
+    }
+    input.ariaInvalid = String(error !== undefined);
+    dialog.update();
+  };
+  const submit = (event: Event): void => {
+    event.preventDefault();
+    isSaving = true;
+    asked.set(input.value);
+    settle();
+  };
+  const typed = (): void => {
+    isSaving = false;
+    clearTimeout(timer);
+    timer = setTimeout(() => asked.set(input.value), TYPED_AFTER);
+  };
+  const insert = (column: string): void => {
+    const gap = /(^|[\s(])$/.test(input.value.slice(0, input.selectionStart)) ? '' : ' ';
+    input.setRangeText(
+      `${gap}${column} `.slice(0, LONGEST_SCAN - input.value.length),
+      input.selectionStart,
+      input.selectionEnd,
+      'end',
+    );
+    input.focus();
+    typed();
+  };
+  input.addEventListener('input', typed);
+  input.addEventListener('keydown', (event) => {
+    if (event.key === 'Enter' && !event.shiftKey) {
+      event.preventDefault();
+      input.form?.requestSubmit();
+    }
+  });
+  const take = (scan: string, part: ScanPart): void => {
+    answer = { ...part, scan };
+    settle();
+  };
+  during(
+    asked,
+    (scan, until) =>
+      closeOn(
+        until,
+        feed.scan({ scan, limit: PREVIEW_ROWS }, (part) => take(scan, part)),
+      ),
+    closed.signal,
+  );
+
+  await openDialog(isOwn ? 'Change the scan' : 'New scan', (close, update) => {
+    dialog = { close, update };
+    const remove = html`<button type="button" class="button" @click=${() => from && deleteScan(from, close)}>
+      Delete
+    </button>`;
+    return html`<form class="stack scan-editor" @submit=${submit}>
+      ${field('Name', name)} ${field('Scan', input)} ${verdict(answer)}
+      <div class="scan-columns" role="group" aria-label="Insert a column">
+        ${Object.entries(COLUMNS).map(
+          ([column, [, meaning]]) =>
+            html`<button type="button" @click=${() => insert(column)}>
+              <code>${column}</code> <small>${meaning}</small>
+            </button>`,
+        )}
+      </div>
+      <small class="quiet">
+        Compare with <code>&lt; &lt;= &gt; &gt;= = !=</code>, and join with <code>and or not</code>. You can also use
+        <code>+ - * /</code>, <code>abs(gap)</code> and <code>symbol(BANK*)</code>.
+      </small>
+      <div class="actions">${isOwn ? remove : nothing}<button class="button primary">Save</button></div>
+    </form>`;
+  });
+  closed.abort();
+}
+
+/** What the scan finds now, or the text with its error marked. */
+function verdict({ scan = '', error, start, end, total, rows = [] }: ScanPart & { readonly scan?: string }): unknown {
+  const symbols = rows.map(([symbol]) => symbol).join(', ') + ((total ?? 0) > rows.length ? ', …' : '');
+  const found = total === 0 ? 'Nothing matches right now.' : `Matches now: ${formatPlain(total, 0)} (${symbols})`;
+  const marked = html`<code
+    >${scan.slice(0, start)}<mark>${scan.slice(start, end) || ' '}</mark>${scan.slice(end)}</code
+  >`;
+  return html`<div class="scan-verdict" data-testid="verdict">
+    ${start === undefined ? nothing : marked}
+    <p class="error" role="alert">${error && (start === undefined ? error : `At character ${start + 1}: ${error}`)}</p>
+    ${total === undefined ? nothing : html`<p>${found}</p>`}
+  </div>`;
+}
+
+function save(scan: NamedScan): void {
+  const all = ownScans.value;
+  const index = all.findIndex(({ id }) => id === scan.id);
+  ownScans.set(index < 0 ? [...all, scan] : all.with(index, scan));
+  if (hasAlert(scan)) {
+    void switchAlert(scan, true);
+  }
+}
+
+async function deleteScan(scan: NamedScan, close: () => void): Promise<void> {
+  const body = `The scan${hasAlert(scan) ? ' and its alert are' : ' is'} deleted in all your browsers.`;
+  if (await confirm({ title: `Delete ${scan.name}?`, body, action: 'Delete', danger: true })) {
+    close();
+    ownScans.set(ownScans.value.filter(({ id }) => id !== scan.id));
+    await switchAlert(scan, false);
+  }
+}
+
+function hasAlert(scan: NamedScan): boolean {
+  return alertList.value?.alerts?.some(({ id }) => id === alertIdOf(scan)) === true;
+}
+
+export async function switchAlert(named: NamedScan, isOn: boolean): Promise<void> {
+  const { name, scan } = named;
+  if (!isOn) {
+    return removeAlert({ id: alertIdOf(named) });
+  }
+  void globalThis.Notification?.requestPermission();
+  try {
+    await changeAlerts(
+      (await keeper()).alerts.set(alertIdOf(named), { type: 'scan', name, scan: scan.replace(/\s/g, ' ') }),
+    );
+    toast(`Alert is set. It fires when an instrument enters ${name}.`);
+  } catch (refusal) {
+    toast(`The alert was not set. ${messageOf(refusal)}`, 'error');
+  }
+}

@@ -1,0 +1,213 @@
+import { html, nothing } from 'lit';
+import { styleMap } from 'lit/directives/style-map.js';
+import { alertList } from '../alerts/service.ts';
+import { formatCompact, formatDecimal, formatPercent, formatPlain, withoutPadding, wayOf } from '../format/number.ts';
+import { formatRecent } from '../format/time.ts';
+import { MAX_SCAN_ROWS, type ScanPart, type ScanRow } from '../frame/wire.ts';
+import { icon, iconButton } from '../kit/controls.ts';
+import { openMenu } from '../kit/menu.ts';
+import { closeOn, inTurn } from '../kit/schedule.ts';
+import { DataTable, type Column } from '../kit/table.ts';
+import { during, Value } from '../kit/value.ts';
+import { marketTime } from '../market-time.ts';
+import { newsSpan } from '../news/span.ts';
+import type { NewsItem } from '../rest.ts';
+import { companies, feed, showFeedStatus } from '../shell/services.ts';
+import type { Panel } from '../workspace/panel.ts';
+import { followHeadlines } from './headlines.ts';
+import { alertIdOf, COLUMNS, ownScans, READY_MADE, type NamedScan } from './scans.ts';
+import './scanner.css';
+
+/** Rows that are requested until the user scrolls. */
+const FIRST_ROWS = 20;
+/** The percentages that have a direction. */
+const SIGNED = ['change', 'change_5m', 'gap'];
+
+const loadEditor = () => import('./editor.ts');
+
+export function mount(panel: Panel): void {
+  new Scanner(panel).start();
+}
+
+/** The matches of one scan, which the server renews once a second, each with its newest headline. */
+class Scanner {
+  private readonly chosen: Value<string>;
+  private readonly text = new Value('');
+  private readonly limit = new Value(FIRST_ROWS);
+  private readonly table: DataTable<ScanRow>;
+  /** The table keeps this array, which changes with the scan. */
+  private readonly columns: Column<ScanRow>[] = [];
+  private result: ScanPart = {};
+  private headlines: ReadonlyMap<string, NewsItem> = new Map();
+
+  constructor(private readonly panel: Panel) {
+    this.chosen = panel.setting('scan', 'movers');
+    this.table = new DataTable<ScanRow>({
+      label: 'Matches',
+      columns: this.columns,
+      key: ([symbol]) => symbol,
+      empty: '',
+      tools: () => this.tools(),
+      activate: ([symbol]) => {
+        const item = this.headlines.get(symbol);
+        return item === undefined ? panel.select(symbol) : panel.reveal(newsSpan(symbol, item));
+      },
+      isSelected: ([symbol]) => symbol === panel.symbol.value,
+    });
+  }
+
+  /** The chosen scan may have been deleted in another browser. */
+  private get scan(): NamedScan {
+    return (
+      [...ownScans.value, ...READY_MADE].find(({ id }) => id === this.chosen.value) ?? (READY_MADE[0] as NamedScan)
+    );
+  }
+
+  start(): void {
+    const { panel, table } = this;
+    table.element.classList.add('scanner');
+    table.element.addEventListener('scroll', () => this.limit.set(MAX_SCAN_ROWS), { capture: true });
+    panel.root.append(table.element);
+    for (const source of [this.chosen, ownScans]) {
+      source.watch(() => {
+        this.text.set(this.scan.scan);
+        table.refresh();
+      }, panel.closed);
+    }
+    panel.whileVisible((until) => {
+      showFeedStatus(panel, until);
+      [panel.symbol, alertList, companies].forEach((source) => source.watch(table.refresh, until));
+      during(this.text, (scan, replaced) => this.follow(scan, replaced), until);
+    });
+  }
+
+  private follow(scan: string, until: AbortSignal): void {
+    // All scans of a page arrive at about the same time, and would add up in one frame.
+    const draw = inTurn(() => until.aborted || this.table.drawRows(this.arrange()));
+    const take = (part: ScanPart): void => {
+      this.result = part;
+      draw();
+    };
+    this.result = {};
+    this.table.setRows(this.arrange());
+    this.table.release();
+    this.limit.set(this.panel.root.clientHeight > 24 * FIRST_ROWS ? MAX_SCAN_ROWS / 2 : FIRST_ROWS);
+    during(this.limit, (limit, changed) => closeOn(changed, feed.scan({ scan, limit }, take)), until);
+    followHeadlines(until).watch((all) => {
+      this.headlines = all;
+      draw();
+    }, until);
+  }
+
+  /** Sets the columns and the status for the result, and returns its rows. */
+  private arrange(): readonly ScanRow[] {
+    const { error, total, columns = [], rows = [] } = this.result;
+    const values = columns.map(([name, unit], index): Column<ScanRow> => {
+      const largest = Math.max(...rows.map((row) => Math.abs(Number(row[index + 1]))));
+      // The column that the scan is about gets a bar.
+      const hasBar = unit === 'percent' && new RegExp(`order by (abs\\()?${name}\\b`).test(this.text.value);
+      return {
+        title: COLUMNS[name]?.[0] ?? name,
+        numeric: true,
+        cell: (row) => cell(name, unit, row[index + 1], hasBar ? largest : undefined),
+      };
+    });
+    const symbol: Column<ScanRow> = {
+      title: 'Symbol',
+      cell: ([symbol]) => {
+        const name = companies.value.get(symbol)?.name;
+        return html`<b title=${name ?? nothing}>${symbol}</b> <span class="quiet">${name}</span>`;
+      },
+    };
+    const news: Column<ScanRow> = { title: 'News', cell: ([symbol]) => headline(this.headlines.get(symbol)) };
+    this.columns.splice(0, Infinity, ...(rows.length > 0 ? [symbol, ...values, news] : []));
+    this.table.element.style.setProperty('--values', String(values.length));
+    this.table.element.dataset['values'] = String(values.length);
+    if (error !== undefined) {
+      this.panel.status('error', `This scan cannot run: ${error}`);
+    } else if (total === 0) {
+      this.panel.status('empty', `Nothing matches right now: ${this.text.value.replace(/\s+order\s+by\s.*/s, '')}`);
+    } else {
+      this.panel.status(total === undefined ? 'loading' : 'ready');
+    }
+    return rows;
+  }
+
+  private tools(): unknown {
+    const { scan, result } = this;
+    const hasAlert = alertList.value?.alerts?.some(({ id }) => id === alertIdOf(scan)) === true;
+    const isOwn = ownScans.value.includes(scan);
+    return html`<button
+        type="button"
+        class="button ghost scanner-chooser"
+        aria-haspopup="menu"
+        title=${scan.scan}
+        data-testid="scans"
+        data-autofocus
+        @click=${(event: Event) => this.openScans(event)}
+      >
+        <span>${scan.name}</span>${icon('down')}
+      </button>
+      <small class="quiet number" data-testid="matches">${result.total ? formatPlain(result.total, 0) : nothing}</small>
+      <span class="scanner-actions">
+        ${iconButton('edit', isOwn ? 'Change this scan' : 'Copy and change this scan', () => this.edit(scan))}
+        <button
+          type="button"
+          class="button ghost square"
+          title="Alert when an instrument enters"
+          aria-label="Alert when an instrument enters"
+          aria-pressed=${hasAlert}
+          @click=${async () => (await loadEditor()).switchAlert(scan, !hasAlert)}
+        >
+          ${icon('bell')}
+        </button>
+      </span>`;
+  }
+
+  private openScans(event: Event): void {
+    const { scan: shown } = this;
+    const item = ({ id, name }: NamedScan) => ({
+      label: name,
+      checked: id === shown.id,
+      run: () => this.chosen.set(id),
+    });
+    openMenu(event, {
+      'Your scans': [...ownScans.value.map(item), { label: 'New scan…', run: () => this.edit(undefined) }],
+      'Ready-made': READY_MADE.map(item),
+    });
+  }
+
+  private edit(scan: NamedScan | undefined): void {
+    void loadEditor().then(({ editScan }) => editScan(scan, (id) => this.chosen.set(id)));
+  }
+}
+
+/** @param largest the value that fills the bar, if the column has one */
+function cell(name: string, unit: string, value: string | null | undefined, largest: number | undefined): unknown {
+  if (typeof value !== 'string') {
+    return '\u2013';
+  }
+  const text = textOf(name, unit, value);
+  const share = largest ? `${Math.round((100 * Math.abs(Number(value))) / largest)}%` : '0%';
+  const tone = SIGNED.includes(name) ? wayOf(text) : '';
+  return html`<span class="${tone} ${largest ? 'scanner-bar' : ''}" style=${styleMap({ '--share': share })}
+    >${text}</span
+  >`;
+}
+
+function textOf(name: string, unit: string, value: string): string {
+  if (SIGNED.includes(name)) {
+    return formatPercent(Number(value) / 100);
+  } else if (name.endsWith('relative_volume')) {
+    return `${formatPlain(Number(value), 0)}%`;
+  } else if (unit === 'time') {
+    return formatRecent(Number(value), marketTime());
+  }
+  return unit === 'volume' && Number(value) >= 0
+    ? formatCompact(Number(value), 0)
+    : formatDecimal(withoutPadding(value));
+}
+
+function headline(item: NewsItem | undefined): unknown {
+  return item && html`<p><span class="number">${formatRecent(item.time, marketTime())}</span> ${item.headline}</p>`;
+}

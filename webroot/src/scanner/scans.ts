@@ -1,0 +1,49 @@
+/* The scans that a user can choose from, and what their columns are called. */
+import { preference } from '../account/preferences.ts';
+
+export interface NamedScan {
+  readonly id: string;
+  readonly name: string;
+  readonly scan: string;
+}
+
+/** All scans fit into one preference. */
+export const MAX_SCANS = 20;
+
+/** The user's own scans. */
+export const ownScans = preference<readonly NamedScan[]>('scans', []);
+
+export const READY_MADE: readonly NamedScan[] = [
+  ['movers', 'Movers', 'change != 0 order by abs(change) desc'],
+  ['gainers', 'Gainers', 'change > 0 order by change desc'],
+  ['losers', 'Losers', 'change < 0 order by change'],
+  ['now', 'Moving now', 'change_5m != 0 and age < 60 order by abs(change_5m) desc'],
+  ['volume', 'Unusual volume', 'relative_volume >= 150 and age < 60 order by relative_volume desc'],
+  ['up-on-volume', 'Up on volume', 'change >= 2 and relative_volume >= 300 and age < 60 order by change desc'],
+  ['heavy', 'Heavy day', 'session_relative_volume >= 150 order by session_relative_volume desc'],
+  ['gaps', 'Gaps', 'abs(gap) >= 1 order by abs(gap) desc'],
+  ['highs', 'At the high', 'last >= 0.999 * session_high and change > 0 order by change desc'],
+  ['lows', 'At the low', 'last <= 1.001 * session_low and change < 0 order by change'],
+  ['active', 'Most active', 'turnover > 0 order by turnover desc'],
+].map(([id = '', name = '', scan = '']) => ({ id, name, scan }));
+
+/** The columns that the editor offers, with their titles and meanings. A scan can name any other one of the state. */
+export const COLUMNS: Readonly<Record<string, readonly [title: string, meaning: string]>> = {
+  last: ['Last', 'last price'],
+  change: ['Change', '% since the previous close'],
+  change_5m: ['5 min', '% in the last five minutes'],
+  gap: ['Gap', '% from the previous close to the open'],
+  relative_volume: ['Pace', 'volume now, in % of a usual minute'],
+  session_relative_volume: ['Rel. volume', 'volume today, in % of the usual by now'],
+  session_volume: ['Volume', 'volume today'],
+  turnover: ['Turnover', 'value traded today'],
+  session_high: ['High', 'high of the day'],
+  session_low: ['Low', 'low of the day'],
+  session_vwap: ['VWAP', 'average price today, by volume'],
+  age: ['Age', 'seconds since the last tick'],
+};
+
+/** A scan has one alert at most. */
+export function alertIdOf({ id }: NamedScan): string {
+  return `scan.${id}`;
+}

@@ -1,0 +1,73 @@
+import { describe } from 'node:test';
+import type { Page } from 'playwright-core';
+import { expect, expectSound, it, newStock, newTrader, open, type User } from './harness/index.ts';
+import { sendNews } from './harness/news.ts';
+import { panel } from './harness/workspace.ts';
+
+async function writeScan(page: Page, scan: string): Promise<void> {
+  await page.getByRole('textbox', { name: 'Scan', exact: true }).fill(scan);
+  await page.keyboard.press('Enter');
+}
+
+/** Writes a scan of a new stock, sets its alert, and lets the stock enter it. */
+async function enterScan(user?: User): Promise<void> {
+  const stock = await newStock();
+  const { page } = await open({ path: '?panels=scanner,alerts', ...(user && { user }) });
+  await page.getByRole('button', { name: 'Copy and change this scan' }).click();
+  await page.getByRole('textbox', { name: 'Name' }).fill('Dear');
+  await writeScan(page, `symbol(${stock.symbol}) and last > 100.2`);
+  await expect(panel(page, 'scanner')).toContainText('Nothing matches');
+  const bell = page.getByRole('button', { name: 'Alert when an instrument enters' });
+  await bell.click();
+  await expect(bell).toHaveAttribute('aria-pressed', 'true');
+
+  await stock.trade('100.30', 1);
+
+  await expect(panel(page, 'scanner').locator('tbody tr')).toHaveText([/100\.30/]);
+  await expect(panel(page, 'alerts').locator('tbody tr')).toHaveText([
+    /All\s*Enters Dear.*Not yet/s,
+    new RegExp(`${stock.symbol}\\s*Enters Dear`),
+  ]);
+}
+
+describe('the scanner', () => {
+  it('refuses a wrong scan at its place, and keeps a right one', async () => {
+    const stock = await newStock();
+    await stock.trade('100.50', 1);
+    const { page } = await open({ path: '?panels=scanner,chart' });
+    await page.getByTestId('scans').click();
+    await page.getByRole('menuitem', { name: 'New scan…' }).click();
+
+    await writeScan(page, 'last > 1 and chnage > 0');
+    await expect(page.getByTestId('verdict').locator('mark')).toHaveText('chnage');
+    await expect(page.getByTestId('verdict')).toContainText(
+      'At character 14: expected a number or a column such as change',
+    );
+    await expectSound(page, 'dialog');
+
+    await writeScan(page, `symbol(${stock.symbol}) and last > 100.2`);
+    const rows = panel(page, 'scanner').locator('tbody tr');
+    await expect(rows).toHaveText([/100\.50/]);
+    await page.reload();
+    await page.getByTestId('scans').click();
+    await page.getByRole('menuitemradio', { name: 'My scan' }).click();
+    await expect(rows).toHaveText([/100\.50/]);
+    await expectSound(page, '[data-panel=scanner]');
+  });
+
+  it('tells a visitor when an instrument enters a scan', () => enterScan());
+
+  it('tells a user when an instrument enters a scan', async () => enterScan(await newTrader()));
+
+  it('shows the news of a match, and a click opens the chart at that moment @live', async () => {
+    const stock = await newStock();
+    await sendNews(stock.symbol, 'A large order');
+    const scans = [{ id: 'movers', name: 'Mine', scan: `symbol(${stock.symbol})` }];
+    const { page } = await open({ path: '?panels=scanner,chart', storage: { 'bourse.scans': JSON.stringify(scans) } });
+
+    await panel(page, 'scanner').getByText('A large order').click();
+
+    await expect(page).toHaveURL(new RegExp(`#${stock.symbol}`));
+    await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
+  });
+});
