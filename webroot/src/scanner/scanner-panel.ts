@@ -1,5 +1,4 @@
 import { html, nothing } from 'lit';
-import { styleMap } from 'lit/directives/style-map.js';
 import { alertList } from '../alerts/service.ts';
 import { formatCompact, formatDecimal, formatPercent, formatPlain, withoutPadding, wayOf } from '../format/number.ts';
 import { formatRecent } from '../format/time.ts';
@@ -190,7 +189,7 @@ function cell(name: string, unit: string, value: string | null | undefined, larg
   const text = textOf(name, unit, value);
   const share = largest ? `${Math.round((100 * Math.abs(Number(value))) / largest)}%` : '0%';
   const tone = SIGNED.includes(name) ? wayOf(text) : '';
-  return html`<span class="${tone} ${largest ? 'scanner-bar' : ''}" style=${styleMap({ '--share': share })}
+  return html`<span class="${tone} ${largest ? 'scanner-bar' : ''}" .style=${`--share: ${share}`}
     >${text}</span
   >`;
 }
