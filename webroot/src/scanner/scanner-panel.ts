@@ -189,9 +189,7 @@ function cell(name: string, unit: string, value: string | null | undefined, larg
   const text = textOf(name, unit, value);
   const share = largest ? `${Math.round((100 * Math.abs(Number(value))) / largest)}%` : '0%';
   const tone = SIGNED.includes(name) ? wayOf(text) : '';
-  return html`<span class="${tone} ${largest ? 'scanner-bar' : ''}" .style=${`--share: ${share}`}
-    >${text}</span
-  >`;
+  return html`<span class="${tone} ${largest ? 'scanner-bar' : ''}" .style=${`--share: ${share}`}>${text}</span>`;
 }
 
 function textOf(name: string, unit: string, value: string): string {

@@ -35,7 +35,7 @@ public final class Scans {
     private static final long TABLE_MILLIS = 250;
 
     /** The different scans of all pages, and again of all alerts. A party can have a twentieth of them. */
-    static final FairPool.Shares PLACES = FairPool.Shares.inParts(2_000, 20);
+    public static final FairPool.Shares PLACES = FairPool.Shares.inParts(2_000, 20);
 
     private static final int MAX_WAITING = 200;
     private static final long STEPS_OF_TURN = 20;
@@ -67,7 +67,8 @@ public final class Scans {
         return acquire(query, party, ofPages);
     }
 
-    Scan acquire(Scan.Query query, Party party, FairPool places) {
+    /** The same with places of the caller's own. */
+    public Scan acquire(Scan.Query query, Party party, FairPool places) {
         Scan scan = scans.computeIfAbsent(query, first -> new Scan(query, places.take(party)));
         scan.users++;
         return scan;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.web.StateBatches;
-import dev.bourse.web.scan.AlertScans;
+import dev.bourse.web.rest.AlertScans;
 import dev.bourse.web.scan.Scan;
 import dev.bourse.web.scan.Scans;
 import java.util.List;

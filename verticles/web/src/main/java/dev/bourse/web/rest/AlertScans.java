@@ -1,9 +1,12 @@
-package dev.bourse.web.scan;
+package dev.bourse.web.rest;
 
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.problem.Problem;
+import dev.bourse.web.scan.Scan;
+import dev.bourse.web.scan.ScanResult;
+import dev.bourse.web.scan.Scans;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 import java.util.function.BooleanSupplier;
