@@ -30,6 +30,7 @@ export interface FeedStatus {
   readonly refusal: string | undefined;
 }
 
+type EventListener = (events: NonNullable<Frame['strongest']>) => void;
 type RowListener = (market: MarketWindow, changed: number) => void;
 type SignalListener = (signals: readonly SignalPart[], skipped: number) => void;
 
@@ -43,6 +44,8 @@ export class Feed {
   private readonly charts = new Map<number, { query: ChartQuery; listener: (part: ChartPart) => void }>();
   private readonly signalListeners = new Map<number, { listener: SignalListener; neutral: boolean }>();
   private readonly summaryListeners = new Map<number, (summary: Summary) => void>();
+  private readonly eventListeners = new Map<number, EventListener>();
+  private events: Frame['strongest'];
   private readonly statusListeners = new Map<number, (status: FeedStatus) => void>();
   private current: FeedStatus = {
     phase: 'connecting',
@@ -59,7 +62,10 @@ export class Feed {
   constructor(connect: (listener: LinkListener) => Link) {
     this.link = connect({
       connected: () => this.report({ connections: this.link.counters.connections }),
-      frame: (frame) => this.handOut(frame),
+      frame: (frame) => {
+        this.handOut(frame);
+        this.handOutEvents(frame);
+      },
       health: ({ phase, cause }) => this.report({ phase, cause }),
       refused: ({ message }, view) => {
         this.refusedView = JSON.stringify(view);
@@ -75,6 +81,7 @@ export class Feed {
       charts: Array.from(this.charts, ([id, { query }]) => ({ ...query, id })),
       signals: this.signalListeners.size > 0,
       ...([...this.signalListeners.values()].some(({ neutral }) => neutral) && { neutral: true }),
+      ...(this.eventListeners.size > 0 && { strongest: true }),
       summary: this.summaryListeners.size > 0,
     };
   }
@@ -97,6 +104,15 @@ export class Feed {
   /** Follows new signals, also the neutral ones if asked. In a busy market, instruments with a chart are preferred. */
   signals(listener: SignalListener, neutral = false): Subscription {
     return this.add(this.signalListeners, { listener, neutral });
+  }
+
+  /** Follows the strongest signals of the market. Each list replaces the one before. */
+  strongest(listener: EventListener): Subscription {
+    // The server sends a list once for all listeners.
+    if (this.events !== undefined) {
+      listener(this.events);
+    }
+    return this.add(this.eventListeners, listener);
   }
 
   /** Follows the summary of the market, once a second. */
@@ -165,6 +181,13 @@ export class Feed {
       this.summaryListeners.forEach((listener) => notify(listener, summary));
     }
     this.countSkips(skipped);
+  }
+
+  private handOutEvents({ strongest }: Frame): void {
+    if (strongest !== undefined) {
+      this.events = strongest;
+      this.eventListeners.forEach((listener) => notify(listener, strongest));
+    }
   }
 
   private countSkips(skipped: number): void {

@@ -41,6 +41,8 @@ export interface View {
   readonly signals: boolean;
   /** Whether signals include the returns to an engine's normal class. */
   readonly neutral?: boolean;
+  /** Whether the page shows the strongest signals. */
+  readonly strongest?: boolean;
   readonly summary: boolean;
 }
 
@@ -108,6 +110,14 @@ export type SignalTuple = readonly [
   neutral?: true,
 ];
 
+/** The strongest signal of an event. The change is in basis points from the average price of five minutes. */
+export type EventTuple = readonly [
+  signal: SignalTuple,
+  change: number,
+  engines: readonly string[],
+  headline: string | null,
+];
+
 /** A signal of a frame or of the REST API. */
 export interface SignalPart {
   readonly sequence: number;
@@ -154,6 +164,7 @@ export interface Frame {
   readonly summary?: Summary;
   readonly signals?: readonly SignalTuple[];
   readonly signalsSkipped?: number;
+  readonly strongest?: readonly EventTuple[];
 }
 
 /** Returns the body as a frame, or undefined if one of the five required fields is wrong. */

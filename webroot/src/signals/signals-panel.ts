@@ -1,25 +1,46 @@
 import './signals.css';
-import { html } from 'lit';
-import { formatBrief, formatCompact } from '../format/number.ts';
+import { html, nothing } from 'lit';
+import { formatBrief, formatPercent, wayOf } from '../format/number.ts';
 import { formatClock } from '../format/time.ts';
-import { keyOf } from '../frame/signals.ts';
-import type { SignalPart } from '../frame/wire.ts';
+import { humanise } from '../format/word.ts';
+import { keyOf, signalOf } from '../frame/signals.ts';
+import type { EventTuple, SignalPart } from '../frame/wire.ts';
 import { iconButton, segments } from '../kit/controls.ts';
+import { closeOn } from '../kit/schedule.ts';
 import { DataTable, type Column } from '../kit/table.ts';
 import { during } from '../kit/value.ts';
 import { decimalText } from '../market/scaled.ts';
-import { showFeedStatus } from '../shell/services.ts';
+import { feed, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { classLabel, reasonText } from './reason.ts';
 import { watchSignals } from './watch.ts';
 
 const SCOPES = [
-  { value: 'all', label: 'All' },
+  { value: 'all', label: 'Strongest' },
   { value: 'chosen', label: 'This instrument' },
 ] as const;
 type Scope = (typeof SCOPES)[number]['value'];
 
-const COLUMNS: readonly Column<SignalPart>[] = [
+/** A signal. If it is one of the strongest, it stands for an event. */
+interface Row extends SignalPart {
+  readonly event?: { readonly change: number; readonly engines: readonly string[]; readonly headline: string | null };
+}
+
+function rowOf([signal, change, engines, headline]: EventTuple): Row {
+  return { ...signalOf(signal), event: { change, engines, headline } };
+}
+
+function why({ reason, event }: Row): unknown {
+  if (event === undefined) {
+    return reasonText(reason);
+  }
+  const change = formatPercent(event.change / 10_000);
+  return html`<b class=${wayOf(change)} title="From the average price of five minutes">${change}</b>
+    <span title="Reported by ${event.engines.join(', ')}">${reasonText(reason)}</span>
+    ${event.headline === null ? nothing : html`<span class="signals-news">${event.headline}</span>`}`;
+}
+
+const COLUMNS: readonly Column<Row>[] = [
   { title: 'Time', text: ({ time }) => formatClock(time) },
   { title: 'Symbol', text: ({ symbol }) => symbol },
   { title: 'Signal', text: (signal) => signal.class, cell: (signal) => classLabel(signal.class) },
@@ -29,22 +50,28 @@ const COLUMNS: readonly Column<SignalPart>[] = [
     text: ({ price, priceDecimals = 0 }) => (price === undefined ? '' : decimalText(price, priceDecimals)),
     cell: ({ price, priceDecimals = 0 }) => (price === undefined ? '' : formatBrief(price, priceDecimals)),
   },
-  { title: 'Why', wrap: true, text: ({ reason }) => reasonText(reason) },
+  { title: 'Why', wrap: true, text: ({ reason }) => reasonText(reason), cell: why },
 ];
 
-/** The newest signals with their reasons. A row selects its instrument, and its button explains the signal. */
+/**
+ * The strongest signals of the market, or all of one instrument, with their reasons. A row opens the chart at its
+ * moment, and its button explains the signal.
+ */
 export function mount(panel: Panel): void {
   const scope = panel.setting<Scope>('scope', 'all');
   const neutral = panel.setting('neutral', false);
   const explain = async (signal: SignalPart): Promise<void> =>
     (await import('./explanation.ts')).explain(signal, panel);
-  let skipped = 0;
-  const table = new DataTable<SignalPart>({
+  const reveal = ({ symbol, time, price, priceDecimals = 0, class: name }: Row): void => {
+    const mark = { time, price: price === undefined ? undefined : decimalText(price, priceDecimals) };
+    panel.reveal({ symbol, from: time, to: time, marks: [{ ...mark, text: humanise(name) }] });
+  };
+  const table = new DataTable<Row>({
     label: 'Signals',
     columns: [...COLUMNS, { title: '', cell: (signal) => iconButton('help', 'Explain', () => void explain(signal)) }],
-    key: keyOf,
+    key: (row) => (row.event ? row.symbol : keyOf(row)),
     empty: 'No signals yet.',
-    activate: ({ symbol }) => panel.select(symbol),
+    activate: reveal,
     tools: () =>
       html`${segments<Scope>({
           label: 'Signals to show',
@@ -56,14 +83,12 @@ export function mount(panel: Panel): void {
           type="button"
           class="button ghost"
           title="Also show the returns to normal"
+          ?hidden=${scope.value !== 'chosen'}
           aria-pressed=${neutral.value}
           @click=${() => neutral.set(!neutral.value)}
         >
           Neutral
-        </button>
-        <span class="quiet" ?hidden=${skipped === 0} title="More signals came than a page can show"
-          >${formatCompact(skipped, 0)} left out</span
-        >`,
+        </button>`,
   });
   table.element.classList.add('signals');
   panel.root.append(table.element);
@@ -79,7 +104,6 @@ export function mount(panel: Panel): void {
           symbol,
           until,
           (log) => {
-            skipped = log.skipped;
             table.setRows(log.all().toReversed());
             panel.status('ready');
           },
@@ -88,11 +112,20 @@ export function mount(panel: Panel): void {
       },
       shown,
     );
+  const showStrongest = (until: AbortSignal): void => {
+    table.setRows([]);
+    table.release();
+    const changed = (events: readonly EventTuple[]): void => {
+      table.setRows(events.map(rowOf));
+      panel.status('ready');
+    };
+    closeOn(until, feed.strongest(changed));
+  };
   panel.whileVisible((visible) => {
     showFeedStatus(panel, visible);
     during(
       scope,
-      (value, until) => (value === 'chosen' ? during(panel.symbol, show, until) : show(undefined, until)),
+      (value, until) => (value === 'chosen' ? during(panel.symbol, show, until) : showStrongest(until)),
       visible,
     );
   });

@@ -53,10 +53,10 @@ describe('signals', () => {
     await page.getByRole('switch', { name: 'crossover' }).uncheck();
     await expect(candles).toHaveAccessibleDescription(/: 0$/);
 
-    await page.getByRole('radio', { name: 'All', exact: true }).click();
-    await expect(rows.nth(5)).toBeVisible();
+    await page.getByRole('radio', { name: 'Strongest' }).click();
+    await expect(rows.filter({ hasText: /\d%/ }).first()).toBeVisible({ timeout: 60_000 });
     await page.locator('[data-panel=signals]').getByRole('group', { name: 'Signals', exact: true }).hover();
-    const cell = rows.nth(5).getByRole('cell').nth(1);
+    const cell = rows.first().getByRole('cell').nth(1);
     const symbol = await cell.innerText();
     await cell.click();
     await expect.poll(() => candles.getAttribute('aria-label')).toContain(symbol);
@@ -77,6 +77,7 @@ describe('signals', () => {
     });
     const rows = page.locator('[data-panel=signals] tbody tr');
     const neutral = rows.filter({ hasText: /Inside|Normal/ });
+    await page.getByRole('radio', { name: 'This instrument' }).press('Enter');
     await expect(rows.filter({ hasText: /recent (high|low|average) of \d+,\d\d/ }).first()).toBeVisible();
     await expect(neutral).toHaveCount(0);
 

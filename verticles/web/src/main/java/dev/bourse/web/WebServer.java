@@ -170,6 +170,7 @@ public final class WebServer extends VerticleBase {
                 CHART_CHECK_MILLIS,
                 timer -> charts.due(node.clock().monotonicMillis())
                         .forEach(request -> refresh(request, ofCharts, history)));
+        signals.ranking().explainBy(news::headlineAt);
         news.onItem(item -> stream.sendNews(item.symbols(), item.toJson().json()));
         ChatService chat = new ChatService(node, context, chatOptions, sessions());
         return Future.all(news.start(context), chat.start())

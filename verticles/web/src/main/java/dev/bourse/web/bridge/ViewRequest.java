@@ -34,7 +34,8 @@ final class ViewRequest {
                         .toList(),
                 flag(body, "signals"),
                 flag(body, "summary"),
-                flag(body, "neutral"));
+                flag(body, "neutral"),
+                flag(body, "strongest"));
     }
 
     static long sequence(JsonObject body) {

@@ -24,6 +24,7 @@ public final class SignalLog extends SignalRing {
     private final Deque<Signal> waiting = new ArrayDeque<>();
     private final Map<String, Seen> seen = new HashMap<>();
     private final SignalRing notNeutral = new SignalRing();
+    private final SignalRanking ranking = new SignalRanking();
     private volatile long unknownDropped;
 
     /**
@@ -37,6 +38,11 @@ public final class SignalLog extends SignalRing {
     /** The signals with or without the neutral ones. Each ring has its own numbers. */
     public SignalRing ring(boolean neutral) {
         return neutral ? this : notNeutral;
+    }
+
+    /** The strongest of the signals. */
+    public SignalRanking ranking() {
+        return ranking;
     }
 
     /** The classes of dropped signals are not known, so they count in both rings. */
@@ -63,6 +69,7 @@ public final class SignalLog extends SignalRing {
         add(signal);
         if (!signal.neutral()) {
             notNeutral.add(signal);
+            ranking.add(signal, market, slot);
         }
         market.signalClass(slot, signal.neutral() ? null : signal.signalClass());
     }

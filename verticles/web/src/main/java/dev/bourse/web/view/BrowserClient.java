@@ -31,6 +31,7 @@ public final class BrowserClient {
     long instrumentsVersion;
     long rowsVersion;
     long summaryVersion;
+    long rankingVersion;
     long signalNumber;
     /** The number of signals that the next frame may have, besides those of the client's charts. */
     int signalAllowance;

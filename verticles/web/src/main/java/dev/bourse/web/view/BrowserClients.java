@@ -142,6 +142,9 @@ public final class BrowserClients {
         if (before == null || !before.summary()) {
             client.summaryVersion = -1;
         }
+        if (before == null || !before.strongest()) {
+            client.rankingVersion = -1;
+        }
         client.view = view;
         client.windows = windows;
         client.charts = shownCharts;

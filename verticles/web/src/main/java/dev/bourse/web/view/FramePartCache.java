@@ -10,6 +10,7 @@ import dev.bourse.web.chart.Chart;
 import dev.bourse.web.market.MarketSummary;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
+import dev.bourse.web.market.SignalRanking;
 import java.util.Map;
 import java.util.WeakHashMap;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +34,8 @@ final class FramePartCache {
     private byte @Nullable [] summary;
     private long summaryVersion;
     private long summaryMillis;
+    private byte[] strongest = {};
+    private long rankingVersion = -1;
     private long tradesBefore;
     private long tradesPerSecond;
 
@@ -52,6 +55,7 @@ final class FramePartCache {
             instruments = new byte[size][];
             rows = new EncodedRow[size];
         }
+        log.ranking().refresh(nowMillis, market.instruments());
         long elapsed = Math.abs(nowMillis - summaryMillis);
         if (elapsed >= SUMMARY_MILLIS) {
             tradesPerSecond = ((market.trades() - tradesBefore) * 1_000 + elapsed / 2) / elapsed;
@@ -87,7 +91,8 @@ final class FramePartCache {
         int index = (int) (number % SignalLog.CAPACITY) + (neutral ? SignalLog.CAPACITY : 0);
         if (signals[index] == null || signalNumbers[index] != number) {
             signalNumbers[index] = number;
-            signals[index] = encode(log.ring(neutral).get(number));
+            out.clear();
+            signals[index] = write(log.ring(neutral).get(number)).copy();
         }
         return signals[index];
     }
@@ -114,8 +119,23 @@ final class FramePartCache {
         return summary;
     }
 
-    private byte[] encode(Signal signal) {
-        out.clear().begin('[').number(signal.cause().sequence());
+    byte[] strongest() {
+        if (rankingVersion != log.ranking().version()) {
+            rankingVersion = log.ranking().version();
+            out.clear().begin('[');
+            for (SignalRanking.Row row : log.ranking().rows()) {
+                out.begin('[');
+                write(row.signal()).number(row.change()).begin('[');
+                row.engines().forEach(out::string);
+                out.end(']').string(row.headline().orElse(null)).end(']');
+            }
+            strongest = out.end(']').copy();
+        }
+        return strongest;
+    }
+
+    private JsonWriter write(Signal signal) {
+        out.begin('[').number(signal.cause().sequence());
         out.number(signal.cause().time()).string(signal.symbol());
         out.string(signal.source().engine()).string(signal.source().version());
         out.string(signal.signalClass()).string(SignalReason.of(signal));
@@ -124,7 +144,7 @@ final class FramePartCache {
         if (signal.neutral()) {
             out.bool(true);
         }
-        return out.end(']').copy();
+        return out.end(']');
     }
 
     private byte[] encode(MarketSummary whole) {

@@ -56,6 +56,7 @@ final class FrameWriter {
             }
         }
         return (view.signals() && client.signalNumber < log.ring(view.neutral()).next())
+                || (view.strongest() && client.rankingVersion != log.ranking().version())
                 || (view.summary() && client.summaryVersion != parts.summaryVersion());
     }
 
@@ -71,6 +72,10 @@ final class FrameWriter {
         charts(client);
         if (view.signals()) {
             signals(client, view.neutral());
+        }
+        if (view.strongest() && client.rankingVersion != log.ranking().version()) {
+            client.rankingVersion = log.ranking().version();
+            out.field("strongest").encoded(parts.strongest());
         }
         if (view.summary() && client.summaryVersion != parts.summaryVersion()) {
             client.summaryVersion = parts.summaryVersion();

@@ -12,9 +12,15 @@ import java.util.stream.IntStream;
  * @param signals whether the page displays signals
  * @param summary whether the page displays the summary of the market
  * @param neutral whether it displays neutral signals too
+ * @param strongest whether it displays the strongest signals
  */
 public record PageView(
-        List<Window> windows, List<ChartView> charts, boolean signals, boolean summary, boolean neutral) {
+        List<Window> windows,
+        List<ChartView> charts,
+        boolean signals,
+        boolean summary,
+        boolean neutral,
+        boolean strongest) {
     /** Maximum number of windows. */
     public static final int MAX_WINDOWS = 32;
 
@@ -45,6 +51,11 @@ public record PageView(
     /** A view without neutral signals. */
     public PageView(List<Window> windows, List<ChartView> charts, boolean signals, boolean summary) {
         this(windows, charts, signals, summary, false);
+    }
+
+    /** A view without the strongest signals. */
+    public PageView(List<Window> windows, List<ChartView> charts, boolean signals, boolean summary, boolean neutral) {
+        this(windows, charts, signals, summary, neutral, false);
     }
 
     /** Rows that a panel displays. */

@@ -1,0 +1,86 @@
+package dev.bourse.web.market;
+
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalPrice;
+import dev.bourse.market.message.StateField;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the market did at a signal. Each engine has its own idea of strength, so signals are compared by this instead.
+ *
+ * @param change of the price from its average of five minutes, as a fraction
+ * @param volume how many times the usual volume has traded, at least 1
+ */
+record SignalMove(double change, double volume) {
+    /** A move must be more than two ticks. The half allows for averages, which lie between ticks. */
+    private static final double MIN_TICKS = 2.5;
+
+    /** For instruments whose tick is tiny or unknown. */
+    private static final double MIN_CHANGE = 0.0005;
+
+    private static final double MAX_VOLUME = 9;
+    private static final double USUAL_VOLUME = 100_0000;
+
+    /** A signal that is further from the newest state cannot be measured by it. */
+    private static final long MAX_AGE_MILLIS = 60_000;
+
+    /** Null if the price has hardly moved, or if that is not known. */
+    static @Nullable SignalMove of(Signal signal, MarketView market, int slot) {
+        NewestState state = market.state(slot);
+        if (state == null
+                || Math.abs(value(state, StateField.TIME) - signal.cause().time()) > MAX_AGE_MILLIS
+                || value(state, StateField.AVERAGE_5M) == StateField.ABSENT) {
+            return null;
+        }
+        Instrument instrument = market.instruments().instrument(slot);
+        Scale scale = market.scale(slot);
+        Signal.Input own = SignalPrice.of(signal);
+        double price = own == null || own.value() == StateField.ABSENT
+                ? decimal(value(state, StateField.LAST), scale.price())
+                : decimal(own.value(), own.decimals());
+        double average = decimal(value(state, StateField.AVERAGE_5M), scale.fine());
+        // Trades that alternate between bid and ask are no move either.
+        double noise = Math.max(
+                MIN_TICKS * decimal(instrument.tickSize(), instrument.priceDecimals()),
+                decimal(value(state, StateField.SPREAD), scale.price()));
+        double change = (price - average) / average;
+        if (average <= 0
+                || Math.abs(change) < MIN_CHANGE
+                || Math.abs(price - average) <= noise
+                || Math.abs(price - origin(signal, average)) <= noise) {
+            return null;
+        }
+        double volume = value(state, StateField.RELATIVE_VOLUME) / USUAL_VOLUME;
+        return new SignalMove(change, Math.clamp(volume, 1, MAX_VOLUME));
+    }
+
+    /** The price from which a built-in engine has seen the move begin. */
+    private static double origin(Signal signal, double otherwise) {
+        String name = switch (signal.source().engine()) {
+            case "reversion" -> "mean";
+            case "crossover" -> "long";
+            case "range" -> signal.signalClass().equals("NEW_HIGH") ? "minimum" : "maximum";
+            default -> "";
+        };
+        for (Signal.Input input : signal.inputs()) {
+            if (input.name().equals(name)) {
+                return decimal(input.value(), input.decimals());
+            }
+        }
+        return otherwise;
+    }
+
+    private static long value(NewestState state, StateField field) {
+        return state.record()[field.ordinal()];
+    }
+
+    private static double decimal(long value, int decimals) {
+        return value / StrictMath.pow(10, decimals);
+    }
+
+    double strength() {
+        return Math.abs(change) * Math.sqrt(volume);
+    }
+}

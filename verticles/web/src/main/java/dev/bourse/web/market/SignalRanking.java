@@ -1,0 +1,173 @@
+package dev.bourse.web.market;
+
+import dev.bourse.market.message.Signal;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedSet;
+import java.util.TreeSet;
+
+/**
+ * The few signals that matter, in a list that changes slowly enough to be read. All signals of one move of an
+ * instrument are one event, and an instrument has one event at a time. Used by one thread.
+ */
+public final class SignalRanking {
+    static final int ROWS = 10;
+    static final long REFRESH_MILLIS = 5_000;
+
+    /** A row is not pushed out before it has been shown for this time. */
+    static final long READING_MILLIS = 15_000;
+
+    /** The most rows that one refresh pushes out. */
+    static final int MAX_REPLACED = 2;
+
+    /** How much stronger a signal must be to replace or overtake another. */
+    private static final double LEAD = 1.25;
+
+    private static final double HALF_LIFE_MILLIS = 120_000;
+    private static final long KEPT_MILLIS = 900_000;
+    private static final double NEWS_FACTOR = 2;
+    private static final int MAX_ENGINES = 8;
+
+    private final Map<Integer, Event> events = new HashMap<>();
+    private final List<Event> shown = new ArrayList<>();
+    private Headlines headlines = (symbol, time) -> Optional.empty();
+    private List<Row> rows = List.of();
+    private long version;
+    private long refreshed = Long.MIN_VALUE / 2;
+
+    /** The time of the newest signal. Events age by it, so that a closed market keeps its last ones. */
+    private long marketTime = Long.MIN_VALUE / 2;
+
+    /** Finds the news behind a signal. */
+    @FunctionalInterface
+    public interface Headlines {
+        /** The headline about a symbol that can explain a move at a time, in milliseconds since 1970. */
+        Optional<String> at(String symbol, long time);
+    }
+
+    /**
+     * An event.
+     *
+     * @param signal its strongest signal
+     * @param change of the price from its average of five minutes, in basis points
+     * @param engines all that have reported it
+     */
+    public record Row(Signal signal, long change, List<String> engines, Optional<String> headline) {}
+
+    private static final class Event {
+        private final SortedSet<String> engines = new TreeSet<>();
+        private Signal signal;
+        private SignalMove move;
+        private Optional<String> headline = Optional.empty();
+        private double score;
+        private long shownSince;
+
+        Event(Signal signal, SignalMove move) {
+            this.signal = signal;
+            this.move = move;
+        }
+
+        double strengthAt(long time) {
+            return move.strength() * StrictMath.pow(0.5, (time - signal.cause().time()) / HALF_LIFE_MILLIS);
+        }
+
+        Row row() {
+            return new Row(signal, Math.round(move.change() * 10_000), List.copyOf(engines), headline);
+        }
+    }
+
+    SignalRanking() {}
+
+    /** Sets the source of news. */
+    public void explainBy(Headlines source) {
+        headlines = source;
+    }
+
+    /** The strongest first. */
+    public List<Row> rows() {
+        return rows;
+    }
+
+    /** Increases when the rows change. */
+    public long version() {
+        return version;
+    }
+
+    void add(Signal signal, MarketView market, int slot) {
+        SignalMove move = SignalMove.of(signal, market, slot);
+        if (move == null) {
+            return;
+        }
+        marketTime = Math.max(marketTime, signal.cause().time());
+        Event event = events.computeIfAbsent(signal.instrument(), _ -> new Event(signal, move));
+        boolean turns = (move.change() > 0) != (event.move.change() > 0);
+        if (move.strength() > LEAD * event.strengthAt(signal.cause().time())) {
+            if (turns || signal.cause().time() - event.signal.cause().time() > HALF_LIFE_MILLIS) {
+                event.engines.clear();
+            }
+            event.signal = signal;
+            event.move = move;
+        } else if (turns) {
+            return;
+        }
+        if (event.engines.size() < MAX_ENGINES) {
+            event.engines.add(signal.source().engine());
+        }
+    }
+
+    /** Ranks the events again if that is due. The time is that of a monotonic clock. */
+    public void refresh(long nowMillis, InstrumentTable instruments) {
+        if (nowMillis - refreshed < REFRESH_MILLIS) {
+            return;
+        }
+        refreshed = nowMillis;
+        events.values()
+                .removeIf(event -> instruments.slot(event.signal.instrument()) < 0
+                        || marketTime - event.signal.cause().time() > KEPT_MILLIS);
+        shown.removeIf(event -> !event.equals(events.get(event.signal.instrument())));
+        for (Event event : events.values()) {
+            event.headline =
+                    headlines.at(event.signal.symbol(), event.signal.cause().time());
+            event.score = event.strengthAt(marketTime) * (event.headline.isPresent() ? NEWS_FACTOR : 1);
+        }
+        admit(nowMillis);
+        // A row overtakes another only with a lead, so that two similar ones do not keep swapping.
+        for (int next = 1; next < shown.size(); next++) {
+            for (int at = next; at > 0 && shown.get(at).score > LEAD * shown.get(at - 1).score; at--) {
+                Collections.swap(shown, at, at - 1);
+            }
+        }
+        List<Row> next = shown.stream().map(Event::row).toList();
+        version += next.equals(rows) ? 0 : 1;
+        rows = next;
+    }
+
+    private void admit(long nowMillis) {
+        Comparator<Event> byScore = Comparator.comparingDouble(event -> event.score);
+        List<Event> candidates = events.values().stream()
+                .filter(event -> !shown.contains(event))
+                .sorted(byScore.reversed())
+                .limit(ROWS)
+                .toList();
+        int replaced = 0;
+        for (Event candidate : candidates) {
+            if (shown.size() == ROWS) {
+                Optional<Event> weakest = shown.stream()
+                        .filter(event -> nowMillis - event.shownSince >= READING_MILLIS)
+                        .min(byScore)
+                        .filter(event -> candidate.score > LEAD * event.score);
+                if (weakest.isEmpty() || replaced++ == MAX_REPLACED) {
+                    return;
+                }
+                shown.remove(weakest.get());
+            }
+            candidate.shownSince = nowMillis;
+            shown.add(candidate);
+        }
+    }
+}

@@ -1,0 +1,104 @@
+package dev.bourse.web.market;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.StateField;
+import dev.bourse.web.StateBatches;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** All instruments have a tick of a cent, and an average of 10.00. */
+class SignalRankingTest {
+    private final MarketView market = new MarketView();
+    private final SignalLog log = new SignalLog();
+    private final ConflatingBuffer updates = new ConflatingBuffer();
+    private long sequence;
+    private long now;
+
+    @BeforeEach
+    void instruments() {
+        updates.setInstruments(InstrumentTable.of(StateBatches.universe(100)), market, log);
+    }
+
+    private void signal(int id, String engine, long cents, long strength, Signal.Input... inputs) {
+        updates.live(new StateBatches().state(id, ++sequence, now, cents).batch(), now);
+        updates.drainTo(market, log);
+        long[] state = Objects.requireNonNull(market.state(id)).record();
+        state[StateField.AVERAGE_5M.ordinal()] = 1_000_0000;
+        state[StateField.SPREAD.ordinal()] = StateField.ABSENT;
+        state[StateField.RELATIVE_VOLUME.ordinal()] = id == 99 ? 400_0000 : StateField.ABSENT;
+        Signal.Source source = new Signal.Source(engine, "1");
+        Signal.Cause cause = new Signal.Cause(sequence, now);
+        log.append(new Signal(id, "S" + id, source, "NEW_HIGH", strength, cause, List.of(inputs)), market);
+    }
+
+    private List<String> after(long millis) {
+        now += millis;
+        log.ranking().refresh(now, market.instruments());
+        return log.ranking().rows().stream().map(row -> row.signal().symbol()).toList();
+    }
+
+    @Test
+    void signalsOfAllEnginesAreRankedByMoveVolumeAndNewsAndNotByTheirOwnStrength() {
+        log.ranking().explainBy((symbol, time) -> Optional.of("A takeover").filter(_ -> symbol.equals("S3")));
+        signal(1, "reversion", 1_010, 1_000_000);
+        signal(2, "own", 970, 0);
+        signal(3, "model", 1_025, 5_000);
+        signal(99, "range", 1_020, 1);
+
+        assertThat(after(0)).containsExactly("S3", "S99", "S2", "S1");
+        assertThat(log.ranking().rows().getFirst().headline()).contains("A takeover");
+    }
+
+    @Test
+    void aMoveOfTwoTicksIsNotRankedButStaysInTheLog() {
+        signal(1, "own", 1_002, 0);
+        signal(2, "reversion", 1_050, 48_000, new Signal.Input("mean", 1_051, 2));
+        signal(3, "crossover", 1_050, 1, new Signal.Input("long", 1_049, 2));
+        signal(4, "range", 1_050, 1, new Signal.Input("minimum", 1_048, 2));
+        signal(5, "own", 1_003, 0);
+
+        assertThat(after(0)).containsExactly("S5");
+        assertThat(log.next()).isEqualTo(5);
+    }
+
+    @Test
+    void theSignalsOfOneMoveAreOneRow() {
+        signal(1, "range", 1_020, 0);
+        signal(1, "reversion", 1_020, 0);
+        signal(1, "own", 1_040, 0);
+
+        assertThat(after(0)).containsExactly("S1");
+        assertThat(log.ranking().rows().getFirst().change()).isEqualTo(400);
+        assertThat(log.ranking().rows().getFirst().engines()).containsExactly("own", "range", "reversion");
+    }
+
+    @Test
+    void rowsStayLongEnoughToBeReadAndAreReplacedAFewAtATime() {
+        IntStream.range(0, 10).forEach(id -> signal(id, "own", 1_010, 0));
+        List<String> first = after(0);
+        IntStream.range(10, 90).forEach(id -> signal(id, "own", 1_100, 0));
+
+        assertThat(after(SignalRanking.READING_MILLIS - SignalRanking.REFRESH_MILLIS))
+                .isEqualTo(first);
+        List<String> second = after(SignalRanking.REFRESH_MILLIS);
+        assertThat(second).filteredOn(first::contains).hasSize(SignalRanking.ROWS - SignalRanking.MAX_REPLACED);
+        assertThat(after(SignalRanking.REFRESH_MILLIS - 1)).isEqualTo(second);
+    }
+
+    @Test
+    void anOldEventGivesWayAndIsThenForgotten() {
+        signal(1, "own", 1_100, 0);
+        after(600_000);
+        signal(2, "own", 1_010, 0);
+        assertThat(after(400_000)).containsExactly("S2", "S1");
+
+        signal(2, "own", 1_010, 0);
+        assertThat(after(5_000)).containsExactly("S2");
+    }
+}
