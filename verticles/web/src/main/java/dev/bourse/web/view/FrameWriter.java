@@ -61,6 +61,7 @@ final class FrameWriter {
             }
         }
         return (view.signals() && client.signalNumber < log.ring(view.neutral()).next())
+                || (view.strongest() && client.rankingVersion != log.ranking().version())
                 || (view.summary() && client.summaryVersion != parts.summaryVersion());
     }
 
@@ -77,6 +78,10 @@ final class FrameWriter {
         charts(client);
         if (view.signals()) {
             signals(client, view.neutral());
+        }
+        if (view.strongest() && client.rankingVersion != log.ranking().version()) {
+            client.rankingVersion = log.ranking().version();
+            out.field("strongest").encoded(parts.strongest());
         }
         if (view.summary() && client.summaryVersion != parts.summaryVersion()) {
             client.summaryVersion = parts.summaryVersion();

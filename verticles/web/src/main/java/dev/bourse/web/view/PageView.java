@@ -13,6 +13,7 @@ import java.util.stream.IntStream;
  * @param signals whether the page displays signals
  * @param summary whether the page displays the summary of the market
  * @param neutral whether it displays neutral signals too
+ * @param strongest whether it displays the strongest signals
  */
 public record PageView(
         List<Window> windows,
@@ -20,10 +21,12 @@ public record PageView(
         List<ScanView> scans,
         boolean signals,
         boolean summary,
-        boolean neutral) {
+        boolean neutral,
+        boolean strongest) {
 
     /** Maximum number of scans. */
     public static final int MAX_SCANS = 12;
+
     /** Maximum number of windows. */
     public static final int MAX_WINDOWS = 32;
 
@@ -53,14 +56,9 @@ public record PageView(
         }
     }
 
-    /** A view without scans. */
-    public PageView(List<Window> windows, List<ChartView> charts, boolean signals, boolean summary, boolean neutral) {
-        this(windows, charts, List.of(), signals, summary, neutral);
-    }
-
-    /** A view without scans and neutral signals. */
+    /** A view without scans, and without neutral and strongest signals. */
     public PageView(List<Window> windows, List<ChartView> charts, boolean signals, boolean summary) {
-        this(windows, charts, signals, summary, false);
+        this(windows, charts, List.of(), signals, summary, false, false);
     }
 
     /** Rows that a panel displays. */

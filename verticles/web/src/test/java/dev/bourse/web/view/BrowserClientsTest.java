@@ -362,7 +362,7 @@ class BrowserClientsTest extends ClientsFixture {
                 .contains("NEW_HIGH")
                 .doesNotContain("INSIDE", "signalsSkipped");
 
-        clients.view(client, new PageView(List.of(), List.of(), true, false, true), now);
+        clients.view(client, new PageView(List.of(), List.of(), List.of(), true, false, true, false), now);
         tickAt(200);
         assertThat(sink(client).take()).singleElement().asString().contains("[199,199000,", ",10100,2,true]");
     }

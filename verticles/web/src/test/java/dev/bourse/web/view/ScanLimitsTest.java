@@ -129,6 +129,6 @@ class ScanLimitsTest extends ClientsFixture {
         List<PageView.ScanView> scans = IntStream.range(0, count)
                 .mapToObj(id -> new PageView.ScanView(id, new Scan.Query(text.apply(id), Scan.MAX_ROWS)))
                 .toList();
-        return new PageView(List.of(), List.of(), scans, false, false, false);
+        return new PageView(List.of(), List.of(), scans, false, false, false, false);
     }
 }
