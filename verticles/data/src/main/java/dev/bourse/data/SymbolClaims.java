@@ -16,10 +16,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives each instrument to one feed, because the prices of two sources make one series meaningless. Of the feeds that have
- * had a tick of it, it belongs to the first in {@code data.feed}. A feed that invents ticks comes after all others. The
- * claims are kept in the cluster, so that they hold after a restart or a failover. Runs on the context of the data
- * verticle.
+ * Gives each instrument to one feed, because the prices of two sources make one series meaningless. Of the feeds that
+ * have had a tick of it, it belongs to the first in {@code data.feed}. A feed that invents ticks comes after all
+ * others. The claims are kept in the cluster, so that they hold after a restart or a failover. Runs on the context of
+ * the data verticle.
  */
 final class SymbolClaims {
     private static final Logger LOG = LoggerFactory.getLogger(SymbolClaims.class);
@@ -86,7 +86,11 @@ final class SymbolClaims {
     }
 
     private String symbol(int instrument) {
-        return node.instruments().universe().byId(instrument).map(Instrument::symbol).orElse("");
+        return node.instruments()
+                .universe()
+                .byId(instrument)
+                .map(Instrument::symbol)
+                .orElse("");
     }
 
     private void hold(int instrument, String feed) {

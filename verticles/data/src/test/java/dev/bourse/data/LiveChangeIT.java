@@ -99,11 +99,15 @@ final class LiveChangeIT {
         local.add("--data.tcp.address=127.0.0.1:0");
         local.add("--data.universe=" + universe("ABC,XYZ"));
         int port = runWithTcp().port();
-        test.node().instruments().add(new InstrumentDraft("OTHER", 2, 0, 1, 1, 0)).await();
+        test.node()
+                .instruments()
+                .add(new InstrumentDraft("OTHER", 2, 0, 1, 1, 0))
+                .await();
 
         send(port, "T 1 1000 XYZ 1 1");
         int before = collector.of("ABC").size();
-        await().until(() -> collector.of("ABC").size() > before + 3 && !collector.of("XYZ").isEmpty());
+        await().until(() ->
+                collector.of("ABC").size() > before + 3 && !collector.of("XYZ").isEmpty());
         await().until(() -> collector.of("XYZ").getLast().time() == 1_000_000);
 
         assertThat(collector.of("OTHER")).isEmpty();
@@ -112,7 +116,8 @@ final class LiveChangeIT {
     @Test
     void aSymbolOfTwoFeedsBelongsToTheOneThatIsNamedFirst() throws Exception {
         TickCollector collector = new TickCollector(test.node());
-        Path file = Files.writeString(folder.resolve("t.csv"), "time,symbol,price,size\n2025-03-04T15:00:00Z,XYZ,50,1\n");
+        Path file =
+                Files.writeString(folder.resolve("t.csv"), "time,symbol,price,size\n2025-03-04T15:00:00Z,XYZ,50,1\n");
         configuration.put("data.feed", "file,tcp");
         local.addAll(List.of("--data.tcp.address=127.0.0.1:0", "--data.file.path=" + file, "--data.file.speed=max"));
         int port = runWithTcp().port();

@@ -307,7 +307,8 @@ class UserAlertsIT {
 
         RESULTS.put("gap > 1 null", JsonObject.of("status", "waiting", "symbols", JsonArray.of("NEW", "OLD")));
 
-        await().pollInterval(Polling.SLOW).until(() -> !items(second, sam, "firings").isEmpty());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> !items(second, sam, "firings").isEmpty());
         int asked = QUERIES.getOrDefault("gap > 1 null", 0);
         await().until(() -> QUERIES.getOrDefault("gap > 1 null", 0) > asked + 4);
         assertThat(items(first, sam, "firings"))

@@ -189,16 +189,24 @@ public final class WebServer extends VerticleBase {
 
     /** Answers the scans of the cluster's gateways, and returns what answers the conditions of other callers. */
     private AnalysisApi.Checks checks() {
-        AlertScans scans = new AlertScans(clients.scans(), () -> observer.readiness().up());
+        AlertScans scans =
+                new AlertScans(clients.scans(), () -> observer.readiness().up());
         BiFunction<JsonArray, Function<JsonObject, Party>, JsonArray> scanner =
                 (conditions, owner) -> new JsonArray(conditions.stream()
                         .map(JsonObject.class::cast)
-                        .map(each -> scans.check(each.getString("scan"), owner.apply(each), node.clock().monotonicMillis()).json())
+                        .map(each -> scans.check(
+                                        each.getString("scan"),
+                                        owner.apply(each),
+                                        node.clock().monotonicMillis())
+                                .json())
                         .toList());
-        ofGateways = node.vertx().eventBus().<JsonObject>consumer(ConditionChecks.SCANS, query -> context.runOnContext(
-                own -> query.reply(scanner.apply(
-                        query.body().getJsonArray("conditions"),
-                        each -> Party.of(each.getString(ConditionChecks.OWNER))))));
+        ofGateways = node.vertx()
+                .eventBus()
+                .<JsonObject>consumer(
+                        ConditionChecks.SCANS,
+                        query -> context.runOnContext(own -> query.reply(scanner.apply(
+                                query.body().getJsonArray("conditions"),
+                                each -> Party.of(each.getString(ConditionChecks.OWNER))))));
         ConditionChecks checks = new ConditionChecks(node, context);
         return (conditions, caller) ->
                 checks.check(conditions, asked -> Future.succeededFuture(scanner.apply(asked, each -> caller)));
@@ -206,7 +214,9 @@ public final class WebServer extends VerticleBase {
 
     @Override
     public Future<?> stop() {
-        return ofGateways == null ? Future.succeededFuture() : ofGateways.unregister().otherwiseEmpty();
+        return ofGateways == null
+                ? Future.succeededFuture()
+                : ofGateways.unregister().otherwiseEmpty();
     }
 
     private OwnerQueries ownerQueries() {

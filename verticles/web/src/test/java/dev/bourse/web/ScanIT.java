@@ -41,9 +41,13 @@ class ScanIT {
 
             ConditionChecks checks = new ConditionChecks(cluster.node(), vertx.getOrCreateContext());
             List<Api.MarketCondition> conditions = List.of(
-                    scan("change > 20"), new Api.MarketCondition().type("present").symbol("NONE"), scan("change >"));
+                    scan("change > 20"),
+                    new Api.MarketCondition().type("present").symbol("NONE"),
+                    scan("change >"));
             await().untilAsserted(() -> assertThat(checks.check(conditions).await(20, TimeUnit.SECONDS))
-                    .map(result -> result.symbols() + result.missing().orElse("") + result.detail().orElse(""))
+                    .map(result -> result.symbols()
+                            + result.missing().orElse("")
+                            + result.detail().orElse(""))
                     .containsExactly(
                             "[S00011]",
                             "[]symbol",

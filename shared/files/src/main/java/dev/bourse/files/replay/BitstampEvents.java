@@ -17,10 +17,10 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads the order events of Bitstamp, in the CSV that ob-analytics writes. They show the trades: a taker is
- * created like any order, and each of its trades is a row of its own followed by one of the resting order, both with
- * the price of the trade. The rows of one millisecond are read together. That is only an inference, so a trade counts
- * for the score only if Bitstamp's list of trades has it.
+ * Reads the order events of Bitstamp, in the CSV that ob-analytics writes. They show the trades: a taker is created
+ * like any order, and each of its trades is a row of its own followed by one of the resting order, both with the price
+ * of the trade. The rows of one millisecond are read together. That is only an inference, so a trade counts for the
+ * score only if Bitstamp's list of trades has it.
  */
 final class BitstampEvents {
     private static final String ORDERS = "id,timestamp,exchange_timestamp,price,volume,action,direction";
@@ -98,7 +98,8 @@ final class BitstampEvents {
                 String[] cells = cells(line, fields.size());
                 long[] numbers = new long[cells.length - 1];
                 Arrays.setAll(
-                        numbers, at -> NumberedLines.scaled(fields.get(at), cells[at], at == 3 || at == 4 ? DECIMALS : 0));
+                        numbers,
+                        at -> NumberedLines.scaled(fields.get(at), cells[at], at == 3 || at == 4 ? DECIMALS : 0));
                 int side = oneOf("side", cells[cells.length - 1], List.of("buy", "sell"));
                 if (into.add(new ListedTrade(numbers[5 + side], numbers[6 - side], numbers[3], numbers[4]))) {
                     market.countVenueTrade();

@@ -161,10 +161,12 @@ final class DbnEvents {
         }
         List<OrderRecord> rows = List.copyOf(trading.held);
         trading.held.clear();
-        Set<Long> involved =
-                rows.stream().filter(row -> row.action != 'C').map(OrderRecord::id).collect(Collectors.toSet());
-        Map<Boolean, List<OrderRecord>> early =
-                rows.stream().collect(Collectors.partitioningBy(row -> row.action == 'C' && !involved.contains(row.id)));
+        Set<Long> involved = rows.stream()
+                .filter(row -> row.action != 'C')
+                .map(OrderRecord::id)
+                .collect(Collectors.toSet());
+        Map<Boolean, List<OrderRecord>> early = rows.stream()
+                .collect(Collectors.partitioningBy(row -> row.action == 'C' && !involved.contains(row.id)));
         early.getOrDefault(true, List.of()).forEach(row -> cancel(book, trading, row));
         List<OrderRecord> others = early.getOrDefault(false, List.of());
         for (int at = 0; at < others.size(); ) {

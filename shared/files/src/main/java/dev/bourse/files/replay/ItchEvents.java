@@ -115,7 +115,9 @@ final class ItchEvents {
         }
     }
 
-    /** A stock is halted (H), trades (T), or takes orders for its reopening in a pause (P) or a quotation period (Q). */
+    /**
+     * A stock is halted (H), trades (T), or takes orders for its reopening in a pause (P) or a quotation period (Q).
+     */
     private void applyHalt(String symbol) {
         char code = message.code();
         if (message.type() == 'H') {

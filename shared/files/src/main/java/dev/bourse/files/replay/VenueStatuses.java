@@ -10,8 +10,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * When the venue traded each symbol. The files can tell that in any order, since Databento has the statuses in a file of
- * their own. If none tells it, a crossed book shows that the venue did not match.
+ * When the venue traded each symbol. The files can tell that in any order, since Databento has the statuses in a file
+ * of their own. If none tells it, a crossed book shows that the venue did not match.
  */
 final class VenueStatuses {
     private static final int NAMED_SYMBOLS = 3;
@@ -28,8 +28,8 @@ final class VenueStatuses {
     }
 
     /**
-     * The book is crossed. Nothing says when the venue stopped matching, so it counts as stopped from its last trade until
-     * its next one.
+     * The book is crossed. Nothing says when the venue stopped matching, so it counts as stopped from its last trade
+     * until its next one.
      */
     void crossed(String symbol) {
         put(inferred, symbol, lastTrades.getOrDefault(symbol, -1L) + 1, Status.PRE_OPEN);

@@ -458,7 +458,8 @@ class ReplayFilesTest {
                 itch('D', 19, 5).putLong(5, 11_000_000_000L).array());
 
         assertThat(String.join(", ", statuses(day)))
-                .isEqualTo("0 CLOSED, 1 CONTINUOUS, 2 HALTED, 3 PRE_OPEN, 4 CONTINUOUS, 6 HALTED, 7 CONTINUOUS, 9 CLOSED");
+                .isEqualTo(
+                        "0 CLOSED, 1 CONTINUOUS, 2 HALTED, 3 PRE_OPEN, 4 CONTINUOUS, 6 HALTED, 7 CONTINUOUS, 9 CLOSED");
     }
 
     @Test

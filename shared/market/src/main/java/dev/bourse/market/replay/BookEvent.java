@@ -36,8 +36,8 @@ public sealed interface BookEvent {
      * An order arrives and trades at once. What it does not trade is cancelled.
      *
      * @param fills its recorded trades, each of which takes its size off a resting order
-     * @param scored whether these trades test the matching: the venue has reported them, and the book was not changed to
-     *     fit them
+     * @param scored whether these trades test the matching: the venue has reported them, and the book was not changed
+     *     to fit them
      */
     record Taking(long time, int instrument, boolean buy, long limit, long size, List<Fill> fills, boolean scored)
             implements BookEvent {

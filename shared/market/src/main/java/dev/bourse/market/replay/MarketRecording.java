@@ -29,8 +29,8 @@ public interface MarketRecording extends AutoCloseable {
     int peakOrders();
 
     /**
-     * How many trades with displayed orders the venue itself has reported outside of auctions, including those that cannot
-     * be played. It is 0 for files whose trades cannot test the matching.
+     * How many trades with displayed orders the venue itself has reported outside of auctions, including those that
+     * cannot be played. It is 0 for files whose trades cannot test the matching.
      */
     long venueTrades();
 

@@ -71,7 +71,8 @@ public final class ConditionChecks {
         JsonArray scans = new JsonArray();
         conditions.stream().filter(ConditionChecks::isScan).forEach(scan -> scans.add(scan.json()));
         Future<JsonArray> scanned = scans.isEmpty() ? Future.succeededFuture(scans) : scanner.apply(scans);
-        return checkInstruments(conditions.stream().filter(each -> !isScan(each)).toList())
+        return checkInstruments(
+                        conditions.stream().filter(each -> !isScan(each)).toList())
                 .compose(others -> scanned.transform(answer -> {
                     List<Api.ConditionResult> results = new ArrayList<>();
                     int scan = 0;

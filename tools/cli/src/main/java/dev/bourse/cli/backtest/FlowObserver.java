@@ -91,7 +91,9 @@ final class FlowObserver extends OutputObserver implements BookListener {
     @Override
     public void onOrderRested(OrderRestedDecoder event) {
         if (event.accountId() == Broker.ACCOUNT && wantsBooks && followed.get(event.instrumentId())) {
-            ownOrders.computeIfAbsent(event.instrumentId(), _ -> new HashSet<>()).add(event.orderId());
+            ownOrders
+                    .computeIfAbsent(event.instrumentId(), _ -> new HashSet<>())
+                    .add(event.orderId());
         }
         touch(event.instrumentId());
     }

@@ -110,8 +110,7 @@ class RealRecordingsTest {
     void matchingInventedOrdersOfBitstampMakesTheirTrades() throws IOException {
         Path orders = Files.writeString(folder.resolve("orders.csv"), BITSTAMP_ORDERS.replace("\n", "\r\n"));
 
-        assertThat(replayBitstamp(orders, BITSTAMP_TRADES))
-                .isEqualTo("Matching reproduced 4 of the venue's 4 trades.");
+        assertThat(replayBitstamp(orders, BITSTAMP_TRADES)).isEqualTo("Matching reproduced 4 of the venue's 4 trades.");
     }
 
     @Test

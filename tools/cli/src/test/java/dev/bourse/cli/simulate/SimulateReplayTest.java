@@ -46,7 +46,8 @@ class SimulateReplayTest {
                 .containsExactly("time,symbol,price,quantity,side", "1777689380600000,ETHEUR,100.5,0.25,buy");
         assertThat(result.resolve("report.txt"))
                 .content()
-                .contains("For a score, name the list of trades too.", "No score, because", "Played without a test: 1.");
+                .contains(
+                        "For a score, name the list of trades too.", "No score, because", "Played without a test: 1.");
     }
 
     @Test

@@ -61,8 +61,8 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
     private static final long DAY = TimeUnit.DAYS.toMicros(1);
 
     /**
-     * At midnight UTC, the calendar opens each instrument that is not halted. So those that must not trade are halted from
-     * this long before it until this long after it.
+     * At midnight UTC, the calendar opens each instrument that is not halted. So those that must not trade are halted
+     * from this long before it until this long after it.
      */
     private static final long AROUND_MIDNIGHT = TimeUnit.SECONDS.toMicros(1);
 
@@ -212,7 +212,10 @@ public final class ReplayFlow extends OrderFlow implements BookListener {
             for (PlayedPhase phase : List.copyOf(toMove)) {
                 if (!phase.awaitsAuction()) {
                     toMove.remove(phase);
-                    move(phase, nearMidnight && phase.recorded != Phase.CONTINUOUS ? Phase.HALTED : phase.recorded, commands);
+                    move(
+                            phase,
+                            nearMidnight && phase.recorded != Phase.CONTINUOUS ? Phase.HALTED : phase.recorded,
+                            commands);
                 }
             }
         } else if (next != null) {

@@ -7,8 +7,8 @@ import java.util.Locale;
  *
  * @param ofVenue the trades that the venue has reported, or 0 if the recording cannot test the matching
  * @param reproduced those of them that the order book has made by itself, with the same orders, price and size
- * @param unscored trades that are as recorded but prove nothing, because the book was changed to fit them, or because the
- *     venue has not reported them
+ * @param unscored trades that are as recorded but prove nothing, because the book was changed to fit them, or because
+ *     the venue has not reported them
  * @param other further trades between recorded orders
  * @param withOwn trades of a recorded order with one that is not of the recording
  * @param refused recorded orders that the exchange has refused

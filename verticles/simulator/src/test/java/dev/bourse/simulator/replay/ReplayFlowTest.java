@@ -403,9 +403,12 @@ class ReplayFlowTest {
                     status(2, Status.CONTINUOUS),
                     new BookEvent.Resting(at(3), 0, 3, true, 99, 0, Place.OUTSIDE),
                     ask(3, 1, 98, 0));
-            market.after(0).send(NewOrder.of(1).type(OrderType.MARKET).quantity(4).timeInForce(TimeInForce.IOC));
+            market.after(0)
+                    .send(NewOrder.of(1).type(OrderType.MARKET).quantity(4).timeInForce(TimeInForce.IOC));
 
-            assertThat(market.after(2).ownFills).as("the recorded book is still crossed").isEmpty();
+            assertThat(market.after(2).ownFills)
+                    .as("the recorded book is still crossed")
+                    .isEmpty();
             assertThat(market.after(3).ownFills).containsExactly("4 at 100");
             assertThat(market.phase()).isEqualTo("CONTINUOUS");
         }

@@ -67,9 +67,8 @@ final class ViewRequest {
         if (text.length() > Scan.MAX_LENGTH) {
             throw invalid("scan", text, "a text of up to " + Scan.MAX_LENGTH + " characters");
         }
-        return new PageView.ScanView(
-                (int) number(scan, "id", Integer.MAX_VALUE),
-                new Scan.Query(text, (int) number(scan, "limit", Scan.MAX_ROWS)));
+        return new PageView.ScanView((int) number(scan, "id", Integer.MAX_VALUE), new Scan.Query(text, (int)
+                number(scan, "limit", Scan.MAX_ROWS)));
     }
 
     private static PageView.ChartView chart(JsonObject chart) {

@@ -57,7 +57,9 @@ public final class AlertScans {
             case null -> answer;
             case ScanResult.Matches matches ->
                 answer.status("waiting")
-                        .symbols(matches.rows().stream().map(ScanResult.Match::symbol).toList());
+                        .symbols(matches.rows().stream()
+                                .map(ScanResult.Match::symbol)
+                                .toList());
             case ScanResult.Refused refused ->
                 answer.status("unknown")
                         .missing("scan")

@@ -64,7 +64,9 @@ public final class Scan {
             ScanParser.Plan plan = ScanParser.parse(query.text(), table.columns());
             ScanResult.Matches matches = matches(plan, table);
             steps += (long) table.size() * (plan.steps() + STEPS_OF_RANKING)
-                    + (long) STEPS_OF_VALUE * matches.rows().size() * plan.shown().size();
+                    + (long) STEPS_OF_VALUE
+                            * matches.rows().size()
+                            * plan.shown().size();
             next = matches;
         } catch (FormulaException wrong) {
             next = new ScanResult.Refused(String.valueOf(wrong.getMessage()), wrong.start(), wrong.end());

@@ -33,16 +33,27 @@ public record ScanColumn(String name, Unit unit, Reader reader) {
             long base = StateField.changeBase(close, record[StateField.SESSION_OPEN.ordinal()]);
             return percent(base, record[StateField.LAST.ordinal()]);
         });
-        add(columns, "gap", Unit.PERCENT, (instrument, record, newest) ->
-                percent(record[StateField.PREVIOUS_CLOSE.ordinal()], record[StateField.SESSION_OPEN.ordinal()]));
-        add(columns, "turnover", Unit.VOLUME, (instrument, record, newest) ->
-                value(instrument, record, Unit.VOLUME, StateField.SESSION_VOLUME.ordinal())
-                        * value(instrument, record, Unit.FINE, StateField.SESSION_VWAP.ordinal()));
+        add(
+                columns,
+                "gap",
+                Unit.PERCENT,
+                (instrument, record, newest) -> percent(
+                        record[StateField.PREVIOUS_CLOSE.ordinal()], record[StateField.SESSION_OPEN.ordinal()]));
+        add(
+                columns,
+                "turnover",
+                Unit.VOLUME,
+                (instrument, record, newest) ->
+                        value(instrument, record, Unit.VOLUME, StateField.SESSION_VOLUME.ordinal())
+                                * value(instrument, record, Unit.FINE, StateField.SESSION_VWAP.ordinal()));
         add(columns, "age", Unit.NUMBER, (instrument, record, newest) ->
                 (double) Math.floorDiv(newest - record[StateField.TIME.ordinal()], 1_000));
         for (StateColumns.Column column : new StateColumns(layout).list()) {
-            add(columns, column.name(), column.unit(), (instrument, record, newest) ->
-                    value(instrument, record, column.unit(), column.index()));
+            add(
+                    columns,
+                    column.name(),
+                    column.unit(),
+                    (instrument, record, newest) -> value(instrument, record, column.unit(), column.index()));
         }
         return columns;
     }

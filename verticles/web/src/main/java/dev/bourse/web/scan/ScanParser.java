@@ -86,7 +86,10 @@ final class ScanParser extends FormulaParser<ScanParser.Term> {
         if (names.size() == 2) {
             names.add("session_volume");
         }
-        return names.stream().limit(MAX_SHOWN).map(name -> Objects.requireNonNull(columns.get(name))).toList();
+        return names.stream()
+                .limit(MAX_SHOWN)
+                .map(name -> Objects.requireNonNull(columns.get(name)))
+                .toList();
     }
 
     @Override
@@ -180,19 +183,23 @@ final class ScanParser extends FormulaParser<ScanParser.Term> {
                 throw operator.fault(COMPARISON);
             }
             double decisive = sign.equals("or") ? 1 : 0;
-            return apply(left, condition(right), true, (a, b) ->
-                    a == decisive || b == decisive ? decisive : Math.min(a, b));
+            return apply(
+                    left, condition(right), true, (a, b) -> a == decisive || b == decisive ? decisive : Math.min(a, b));
         }
         if (left.isCondition()) {
             throw operator.fault("and or or after a condition");
         }
-        return apply(left, number(right), COMPARISONS.contains(sign), switch (sign) {
-            case "+" -> (a, b) -> a + b;
-            case "-" -> (a, b) -> a - b;
-            case "*" -> (a, b) -> a * b;
-            case "/" -> (a, b) -> b == 0 ? Double.NaN : a / b;
-            default -> comparison(sign);
-        });
+        return apply(
+                left,
+                number(right),
+                COMPARISONS.contains(sign),
+                switch (sign) {
+                    case "+" -> (a, b) -> a + b;
+                    case "-" -> (a, b) -> a - b;
+                    case "*" -> (a, b) -> a * b;
+                    case "/" -> (a, b) -> b == 0 ? Double.NaN : a / b;
+                    default -> comparison(sign);
+                });
     }
 
     private static DoubleBinaryOperator comparison(String sign) {

@@ -13,8 +13,8 @@ import java.util.SequencedMap;
 import java.util.SequencedSet;
 
 /**
- * All scans of this process. They run on the thread that also writes the frames, so their work is counted in steps
- * and rationed. Parties take turns, and the scans of one that has used its share run less often. A scan that several
+ * All scans of this process. They run on the thread that also writes the frames, so their work is counted in steps and
+ * rationed. Parties take turns, and the scans of one that has used its share run less often. A scan that several
  * parties want runs at the cost of the first whose turn comes. Used by one thread.
  */
 public final class Scans {

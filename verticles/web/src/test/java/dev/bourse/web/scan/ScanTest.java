@@ -111,7 +111,8 @@ class ScanTest {
         assertThat(run("1 + ".repeat(50) + "1 > 0", 1))
                 .isEqualTo(new ScanResult.Refused("expected the end after at most 100 words, but found '1'", 200, 201));
         assertThat(run("abs(".repeat(17) + "1", 1).toString()).contains("16 nested brackets");
-        assertThat(run("symbol(A) or ".repeat(18) + "symbol(*A*B*)", 1).toString()).contains("33 characters");
+        assertThat(run("symbol(A) or ".repeat(18) + "symbol(*A*B*)", 1).toString())
+                .contains("33 characters");
     }
 
     @Property

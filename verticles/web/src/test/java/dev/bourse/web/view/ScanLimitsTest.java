@@ -91,7 +91,9 @@ class ScanLimitsTest extends ClientsFixture {
     @Test
     void alertsWaitForAllStatesAndTakeNoPlacesFromPages() {
         tickAt(0);
-        assertThat(new AlertScans(clients.scans(), () -> false).check(GAINERS, party, 0).status())
+        assertThat(new AlertScans(clients.scans(), () -> false)
+                        .check(GAINERS, party, 0)
+                        .status())
                 .isEqualTo("unavailable");
         AlertScans alerts = new AlertScans(clients.scans(), () -> true);
         IntStream.range(0, 100).forEach(number -> alerts.check(costly(number), party, 0));
@@ -111,7 +113,9 @@ class ScanLimitsTest extends ClientsFixture {
             largestTurn = Math.max(largestTurn, clients.scans().steps() - before);
             acknowledgeAll(client);
         }
-        return sink(client).take().stream().filter(frame -> frame.contains("S00007")).count();
+        return sink(client).take().stream()
+                .filter(frame -> frame.contains("S00007"))
+                .count();
     }
 
     private List<BrowserClient> attack(String name, int connections) {

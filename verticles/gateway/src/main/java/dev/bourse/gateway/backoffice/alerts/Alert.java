@@ -86,7 +86,9 @@ record Alert(String id, String symbol, Condition condition, long startTime, long
             return Optional.empty();
         }
         Set<String> inside = scan.inside().stream().map(present).collect(Collectors.toSet());
-        List<String> entered = symbols.stream().filter(symbol -> !inside.contains(present.apply(symbol))).toList();
+        List<String> entered = symbols.stream()
+                .filter(symbol -> !inside.contains(present.apply(symbol)))
+                .toList();
         Alert next = on(scan.with(symbols));
         if (!entered.isEmpty()) {
             return Optional.of(new Scanned(next.startingAt(now + AlertBook.QUIET_MICROS), entered));

@@ -71,12 +71,14 @@ record AlertBook(List<Alert> alerts, List<Firing> firings, long seen, Optional<W
     /** Adds an alert, or replaces the one with its id. */
     AlertBook put(Alert alert, Limits limits) {
         long scans = alerts.stream()
-                .filter(each -> each.condition() instanceof Alert.OnScan && !each.id().equals(alert.id()))
+                .filter(each ->
+                        each.condition() instanceof Alert.OnScan && !each.id().equals(alert.id()))
                 .count();
         if (alert.condition() instanceof Alert.OnScan && scans >= limits.scans()) {
             throw Problem.of(
                     ErrorCode.TOO_MANY_ALERTS,
-                    "You have " + scans + " alerts on scans, and the limit is " + limits.scans() + ". Remove one first");
+                    "You have " + scans + " alerts on scans, and the limit is " + limits.scans()
+                            + ". Remove one first");
         }
         Optional<Alert> before =
                 alerts.stream().filter(each -> each.id().equals(alert.id())).findFirst();

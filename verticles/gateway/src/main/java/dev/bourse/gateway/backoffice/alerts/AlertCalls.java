@@ -138,9 +138,12 @@ final class AlertCalls {
                                 gateway.marketClock().millis() * 1_000,
                                 0);
                     case "unknown" ->
-                        throw Problem.of(ErrorCode.INVALID_FIELD, result.detail().orElseThrow()).field("scan");
+                        throw Problem.of(
+                                        ErrorCode.INVALID_FIELD, result.detail().orElseThrow())
+                                .field("scan");
                     default ->
-                        throw Problem.of(ErrorCode.UNAVAILABLE, result.detail().orElse(NO_ANALYSIS)).retryAfter(1);
+                        throw Problem.of(ErrorCode.UNAVAILABLE, result.detail().orElse(NO_ANALYSIS))
+                                .retryAfter(1);
                 });
     }
 
@@ -195,8 +198,7 @@ final class AlertCalls {
                         yield beforeFirstTrade(symbol);
                     }
                     default ->
-                        throw Problem.of(ErrorCode.UNAVAILABLE, NO_ANALYSIS)
-                                .retryAfter(1);
+                        throw Problem.of(ErrorCode.UNAVAILABLE, NO_ANALYSIS).retryAfter(1);
                 });
     }
 

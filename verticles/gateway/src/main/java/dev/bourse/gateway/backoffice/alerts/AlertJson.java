@@ -43,7 +43,10 @@ final class AlertJson {
     }
 
     static Api.Alert document(Alert alert) {
-        Api.Alert json = new Api.Alert().id(alert.id()).symbol(unlessEmpty(alert.symbol())).missing(unlessEmpty(alert.missing()));
+        Api.Alert json = new Api.Alert()
+                .id(alert.id())
+                .symbol(unlessEmpty(alert.symbol()))
+                .missing(unlessEmpty(alert.missing()));
         return switch (alert.condition()) {
             case Alert.OnPrice(Alert.Direction direction, BigDecimal price) ->
                 json.type("price").direction(direction).price(price);
@@ -189,7 +192,9 @@ final class AlertJson {
                 new Alert.OnScan(
                         stored.scan().orElseThrow(),
                         stored.name().orElse(""),
-                        stored.json().getJsonArray("inside").stream().map(String::valueOf).toList());
+                        stored.json().getJsonArray("inside").stream()
+                                .map(String::valueOf)
+                                .toList());
             default ->
                 new Alert.OnSignal(
                         stored.engine().orElse(""),

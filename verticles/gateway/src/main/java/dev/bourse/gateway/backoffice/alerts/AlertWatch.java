@@ -171,11 +171,16 @@ final class AlertWatch {
         }
         String missing = result.missing().orElse("");
         if (!missing.isEmpty() || !alert.missing().isEmpty()) {
-            return missing.equals(alert.missing()) ? Future.succeededFuture() : replace(waiting, alert.without(missing));
+            return missing.equals(alert.missing())
+                    ? Future.succeededFuture()
+                    : replace(waiting, alert.without(missing));
         }
         long now = gateway.marketClock().millis() * 1_000;
-        UnaryOperator<String> present = symbol ->
-                gateway.exchange().model().instrument(symbol).map(ListedInstrument::symbol).orElse(symbol);
+        UnaryOperator<String> present = symbol -> gateway.exchange()
+                .model()
+                .instrument(symbol)
+                .map(ListedInstrument::symbol)
+                .orElse(symbol);
         return alert.scanned(result.symbols(), now, present)
                 .<Future<?>>map(step -> step.entered().isEmpty()
                         ? replace(waiting, step.next())
@@ -188,8 +193,10 @@ final class AlertWatch {
         String id = ids.get();
         long skipped = gateway.exchange().model().timelines().current().offset(NUMBER_STEP);
         String user = waiting.user();
-        return books.change(user, book -> book.fire(waiting.alert(), cause, id, skipped, books.limits(user))
-                        .replace(waiting.alert(), next))
+        return books.change(
+                        user,
+                        book -> book.fire(waiting.alert(), cause, id, skipped, books.limits(user))
+                                .replace(waiting.alert(), next))
                 .onSuccess(change -> fired.add(change.after().equals(change.before()) ? 0 : 1));
     }
 
