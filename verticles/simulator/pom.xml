@@ -31,5 +31,11 @@
       <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
     </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-platform</artifactId>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -4,8 +4,11 @@ import dev.bourse.simulator.facts.InstrumentFacts;
 import dev.bourse.simulator.facts.MarketFacts;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
+import java.util.function.LongFunction;
 import java.util.function.LongToDoubleFunction;
+import java.util.stream.DoubleStream;
 import java.util.stream.LongStream;
 
 /** The experiments that show whether the crowd behaves like a market. Tests run them with few seeds or with many. */
@@ -78,6 +81,30 @@ final class CrowdMeasures {
     private static double[] midsAfter(long seed, long lots, int parts) {
         CrowdTrial trial = CrowdTrial.atNoon(CrowdTrial.BUSIEST, seed).split(lots, parts, Duration.ofSeconds(10));
         return new double[] {trial.mid(), trial.seconds(1_800).mid()};
+    }
+
+    /**
+     * The move of the middle in basis points while about 8,000 shares more are bought than sold in a minute: in the
+     * minutes in which the crowd happens to do so, and if a stranger does it in 40 parts.
+     */
+    static List<Estimate> impactOfCrowdAndStranger(int seeds) {
+        DoubleStream.Builder ofCrowd = DoubleStream.builder();
+        for (int seed = 1; seed <= seeds; seed++) {
+            CrowdTrial trial = CrowdTrial.atNoon(CrowdTrial.BUSIEST, seed);
+            for (int minute = 0; minute < 390; minute++) {
+                double before = trial.mid();
+                long flow = -trial.netTaken + trial.seconds(60).netTaken;
+                if (Math.abs(Math.abs(flow) - 8_000) <= 2_000) {
+                    ofCrowd.add(Long.signum(flow) * 1e4 * Math.log(trial.mid() / before));
+                }
+            }
+        }
+        LongFunction<CrowdTrial> market = seed -> CrowdTrial.atNoon(CrowdTrial.BUSIEST, seed).seconds(1_800);
+        Estimate ofStranger = Estimate.over(4 * seeds, seed -> {
+            double with = market.apply(seed).split(8_000, 40, Duration.ofMillis(1_500)).mid();
+            return 1e4 * Math.log(with / market.apply(seed).seconds(60).mid());
+        });
+        return List.of(Estimate.of(ofCrowd.build().toArray()), ofStranger);
     }
 
     /** The middles of the busiest stock at each minute. */

@@ -85,6 +85,13 @@ class CrowdRealismIT {
     }
 
     @Test
+    void theCrowdAndAStrangerMoveThePriceAlike() {
+        List<Estimate> impacts = CrowdMeasures.impactOfCrowdAndStranger(SEEDS / 2);
+
+        print("8,000 shares in a minute: %s bp for the crowd, %s for a stranger", impacts.get(0), impacts.get(1));
+    }
+
+    @Test
     void neitherEarlierPricesNorTheClockPredictAReturn() {
         double[][] runs = LongStream.rangeClosed(1, SEEDS)
                 .mapToObj(seed -> CrowdMeasures.minutes(seed, MINUTES + 1))

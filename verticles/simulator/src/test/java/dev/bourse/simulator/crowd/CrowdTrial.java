@@ -37,6 +37,9 @@ final class CrowdTrial extends OutputObserver {
     long trades;
     long crowdBuys;
     long crowdSells;
+    /** What aggressive orders have bought, less what they have sold. */
+    long netTaken;
+
     long digest;
     long position;
     long cash;
@@ -120,8 +123,9 @@ final class CrowdTrial extends OutputObserver {
     public void onExecuted(ExecutedDecoder event) {
         trades += event.side() == Side.BUY ? 1 : 0;
         digest = 31 * (31 * (31 * digest + outputTime()) + event.price()) + event.quantity();
+        long lots = event.side() == Side.BUY ? event.quantity() : -event.quantity();
+        netTaken += event.liquidity() == Liquidity.TAKER ? lots : 0;
         if (event.accountId() == exchange.ownAccount()) {
-            long lots = event.side() == Side.BUY ? event.quantity() : -event.quantity();
             position += lots;
             cash -= lots * event.price();
         } else if (event.liquidity() == Liquidity.TAKER) {
