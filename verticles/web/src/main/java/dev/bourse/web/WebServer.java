@@ -288,6 +288,7 @@ public final class WebServer extends VerticleBase {
     private void refresh(Charts.BarRequest request, OwnerQueries owners, HistoryQueries history) {
         Chart chart = request.chart();
         owners.bars(chart.instrument().id(), chart.period(), request.limit())
+                .map(bars -> BarLookup.withoutPast(upstreams.simulation(), bars))
                 .compose(bars -> (chart.needsWarmUp(bars)
                                 ? warmUp(chart, owners, history)
                                 : Future.succeededFuture(bars))
@@ -305,7 +306,7 @@ public final class WebServer extends VerticleBase {
         return PoolPermits.during(
                 warmUps,
                 Party.of("charts"),
-                () -> new BarLookup(vertx, owners, history, upstreams.simulation())
+                () -> new BarLookup(vertx, owners, history, upstreams.simulation(), true)
                         .before(chart.instrument(), chart.period(), Chart.BARS + Indicator.WARM_UP_BARS, BarLookup.NOW)
                         .map(BarLookup.Found::all));
     }

@@ -71,6 +71,12 @@ public final class TickFlags {
     /** The close and the volume of a bar of a file, in the bar's last millisecond. */
     public static final int BAR_CLOSE = 1 << 13;
 
+    /**
+     * Part of a bar of a simulated market's invented past. It counts for sessions, averages over time and bars. It sets
+     * no last price, makes no record, and is not recorded.
+     */
+    public static final int INVENTED = 1 << 14;
+
     private static final int KIND_MASK = 7;
     private static final int PRICE_SHIFT = 16;
     private static final int SIZE_SHIFT = 21;
@@ -109,6 +115,10 @@ public final class TickFlags {
     /** Whether the tick is part of a bar that was read from a file, including its close. */
     public static boolean isOfBar(int flags) {
         return (flags & (BAR_PART | BAR_CLOSE)) != 0;
+    }
+
+    public static boolean isInvented(int flags) {
+        return (flags & INVENTED) != 0;
     }
 
     public static boolean isBuy(int flags) {

@@ -5,13 +5,22 @@ import dev.bourse.market.bar.BarSize;
 import java.util.List;
 import java.util.Optional;
 
-/** The data that a simulated market invents in addition to its orders. None of it is stored. Safe for all threads. */
+/** The data that a simulated market invents in addition to its orders. No history records it. Safe for all threads. */
 public interface Simulation {
     /** The company behind a stock. */
     record Company(String symbol, String name, String sector) {}
 
     /** All companies. The stock of the first one trades most. */
     List<Company> companies();
+
+    /** When the invented past ends, in microseconds since 1970 UTC. The lowest long if there is none. */
+    long endOfPast();
+
+    /**
+     * Invents the last days of the past as bars of falling length, oldest first. The analysis begins with them, so that
+     * its first session has a previous close, an open and a volume.
+     */
+    List<Bar> lead(String symbol);
 
     /**
      * Invents up to {@code limit} bars of the time before the simulation began, oldest first.

@@ -29,15 +29,18 @@ import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.files.record.InstrumentDirectory;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.Bar;
 import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
@@ -54,6 +57,7 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
     private final Map<Integer, Integer> assetDecimals;
     private final Map<Integer, ExchangeListing> listed;
     private final OutputCounters counters;
+    private final Function<String, List<Bar>> past;
     private final OutputDecoder decoder = new OutputDecoder(this);
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     /** Local copies of {@code listed}, which may be remote. */
@@ -73,12 +77,15 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
      * @param assetDecimals decimals of the listed assets, by id
      * @param listed listed instruments, by id
      * @param counters counts the outputs
+     * @param past the invented bars with which a newly listed symbol begins, oldest first
      */
     public ExchangeTrades(
             InstrumentDirectory instruments,
             Map<Integer, Integer> assetDecimals,
             Map<Integer, ExchangeListing> listed,
-            OutputCounters counters) {
+            OutputCounters counters,
+            Function<String, List<Bar>> past) {
+        this.past = past;
         this.instruments = instruments;
         this.assetDecimals = assetDecimals;
         this.listed = listed;
@@ -177,7 +184,33 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
                         event.lotBaseUnits(),
                         event.tickQuoteUnits())
                 .withDivisor(0, Math.max(1, event.tickDivisor())));
-        scale(event.instrumentId());
+        TradeScale scale = scale(event.instrumentId());
+        if (scale != null && scale.verdict() == RecordVerdict.ACCEPTED) {
+            instruments
+                    .find(event.symbol())
+                    .ifPresent(instrument -> past.apply(event.symbol()).forEach(bar -> invent(instrument, bar)));
+        }
+    }
+
+    /** An invented bar becomes the same four ticks as a bar of a file. */
+    private void invent(Instrument instrument, Bar bar) {
+        Bar.Prices prices = bar.prices().orElseThrow();
+        List<BigDecimal> course = List.of(prices.open(), prices.high(), prices.low(), prices.close());
+        long volume =
+                bar.totals().volume().movePointRight(instrument.sizeDecimals()).longValue();
+        for (int part = 0; part < course.size(); part++) {
+            boolean closes = part == course.size() - 1;
+            int flags = closes
+                    ? TickFlags.BAR_CLOSE | TickFlags.NO_COUNT
+                    : TickFlags.BAR_PART | TickFlags.NO_VOLUME | (part == 0 ? 0 : TickFlags.NO_LAST);
+            ticks.add(new ExchangeTick(
+                    number + 1,
+                    instrument.id(),
+                    (closes ? bar.end() - 1 : bar.start()) / MICROS,
+                    course.get(part).movePointRight(instrument.priceDecimals()).longValue(),
+                    closes ? volume : 0,
+                    flags | TickFlags.INVENTED));
+        }
     }
 
     @Override
@@ -268,9 +301,7 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
         }
     }
 
-    /**
-     * An output makes at most one tick, so the buyer's output cancels the trade, and the seller's has the correction.
-     */
+    /** The buyer's output cancels the trade, and the seller's has the correction. */
     @Override
     public void onTradeAmended(TradeAmendedDecoder event) {
         boolean buy = event.side() == Side.BUY;

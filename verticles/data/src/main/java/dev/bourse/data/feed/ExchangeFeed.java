@@ -10,7 +10,9 @@ import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.RecordCounters;
+import dev.bourse.market.bar.Bar;
 import dev.bourse.market.instrument.ExchangeListing;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.config.Settings;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -43,6 +45,7 @@ public final class ExchangeFeed implements Feed {
     private static final int TURN = 16_384;
 
     private final Function<Settings, FollowedOutputs.Source> sources;
+    private final Function<String, List<Bar>> past;
     private final Map<Integer, Progress> partitions = new HashMap<>();
     /** Partitions that wait for the reader to rewind to their position. */
     private final Map<Integer, Progress> joining = new HashMap<>();
@@ -89,7 +92,13 @@ public final class ExchangeFeed implements Feed {
 
     /** @param sources creates the connection to the exchange from the settings, used on a thread that may block */
     public ExchangeFeed(Function<Settings, FollowedOutputs.Source> sources) {
+        this(sources, symbol -> List.of());
+    }
+
+    /** @param past the invented bars with which a newly listed symbol begins, used on the same thread */
+    public ExchangeFeed(Function<Settings, FollowedOutputs.Source> sources, Function<String, List<Bar>> past) {
         this.sources = sources;
+        this.past = past;
     }
 
     /** Reads trades of any age, for an exchange whose time is not that of this machine. */
@@ -126,7 +135,7 @@ public final class ExchangeFeed implements Feed {
         counters = outputs;
         ExchangeOutputReader reader = new ExchangeOutputReader(
                 source,
-                () -> new ExchangeTrades(feedContext.instruments(), assets, listed, outputs),
+                () -> new ExchangeTrades(feedContext.instruments(), assets, listed, outputs, past),
                 feedContext.node().clock(),
                 () -> feedContext.context().runOnContext(ready -> pump()));
         reading = reader;
@@ -283,7 +292,7 @@ public final class ExchangeFeed implements Feed {
             }
             if (index == current.ticks().size()) {
                 finish(active, current);
-            } else if (!step(active, current.ticks().get(index))) {
+            } else if (!step(active, current.ticks())) {
                 return;
             }
         }
@@ -310,19 +319,22 @@ public final class ExchangeFeed implements Feed {
     }
 
     /** Offers one tick, unless its output was processed before. Returns false if there is no room. */
-    private boolean step(FeedContext active, ExchangeTick tick) {
+    private boolean step(FeedContext active, List<ExchangeTick> ticks) {
+        ExchangeTick tick = ticks.get(index);
         Progress progress = partitions.get(active.node().partitions().of(tick.instrument()));
         if (progress != null
                 && tick.output() > Math.max(number, progress.output())
-                && tick.time() >= progress.since()) {
+                && (tick.time() >= progress.since() || TickFlags.isInvented(tick.flags()))) {
             Result result =
                     active.intake().offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size(), tick.flags());
             if (result == Result.FULL) {
                 return false;
             }
         }
-        number = Math.max(number, tick.output());
         index++;
+        if (index == ticks.size() || ticks.get(index).output() != tick.output()) {
+            number = Math.max(number, tick.output());
+        }
         return true;
     }
 

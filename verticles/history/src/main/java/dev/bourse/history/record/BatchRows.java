@@ -93,8 +93,9 @@ public final class BatchRows {
     private void addTicks(TickBatch ticks, Filter filter) {
         for (int i = 0; i < ticks.size(); i++) {
             Instrument instrument = known.get(ticks.instrument(i));
-            // Dividends are not recorded, because they change no recorded price.
-            boolean recorded = TickFlags.kind(ticks.flags(i)) != TickFlags.DIVIDEND;
+            // Dividends are not recorded, because they change no recorded price. An invented past has not happened.
+            boolean recorded =
+                    TickFlags.kind(ticks.flags(i)) != TickFlags.DIVIDEND && !TickFlags.isInvented(ticks.flags(i));
             if (instrument != null && recorded && filter.isNew(instrument.symbol(), ticks.time(i))) {
                 addTick(
                         instrument,

@@ -15,6 +15,7 @@ import dev.bourse.sandbox.scenario.SandboxTrader;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.crowd.Crowd;
+import dev.bourse.simulator.crowd.CrowdHistory;
 import dev.bourse.simulator.crowd.CrowdStock;
 import dev.bourse.simulator.crowd.DayShape;
 import dev.bourse.simulator.replay.ReplayFlow;
@@ -214,7 +215,12 @@ public final class MarketBlueprint {
         return switch (counterparties) {
             case Counterparties.OfCrowd() ->
                 SyntheticCompanies.ofCrowd(
-                        scenario.crowd(), seed, calendar(), Instant.EPOCH.plus(joining(start), ChronoUnit.MICROS));
+                        scenario.crowd(),
+                        CrowdHistory.seamless(
+                                scenario.crowd(),
+                                seed,
+                                calendar(),
+                                Instant.EPOCH.plus(joining(start), ChronoUnit.MICROS)));
             case Counterparties.Recorded _ -> SyntheticCompanies.ofRecording(instruments);
             case Counterparties.Absent() -> SyntheticCompanies.withoutPast(scenario.crowd());
         };

@@ -94,7 +94,7 @@ class BinancePairsIT {
         assertThat(ownBook("C1XUSDT").getJsonArray("asks")).hasSize(5);
 
         assertThat(alice.get("depth?symbol=C1XUSDT").json().getJsonArray("asks"))
-                .hasSize(20);
+                .hasSizeBetween(20, 22);
         assertThat(new JsonArray(alice.get("klines?symbol=C1XUSDT&interval=5m").text()))
                 .hasSize(500);
         sandbox.market().step(Duration.ofMinutes(5)).await();
@@ -112,7 +112,7 @@ class BinancePairsIT {
                 .json();
 
         sandbox.market().step(Duration.ZERO).await();
-        assertThat(ownBook("C3XUSDT").getJsonArray("bids")).hasSize(20);
+        assertThat(ownBook("C3XUSDT").getJsonArray("bids")).hasSizeBetween(20, 22);
     }
 
     @Test

@@ -1,15 +1,16 @@
 package dev.bourse.simulator.crowd;
 
 /**
- * How much the market makers of a stock offer. The quantity up to a price grows with the square of its distance from
- * the centre, so the price distance that an order sweeps grows with the square root of its size.
+ * How much the market makers of a stock offer. The quantity at a price grows in step with its distance from the centre,
+ * as in the latent book of Donier and others (2015). So a large order sweeps a distance that grows with the square root
+ * of its size.
  *
  * @param unit a distance, as a share of the price
  * @param depth the lots within one unit
  */
 record BookShape(double unit, double depth) {
     /** The unit of a stock with the standard volatility. */
-    static final double USUAL_UNIT = 4.5e-4;
+    private static final double USUAL_UNIT = 4.5e-4;
 
     static BookShape of(CrowdStock stock, CrowdMix mix) {
         double depth = 10.0 * stock.orderSize() * StrictMath.pow(stock.activity(), 0.3) * mix.depth();
@@ -23,6 +24,6 @@ record BookShape(double unit, double depth) {
 
     /** How far an order of this many lots sweeps the book, as a share of the price. It has the sign of the lots. */
     double reach(double lots) {
-        return Math.copySign(unit * Math.sqrt(Math.abs(lots) / depth), lots);
+        return Math.copySign(unit * (Math.sqrt(Math.abs(lots) / depth + 0.25) - 0.5), lots);
     }
 }

@@ -1,17 +1,12 @@
 package dev.bourse.simulator.crowd;
 
 import dev.bourse.exchange.matching.TickTable;
-import dev.bourse.exchange.protocol.BookListener;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
-import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
-import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
-import dev.bourse.exchange.protocol.OrderReplacedDecoder;
-import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
@@ -38,14 +33,17 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The invented traders of a market. This class gives each output to the traders of its stock, and lets those act whose
- * time has come. Every account that is not the crowd's is an <i>outsider</i>.
+ * time has come. The market is anonymous: traders learn the last price and what happens to their own orders, but never
+ * who is on the other side.
  */
-public final class Crowd extends OrderFlow implements BookListener {
+public final class Crowd extends OrderFlow {
     /** The lowest factor of {@link #speed}. */
     public static final double MIN_SPEED = 0.01;
 
     /** The highest factor of {@link #speed}. */
     public static final double MAX_SPEED = 1_000;
+
+    private static final double OPENING_ATTENTION = 2;
 
     private final CrowdScenario scenario;
     private final long seed;
@@ -60,10 +58,7 @@ public final class Crowd extends OrderFlow implements BookListener {
     private double speed = 1;
     private long acted;
     private boolean timeless;
-    /** A match has two outputs. These fields keep the match id and the role from the first one. */
-    private long firstMatch = -1;
-
-    private int firstRole;
+    private boolean eventful;
 
     /** A crowd whose events count from the time at which it joins. */
     public Crowd(CrowdScenario scenario, long seed) {
@@ -89,6 +84,16 @@ public final class Crowd extends OrderFlow implements BookListener {
     public static Crowd timeless(CrowdScenario scenario, long seed, long origin) {
         Crowd crowd = new Crowd(scenario, seed, origin);
         crowd.timeless = true;
+        return crowd;
+    }
+
+    /**
+     * A crowd for somebody who watches it begin. Its first stock is in demand for a while, and within half a minute a
+     * smaller company has major news.
+     */
+    public static Crowd eventful(CrowdScenario scenario, long seed, long origin) {
+        Crowd crowd = new Crowd(scenario, seed, origin);
+        crowd.eventful = true;
         return crowd;
     }
 
@@ -233,7 +238,12 @@ public final class Crowd extends OrderFlow implements BookListener {
         }
         sectors.values().forEach(members -> sources.add(NewsSource.ofSector(members, shared, scenario.mix())));
         sources.forEach(source -> actors.add(source, source.after(now)));
+        NewsSource.ofSmallerCompanies(independent, shared, scenario.mix())
+                .ifPresent(source -> actors.add(source, eventful ? source.soonAfter(now) : source.after(now)));
         actors.add(new OpeningHeadline(stocks.getFirst().stock), now);
+        if (eventful) {
+            stocks.getFirst().attract(OPENING_ATTENTION);
+        }
     }
 
     /** An early headline with no effect on prices, so that a new market has news from the start. */
@@ -275,28 +285,10 @@ public final class Crowd extends OrderFlow implements BookListener {
         StockCrowd crowd = find(event.instrumentId());
         if (crowd != null
                 && event.timeInForce() == TimeInForce.DAY
-                && crowd.venue.role(event.accountId()) != CrowdVenue.OUTSIDER
+                && crowd.venue.role(event.accountId()) != CrowdVenue.NO_ROLE
                 && crowd.makers.accepted(
                         event.orderId(), event.accountId(), sign(event.side()), event.price(), event.quantity())) {
             crowd.react(outputTime());
-        }
-    }
-
-    @Override
-    public void onOrderRested(OrderRestedDecoder event) {
-        StockCrowd crowd = find(event.instrumentId());
-        if (crowd != null && crowd.venue.role(event.accountId()) == CrowdVenue.OUTSIDER && event.price() > 0) {
-            crowd.venue.outside.rest(
-                    event.orderId(), sign(event.side()), event.price(), event.displayed(), crowd.makers.centre());
-        }
-    }
-
-    @Override
-    public void onOrderReplaced(OrderReplacedDecoder event) {
-        StockCrowd crowd = find(event.instrumentId());
-        if (crowd != null && crowd.venue.role(event.accountId()) == CrowdVenue.OUTSIDER) {
-            // An order that has lost its priority is queued again.
-            crowd.venue.outside.reduce(event.orderId(), 0, event.keptPriority() == Flag.YES ? event.remaining() : 0);
         }
     }
 
@@ -310,25 +302,18 @@ public final class Crowd extends OrderFlow implements BookListener {
         int side = sign(event.side());
         long lots = event.quantity();
         crowd.venue.lastPrice = event.price();
-        if (role == CrowdVenue.OUTSIDER) {
-            crowd.venue.outside.reduce(event.orderId(), lots, event.remaining());
-        } else {
-            crowd.venue.bought(role, side * lots);
-            QuoteSlot slot = quotes.get(event.orderId());
-            if (slot != null) {
-                slot.fill(lots, event.remaining());
-            }
-            if (role < CrowdVenue.MAKERS) {
-                crowd.makers.traded(role, side, event.price(), lots);
-            }
+        if (role == CrowdVenue.NO_ROLE) {
+            return;
         }
-        if (event.matchId() == firstMatch && (role == CrowdVenue.OUTSIDER) != (firstRole == CrowdVenue.OUTSIDER)) {
-            crowd.tradedWithOutsider(
-                    Math.max(role, firstRole), role == CrowdVenue.OUTSIDER ? side * lots : -side * lots);
+        crowd.venue.bought(role, side * lots);
+        QuoteSlot slot = quotes.get(event.orderId());
+        if (slot != null) {
+            slot.fill(lots, event.remaining());
         }
-        firstMatch = event.matchId() == firstMatch ? -1 : event.matchId();
-        firstRole = role;
-        crowd.react(outputTime());
+        if (role < CrowdVenue.MAKERS) {
+            crowd.makers.traded(role, side, event.price(), lots);
+            crowd.react(outputTime());
+        }
     }
 
     @Override
@@ -342,8 +327,6 @@ public final class Crowd extends OrderFlow implements BookListener {
             slot.forget();
             crowd.makers.review();
             crowd.react(outputTime());
-        } else {
-            crowd.venue.outside.reduce(event.orderId(), 0, 0);
         }
     }
 
@@ -403,10 +386,6 @@ public final class Crowd extends OrderFlow implements BookListener {
             crowd.rescale(afterDividend * event.oldShares() / event.newShares(), outputTime());
         }
     }
-
-    /** After {@link #onInstrumentAdjusted}, the crowd forgets the orders of outsiders and withdraws its own. */
-    @Override
-    public void onOrderAdjusted(OrderAdjustedDecoder event) {}
 
     @Override
     public void onTicksSet(TicksSetDecoder event) {

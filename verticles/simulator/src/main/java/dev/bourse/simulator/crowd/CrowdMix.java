@@ -5,8 +5,8 @@ package dev.bourse.simulator.crowd;
  * orders.
  *
  * @param large traders who split a large order over time
- * @param noise traders without a reason, who tend to copy each other
- * @param informed traders who know the value
+ * @param noise traders without a reason
+ * @param informed traders who know the next step of the value
  * @param trend traders who buy what has risen
  * @param depth a factor for the sizes that market makers quote. Four times the depth halves the impact of an order
  * @param news a factor for the number of random headlines. With 0 there are none, and no earnings

@@ -14,7 +14,8 @@ import java.util.stream.Stream;
  * @param activity aggressive orders in a second, on average over the day
  * @param volatility the deviation of the value's change in a minute, in basis points
  * @param orderSize the most common size of an order in lots. The depth of the book grows with it
- * @param levels how many prices the market makers quote on each side
+ * @param levels how many prices the market makers quote on each side. With more, they also change their orders more
+ *     often
  * @param onDemand whether it is nearly idle until {@link Crowd#activate} is called, so that thousands cost little
  * @param cross the stocks whose prices it follows, in place of market, sector and news
  */

@@ -22,13 +22,12 @@ final class CrowdVenue {
 
     static final int ROLES = 6;
 
-    /** The role of an account that is not the crowd's. */
-    static final int OUTSIDER = -1;
+    /** The role of an account that is not the crowd's. The crowd ignores what happens to its orders. */
+    static final int NO_ROLE = -1;
 
     private static final int USUAL_COLLAR_BPS = 1_000;
 
     final int id;
-    final OutsideOrders outside = new OutsideOrders();
     Phase phase;
     TickTable ticks = TickTable.EVERY_TICK;
     long lastPrice;
@@ -63,7 +62,7 @@ final class CrowdVenue {
                 return role;
             }
         }
-        return OUTSIDER;
+        return NO_ROLE;
     }
 
     void bought(int role, long lots) {

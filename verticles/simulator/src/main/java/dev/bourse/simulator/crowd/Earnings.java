@@ -17,6 +17,7 @@ final class Earnings extends ActorQueue.Actor {
     static final double PROVOKED_ORDERS = 40;
 
     private static final int QUARTER_DAYS = 91;
+    private static final double USUAL_GAP = 0.005;
 
     private final StockCrowd crowd;
     private final Economy economy;
@@ -31,6 +32,15 @@ final class Earnings extends ActorQueue.Actor {
     static String headline(String company, double change) {
         return company + " reports quarterly earnings " + (change > 0 ? "above" : change < 0 ? "below" : "in line with")
                 + " estimates";
+    }
+
+    /**
+     * The change of a standard stock between two other days, given 64 random bits. Most are below a percent, and a few
+     * are several times as large.
+     */
+    static double gap(long bits) {
+        double rarity = Math.max(0.002, ((bits * 0x9E3779B97F4A7C15L) >>> 11) * 0x1p-53);
+        return USUAL_GAP * SeededRandom.normal(bits) / StrictMath.cbrt(rarity);
     }
 
     long after(long now) {

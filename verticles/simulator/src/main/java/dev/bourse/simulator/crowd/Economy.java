@@ -76,6 +76,11 @@ final class Economy {
         });
     }
 
+    /** Whether all hours and days are alike. */
+    boolean isEven() {
+        return even;
+    }
+
     TradingCalendar calendar() {
         return calendar;
     }

@@ -1,61 +1,56 @@
 package dev.bourse.simulator.crowd;
 
+import java.util.Arrays;
+
 /**
- * How far outsiders have moved a price by what they bought from the market makers. It grows with the square root of the
- * net quantity. One part of the impact lasts as long as the position is held, and the rest decays.
+ * How far the market makers of a stock move their prices because of what they have sold. A maker knows its own fills
+ * but not who was on the other side, so every order counts the same, and a trade between two others does not count.
  *
- * <p>The impact depends only on the net quantity of all outsiders together, and the book is always steeper than the
- * impact. So nobody profits from pushing the price and trading back, even with many small orders or many accounts.
+ * <p>The net quantity is forgotten at three speeds, and each remainder moves the price by a share of how far it would
+ * sweep the book. This is the model of Alfonsi, Fruth and Schied (2010): the price is a rising function of a quantity
+ * that only decays, so a round trip pays for the decay and earns nothing, in whatever parts or accounts it is made.
  */
 final class MarketImpact {
-    /** The lasting and the decaying part of the impact, as shares of how far the same quantity would sweep the book. */
-    private static final double LASTING = 0.42;
-
-    private static final double FADING = 0.23;
-    private static final double FADE_MICROS = 600e6;
+    private static final double[] MEMORY_MICROS = {30e6, 600e6, 4 * 3_600e6};
+    /**
+     * A quantity that turns a remainder around moves it the root of 2 times as far as one that begins at 0. The sum
+     * stays below the inverse of that, so that an order always pays more than it moves the price.
+     */
+    private static final double[] SHARES = {0.12, 0.18, 0.3};
 
     private final BookShape shape;
-    private double position;
-    private double recent;
+    private final double[] remainders = new double[SHARES.length];
     private long time;
 
     MarketImpact(BookShape shape) {
         this.shape = shape;
     }
 
-    /** Records that outsiders have bought this many lots from market makers, or sold them if it is negative. */
+    /** Records that the makers have sold this many lots, or bought them if it is negative. */
     void add(long lots) {
-        position += lots;
-        recent += lots;
-    }
-
-    /**
-     * Records that outsiders have bought this many lots from other traders who hit their resting orders. This can only
-     * reduce the impact, or a resting order would move the price in its own favour by being filled.
-     */
-    void undo(long lots) {
-        position = towardsZero(position, lots);
-        recent = towardsZero(recent, lots);
+        for (int memory = 0; memory < remainders.length; memory++) {
+            remainders[memory] += (double) lots;
+        }
     }
 
     void clear() {
-        position = 0;
-        recent = 0;
+        Arrays.fill(remainders, 0);
     }
 
     /** The factor for the price at a time. */
     double factor(long now, double speed) {
-        if (recent != 0) {
-            recent *= StrictMath.exp(Math.min(0, time - now) * speed / FADE_MICROS);
-            recent = Math.abs(recent) < 1e-3 ? 0 : recent;
-        }
+        double passed = Math.max(0, now - time) * speed;
         time = now;
-        return position == 0 && recent == 0
-                ? 1
-                : StrictMath.exp(LASTING * shape.reach(position) + FADING * shape.reach(recent));
+        double move = 0;
+        for (int memory = 0; memory < remainders.length; memory++) {
+            remainders[memory] /= growth(passed / MEMORY_MICROS[memory]);
+            move += SHARES[memory] * shape.reach(remainders[memory]);
+        }
+        return move < 0 ? 1 / growth(-move) : growth(move);
     }
 
-    private static double towardsZero(double quantity, long change) {
-        return Math.clamp(quantity + change, Math.min(quantity, 0), Math.max(quantity, 0));
+    /** The beginning of the exponential series, which costs far less than {@link StrictMath#exp}. */
+    private static double growth(double exponent) {
+        return 1 + exponent * (1 + exponent * (0.5 + exponent / 6));
     }
 }

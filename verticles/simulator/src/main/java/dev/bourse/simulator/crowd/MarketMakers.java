@@ -8,92 +8,113 @@ import org.agrona.collections.LongArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The market makers of one stock. Each keeps a ladder of orders on both sides of the centre: one a deep ladder, the
- * others short ones. A ladder is a ring, so when the price moves by one level, only the order at its end moves.
+ * The market makers of one stock. They quote around the stock's value, moved by the {@link MarketImpact} of their
+ * fills.
  *
- * <p>A maker with a large long position bids smaller sizes, and all makers lower their prices a little. The reverse
- * holds if they are short.
+ * <p>One keeps a deep ladder on each side. It divides the prices into cells, and has one order at some tick of each
+ * cell. A ladder is a ring, so when the price moves by one cell, only the order at its end moves. The other makers keep
+ * a few small orders at the front, which follow the price tick by tick. A maker with a large long position bids smaller
+ * sizes, and one that is short offers smaller ones.
  */
 final class MarketMakers {
-    private static final int[] MAX_LEVELS = {Integer.MAX_VALUE, 5, 2};
+    private static final int DEEP_MAKER = 0;
+    /** The levels of a stock that is idle. */
+    private static final int IDLE_LEVELS = 5;
+    /** The front has one order, and a further one for each so many levels. */
+    private static final int LEVELS_PER_FRONT_ORDER = 20;
     /** The number of best levels that are checked while nothing has changed deeper in the book. */
     private static final int NEAR = 2;
-    /** A quote's size is random, between this share of what the book's shape gives and all of it. */
-    private static final double MIN_DRAWN = 0.5;
 
-    /** The only maker who quotes in a thin book. */
-    private static final int THIN_MAKER = 1;
+    /** In units of the book's shape: how far a ladder reaches at least, whatever the number of its levels. */
+    private static final double SPAN = 12;
+    /** In the same units: the least distance of a new order from the centre, and that of one that may stay. */
+    private static final double HALF_SPREAD = 0.12;
 
-    private static final double MIN_KEPT = 0.3;
+    private static final double MIN_HALF_SPREAD = 0.05;
+    /** The share of the book's depth that the orders at the front have together. */
+    private static final double FRONT_DEPTH = 0.45;
+
+    /** A size in the ladder is drawn between these shares of what the book's shape gives, and kept between those. */
+    private static final double MIN_DRAWN = 0.45;
+
+    private static final double MAX_DRAWN = 0.9;
+    private static final double MIN_KEPT = 0.2;
     private static final double MAX_KEPT = 1.2;
     private static final int MAX_QUOTE_IN_ORDERS = 500;
     private static final int LIMIT_IN_ORDERS = 2_000;
-    /** Two levels are about a 1,500th of the price apart, or one tick. */
-    private static final double LEVELS_IN_PRICE = 1_500;
 
+    final MarketImpact impact;
+
+    private final CrowdStock stock;
     private final CrowdVenue venue;
     private final BookShape shape;
     private final SeededRandom random;
-    private final double halfSpread;
     private final double maxQuote;
     private final double inventoryLimit;
     private final long[] inventories = new long[CrowdVenue.MAKERS];
-    private final Ladders bids;
-    private final Ladders asks;
+    private final Quotes bids;
+    private final Quotes asks;
     private final QuoteSlot[] all;
     /** The accounts and ids of orders that belong to no slot. */
     private final LongArrayList strays = new LongArrayList();
 
     private @Nullable QuoteSlot latest;
-    private long spacing;
+    /** The ticks between two valid prices, the valid prices of a cell, and the product of both. */
+    private long step = 1;
+
+    private long pricesInCell = 1;
+    private long spacing = 1;
     private double spacedAt;
     private double centre;
     private double courage = 1;
     private boolean heldByCollar;
-    private boolean thin;
+    private boolean idle;
+    /** The order that was last renewed without a need: its side, and its level, or its negative place at the front. */
+    private Quotes restless;
 
-    /** @param halfSpread the least distance of a quote from the centre, as a share of the price */
+    private int restlessLevel;
+
     MarketMakers(
             CrowdStock stock,
             CrowdVenue venue,
             BookShape shape,
             SeededRandom random,
-            double halfSpread,
             Long2ObjectHashMap<QuoteSlot> byOrder) {
+        this.stock = stock;
         this.venue = venue;
         this.shape = shape;
         this.random = random;
-        this.halfSpread = halfSpread;
+        impact = new MarketImpact(shape);
         maxQuote = MAX_QUOTE_IN_ORDERS * Math.max((double) stock.orderSize(), shape.depth() / 10);
         inventoryLimit = (double) LIMIT_IN_ORDERS * stock.orderSize();
-        bids = new Ladders(1, stock.levels(), byOrder);
-        asks = new Ladders(-1, stock.levels(), byOrder);
-        all = Stream.of(bids, asks)
-                .flatMap(ladders -> Arrays.stream(ladders.slots))
+        bids = new Quotes(1, byOrder);
+        asks = new Quotes(-1, byOrder);
+        restless = bids;
+        all = Stream.of(bids.front, asks.front, bids.ladder, asks.ladder)
                 .flatMap(Arrays::stream)
                 .toArray(QuoteSlot[]::new);
         centre = venue.lastPrice;
-        thin = stock.onDemand();
+        idle = stock.onDemand();
     }
 
     /** From the next {@link #quote} on, all makers are in the book. */
     void fillBook() {
-        thin = false;
+        idle = false;
         review();
     }
 
-    /** The ticks between two levels. */
-    long spacing() {
-        return spacing;
+    /** A unit of the book's shape in ticks. */
+    long unitTicks() {
+        return (long) Math.ceil(centre * shape.unit());
     }
 
     double centre() {
         return centre;
     }
 
-    /** The best price that they want to quote on a side. */
+    /** Their best price on a side. */
     long best(int side) {
-        return (side > 0 ? bids : asks).first * spacing;
+        return (side > 0 ? bids : asks).best();
     }
 
     /** Their combined inventory, from -1 at their limit for a short position to 1 at their limit for a long one. */
@@ -111,7 +132,7 @@ final class MarketMakers {
     }
 
     /**
-     * Brings the orders in line with a price.
+     * Brings the orders in line with a price, which includes the impact.
      *
      * @param share the fraction of their usual sizes that the makers quote
      */
@@ -125,23 +146,30 @@ final class MarketMakers {
             review();
         }
         double before = centre;
-        centre = price * (1 - 0.3 * shape.unit() * load());
+        centre = price;
         heldByCollar = false;
         // The side that moves away from the old centre is updated first, so that the other side does not cross it.
         (centre > before ? asks : bids).quote(now, commands);
         (centre > before ? bids : asks).quote(now, commands);
     }
 
-    /** One maker renews an order near the price. Most messages of a real market are of this kind. */
-    void requote(long now, FlowCommands commands) {
-        Ladders ladders = random.below(2) == 0 ? bids : asks;
-        int maker = random.below(CrowdVenue.MAKERS);
-        int level = random.below(1 + random.below(Math.min(ladders.slots[maker].length, 8)));
-        QuoteSlot slot = ladders.slot(maker, level);
-        if (maker > 0 && random.below(3) == 0) {
-            slot.cancel(commands);
+    /**
+     * One maker changes an order near the price. Most messages of a real market are of this kind.
+     *
+     * @param again whether it is the same order as last time
+     */
+    void requote(long now, FlowCommands commands, boolean again) {
+        if (!again) {
+            restless = random.below(2) == 0 ? bids : asks;
+            restlessLevel = random.below(4) == 0
+                    ? -1 - random.below(restless.front.length)
+                    : random.below(Math.min(stock.levels(), 10));
         }
-        ladders.renew(now, commands, slot, maker, level);
+        if (restlessLevel < 0) {
+            restless.renewFront(now, commands, -1 - restlessLevel);
+        } else {
+            restless.renew(now, commands, restlessLevel);
+        }
     }
 
     void withdraw(FlowCommands commands) {
@@ -189,9 +217,9 @@ final class MarketMakers {
 
     void traded(int maker, int side, long price, long lots) {
         inventories[maker] += side * lots;
-        if (Math.abs(price - best(side)) >= NEAR * spacing) {
-            review();
-        }
+        impact.add(-side * lots);
+        Quotes quotes = side > 0 ? bids : asks;
+        quotes.deep |= side * (quotes.price(NEAR) - price) >= 0;
     }
 
     private void cancelStrays(FlowCommands commands) {
@@ -202,124 +230,170 @@ final class MarketMakers {
         }
     }
 
-    /** The spacing is a round number of ticks: 1, 2, 5, 10, 20 and so on. */
     private void space(double price) {
-        long step = venue.ticks.step(Math.max(1, (long) price));
-        double wanted = price / LEVELS_IN_PRICE * shape.unit() / BookShape.USUAL_UNIT;
-        spacing = step;
-        for (int turn = 0; (turn % 3 == 1 ? spacing * 5 / 2 : spacing * 2) <= wanted; turn++) {
-            spacing = turn % 3 == 1 ? spacing * 5 / 2 : spacing * 2;
-        }
+        step = venue.ticks.step(Math.max(1, (long) price));
+        pricesInCell = (long) Math.ceil(price * shape.unit() * SPAN / stock.levels() / step);
+        spacing = step * pricesInCell;
         spacedAt = price;
         review();
     }
 
-    /** The ladders of all makers on one side. */
-    private final class Ladders {
+    /** The orders of all makers on one side. */
+    private final class Quotes {
         private final int side;
-        private final QuoteSlot[][] slots = new QuoteSlot[CrowdVenue.MAKERS][];
-        /** The best price, divided by the spacing. */
+        private final QuoteSlot[] ladder = new QuoteSlot[stock.levels()];
+        private final QuoteSlot[] front = new QuoteSlot[1 + stock.levels() / LEVELS_PER_FRONT_ORDER];
+        /** The most aggressive price for a new order. */
+        private long limit;
+        /** The ladder's best cell, which is a price divided by the spacing, and its index in the ring. */
         private long first;
-        /** For each maker, the index of the best price in its ring. */
-        private final int[] heads = new int[CrowdVenue.MAKERS];
-        /** In the units of the book's shape: from the centre to the best price, and from one level to the next. */
-        private double firstDistance;
 
-        private double step;
+        private int head;
+        /** The lots at the first level and at the second, and how many each further one has more. */
+        private double firstLots;
 
+        private double secondLots;
+        private double lotsPerLevel;
         private boolean deep = true;
 
-        Ladders(int side, int levels, Long2ObjectHashMap<QuoteSlot> byOrder) {
+        Quotes(int side, Long2ObjectHashMap<QuoteSlot> byOrder) {
             this.side = side;
-            for (int maker = 0; maker < CrowdVenue.MAKERS; maker++) {
-                slots[maker] = new QuoteSlot[Math.min(levels, MAX_LEVELS[maker])];
-                Arrays.setAll(slots[maker], level -> new QuoteSlot(venue, byOrder, side));
-            }
+            Arrays.setAll(ladder, level -> new QuoteSlot(venue, byOrder, side));
+            Arrays.setAll(front, place -> new QuoteSlot(venue, byOrder, side));
         }
 
-        QuoteSlot slot(int maker, int level) {
-            int index = heads[maker] + level;
-            return slots[maker][index < slots[maker].length ? index : index - slots[maker].length];
+        long best() {
+            long best = price(0);
+            for (QuoteSlot slot : front) {
+                best = slot.rests() && side * (slot.price() - best) > 0 ? slot.price() : best;
+            }
+            return best;
         }
 
         void quote(long now, FlowCommands commands) {
-            long wanted = firstLevel();
-            boolean everyLevel = deep || wanted != first;
-            first = wanted;
-            deep = false;
-            double unitsOfTick = 1 / (centre * shape.unit());
-            step = spacing * unitsOfTick;
-            firstDistance = Math.max(0, side * (centre - first * spacing)) * unitsOfTick;
-            for (int maker = 0; maker < CrowdVenue.MAKERS; maker++) {
-                if (thin && maker != THIN_MAKER) {
-                    continue;
+            limit = allowed(away(HALF_SPREAD));
+            long nearest = heldByCollar ? limit : away(MIN_HALF_SPREAD);
+            for (int place = 0; place < front.length && !idle; place++) {
+                QuoteSlot slot = front[place];
+                if (!slot.rests()
+                        || side * (slot.price() - nearest) > 0
+                        || side * (limit - slot.price()) > spacing / 2
+                        || slot.account() != venue.account(frontMaker(place))) {
+                    renewFront(now, commands, place);
                 }
-                QuoteSlot[] ring = slots[maker];
-                int account = venue.account(maker);
-                double appetite = appetite(maker);
-                heads[maker] = everyLevel ? Math.floorMod(-side * first, ring.length) : heads[maker];
-                for (int level = 0; level < (everyLevel ? ring.length : Math.min(NEAR, ring.length)); level++) {
-                    QuoteSlot slot = slot(maker, level);
-                    double size = Math.max(1, appetite * size(level));
-                    if (!slot.rests()
-                            || slot.price() != price(level)
-                            || slot.account() != account
-                            || slot.open() > MAX_KEPT * size
-                            || slot.open() < MIN_KEPT * size) {
-                        renew(now, commands, slot, maker, level);
-                        deep |= slot.isAwaited();
-                    }
+            }
+            quoteLadder(now, commands);
+        }
+
+        private void quoteLadder(long now, FlowCommands commands) {
+            long wanted = side > 0 ? Math.floorDiv(limit + step, spacing) - 1 : Math.ceilDiv(limit, spacing);
+            // Behind the front, the ladder may lag by a cell, so that it stands still while the price only wavers.
+            boolean lags = side * (wanted - first) == 1 && !idle && unitTicks() > 2 * step;
+            boolean everyLevel = deep || (wanted != first && !lags);
+            first = lags ? first : wanted;
+            head = Math.floorMod(-side * first, levels());
+            deep = false;
+            measureLadder();
+            for (int level = 0; level < (everyLevel ? levels() : NEAR); level++) {
+                QuoteSlot slot = slot(level);
+                double size = size(level);
+                if (!slot.rests()
+                        || slot.price() != price(level)
+                        || slot.account() != venue.account(DEEP_MAKER)
+                        || slot.open() > MAX_KEPT * size
+                        || slot.open() < MIN_KEPT * size) {
+                    renew(now, commands, level);
+                    deep |= slot.isAwaited();
                 }
             }
         }
 
-        void renew(long now, FlowCommands commands, QuoteSlot slot, int maker, int level) {
-            long price = price(level);
-            long lots = Math.max(1, (long) (appetite(maker) * size(level) * random.between(MIN_DRAWN, 1)));
-            lots -= lots > 1_000 ? lots % 100 : lots > 100 ? lots % 10 : 0;
+        void renew(long now, FlowCommands commands, int level) {
+            double lots = size(level) * random.between(MIN_DRAWN, MAX_DRAWN);
+            send(now, commands, slot(level), DEEP_MAKER, price(level), lots);
+        }
+
+        void renewFront(long now, FlowCommands commands, int place) {
+            double lots = appetite(frontMaker(place)) * FRONT_DEPTH * shape.depth() / front.length;
+            double chance = random.uniform();
+            send(now, commands, front[place], frontMaker(place), limit, lots * (0.3 + 2.5 * chance * chance));
+        }
+
+        /** Sizes are round lots where they are large enough. An order that would stay as it is grows a little. */
+        private void send(long now, FlowCommands commands, QuoteSlot slot, int maker, long price, double size) {
+            long lots = Math.max(1, (long) size);
+            lots -= lots > stock.orderSize() ? lots % stock.orderSize() : 0;
             int account = venue.account(maker);
             if (price == 0) {
                 slot.cancel(commands);
-            } else if (!slot.rests() || slot.price() != price || slot.open() != lots || slot.account() != account) {
+            } else {
+                boolean same = slot.rests() && slot.price() == price && slot.open() == lots;
                 latest = slot;
-                slot.quote(now, commands, account, price, lots);
+                slot.quote(now, commands, account, price, same ? lots + Math.ceilDiv(lots, 4) : lots);
                 latest = null;
             }
         }
 
-        private long price(int level) {
-            return venue.valid(side, (first - (long) side * level) * spacing);
+        private int frontMaker(int place) {
+            return 1 + place % (CrowdVenue.MAKERS - 1);
         }
 
-        /** The lots of one maker at a level. */
+        private int levels() {
+            return idle ? Math.min(IDLE_LEVELS, ladder.length) : ladder.length;
+        }
+
+        private QuoteSlot slot(int level) {
+            return ladder[head + level < levels() ? head + level : head + level - levels()];
+        }
+
+        /** The tick within a cell is a hash of the cell, so that an order can stay while its level changes. */
+        private long price(int level) {
+            long cell = first - (long) side * level;
+            long hash = (cell * cell * 0x9E3779B97F4A7C15L) >>> 40;
+            return venue.valid(side, cell * spacing + step * ((hash * pricesInCell) >>> 24));
+        }
+
+        /** The first level leaves a part of its share to the front. */
+        private void measureLadder() {
+            double unitsOfTick = 1 / (centre * shape.unit());
+            double width = spacing * unitsOfTick;
+            long inner = side > 0 ? (first + 1) * spacing - step : first * spacing;
+            double distance = Math.max(0, side * (centre - inner)) * unitsOfTick;
+            double appetite = appetite(DEEP_MAKER);
+            firstLots = appetite * (shape.within(distance) - shape.within(0) / 2);
+            secondLots = appetite * (shape.within(distance + width) - shape.within(distance));
+            lotsPerLevel = appetite * 2 * shape.depth() * width * width;
+        }
+
         private double size(int level) {
-            double distance = firstDistance + level * step;
-            double lots = shape.within(distance) - (level == 0 ? 0 : shape.within(distance - step));
-            return Math.min(lots, maxQuote) * (level < MAX_LEVELS[2] ? 1.0 / 3 : level < MAX_LEVELS[1] ? 0.5 : 1);
+            double lots = level == 0 ? firstLots : secondLots + (level - 1) * lotsPerLevel;
+            return lots < 1 ? 1 : lots < maxQuote ? lots : maxQuote;
         }
 
         private double appetite(int maker) {
-            return courage * Math.clamp(1 - side * inventories[maker] / inventoryLimit, 0.25, 1);
+            long held = side * inventories[maker];
+            return held <= 0 ? courage : courage * Math.max(0.25, 1 - held / inventoryLimit);
+        }
+
+        /** The first price that is at least this many units from the centre. */
+        private long away(double units) {
+            double price = centre * (1 - side * units * shape.unit());
+            return venue.valid(side, (long) (side > 0 ? Math.floor(price) : Math.ceil(price)));
         }
 
         /** After a jump, the collar lets the quotes move only in steps, because it follows the best resting quote. */
-        private long firstLevel() {
-            long wanted = level(centre * (1 - side * halfSpread));
-            if (side * (wanted * spacing - venue.collar(side, venue.lastPrice)) <= 0) {
+        private long allowed(long wanted) {
+            if (side * (wanted - venue.collar(side, venue.lastPrice)) <= 0) {
                 return wanted;
             }
             long around = venue.lastPrice;
-            for (QuoteSlot slot : slots[0]) {
+            for (QuoteSlot slot : ladder) {
                 around = slot.rests() && side * (slot.price() - around) > 0 ? slot.price() : around;
             }
-            long allowed = level((double) venue.collar(side, around));
+            long allowed = venue.valid(side, venue.collar(side, around));
             boolean stopped = side * (wanted - allowed) > 0;
             heldByCollar |= stopped;
             return stopped ? allowed : wanted;
-        }
-
-        private long level(double price) {
-            return (long) (side > 0 ? Math.floor(price / spacing) : Math.ceil(price / spacing));
         }
     }
 }

@@ -16,6 +16,9 @@ final class SeekableRandomWalk {
      */
     private static final int LONG_HALVINGS = 7;
 
+    /** From there down to about a day, the halves differ most, which gives the returns of days their fat tails. */
+    private static final int DAY_HALVINGS = 13;
+
     private final long key;
     private final double volatility;
 
@@ -32,8 +35,7 @@ final class SeekableRandomWalk {
         double right = 0;
         long node = 1;
         for (int halving = 0; halving < HALVINGS; halving++) {
-            boolean isLong = halving < LONG_HALVINGS;
-            double share = isLong ? 0.5 : 0.5 + 0.07 * normal(-node);
+            double share = share(halving, node);
             double deviation = Math.sqrt(variance * share * (1 - share)) * Math.min(1, (halving + 1.0) / LONG_HALVINGS);
             double middle = left + (right - left) * share + deviation * normal(node);
             boolean first = position < 0.5;
@@ -46,11 +48,26 @@ final class SeekableRandomWalk {
         return left + (right - left) * position;
     }
 
-    /** A number from a bell curve that depends only on this walk and the index. The mixing is that of SplitMix64. */
+    /** The first half's share of the variance. The first day has the usual one, so that it joins the crowd's days. */
+    private double share(int halving, long node) {
+        if (halving >= DAY_HALVINGS) {
+            return 0.5 + 0.07 * normal(-node);
+        }
+        return halving < LONG_HALVINGS || Long.bitCount(node) == 1
+                ? 0.5
+                : Math.clamp(0.5 + 0.22 * normal(-node), 0.15, 0.85);
+    }
+
+    /** A number from a bell curve that depends only on this walk and the index. */
     double normal(long index) {
+        return SeededRandom.normal(bits(index));
+    }
+
+    /** Random bits that depend only on this walk and the index. The mixing is that of SplitMix64. */
+    long bits(long index) {
         long bits = key + index * 0x9E3779B97F4A7C15L;
         bits = (bits ^ (bits >>> 30)) * 0xBF58476D1CE4E5B9L;
         bits = (bits ^ (bits >>> 27)) * 0x94D049BB133111EBL;
-        return SeededRandom.normal(bits ^ (bits >>> 31));
+        return bits ^ (bits >>> 31);
     }
 }

@@ -33,7 +33,13 @@ final class StandardStocks {
     private static final BigDecimal CENT = new BigDecimal("0.01");
     private static final int IN_SECTOR = 10;
     private static final int IN_ROUND = 100;
-    private static final int THIN_LEVELS = 13;
+    /** Only the busiest stocks have a full book with competing makers, since most of the processor time goes there. */
+    private static final int FULL_BOOKS = 32;
+
+    private static final int FULL_LEVELS = 35;
+    private static final int THIN_LEVELS = 12;
+    /** With this activity, the price of a stock changes in most windows of ten seconds. */
+    private static final double LEAST_ACTIVITY = 0.42;
 
     private StandardStocks() {}
 
@@ -48,22 +54,25 @@ final class StandardStocks {
             Industry sector = SECTORS.get(index / IN_SECTOR % SECTORS.size());
             int number = index / IN_ROUND * IN_SECTOR + index % IN_SECTOR + 1;
             String symbol = String.format(Locale.ROOT, "%s%02d", sector.prefix(), number);
+            // The ranks are shuffled, so that each sector has a busy stock.
+            int rank = 1 + index * 37 % IN_ROUND + index / IN_ROUND * IN_ROUND;
             stocks.add(new CrowdStock(
                     new FlowInstrument(symbol, "USD", CENT, BigDecimal.ONE, prices.nextLong(1_000, 30_000), true),
                     pick(BEGINNINGS, index) + pick(ENDINGS, index) + " " + pick(sector.businesses(), index),
                     sector.title(),
-                    activity(index),
+                    activity(rank),
                     CrowdStock.VOLATILITY,
                     CrowdStock.ORDER_SIZE,
-                    index == 0 ? CrowdStock.LEVELS : THIN_LEVELS));
+                    rank == 1 ? CrowdStock.LEVELS : rank <= FULL_BOOKS ? FULL_LEVELS : THIN_LEVELS));
         }
         return stocks;
     }
 
-    /** Activity falls with the rank, as in real markets. The ranks are shuffled, so each sector has a busy stock. */
-    private static double activity(int index) {
-        int rank = 1 + index * 37 % IN_ROUND + index / IN_ROUND * IN_ROUND;
-        return CrowdStock.ACTIVITY * (rank == 1 ? 1 : 0.6 * StrictMath.pow(rank, -0.7));
+    /** Activity falls with the rank, as in real markets. The first hundred are all active stocks. */
+    private static double activity(int rank) {
+        return rank <= IN_ROUND
+                ? LEAST_ACTIVITY + (CrowdStock.ACTIVITY - LEAST_ACTIVITY) / rank
+                : 0.6 * StrictMath.pow(rank, -0.7);
     }
 
     private static String pick(List<String> words, int index) {

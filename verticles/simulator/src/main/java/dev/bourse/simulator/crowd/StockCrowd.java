@@ -11,15 +11,21 @@ import org.agrona.collections.Long2ObjectHashMap;
 final class StockCrowd extends ActorQueue.Actor {
     /** How soon market makers answer a trade. */
     private static final long REACTION = TimeUnit.MILLISECONDS.toMicros(1);
-    /** The longest that market makers wait to requote after an aggressive order, or when the collar holds them. */
+    /** How long market makers wait for their next step while the collar holds them. */
     private static final long PATIENCE = TimeUnit.MILLISECONDS.toMicros(100);
-    /** How often market makers check their orders per aggressive order, and how many orders they then change. */
-    private static final double LOOKS = 2;
+    /** The longest that market makers leave their orders unchecked. */
+    private static final double MAX_PAUSE = 5e6;
+    /**
+     * Makers compete in a book with more than this many levels. For each further level, they change orders this often
+     * per aggressive order, although the price has not moved.
+     */
+    private static final int CALM_LEVELS = 12;
 
-    private static final int CHANGES = 5;
-    private static final double MIN_LOOKS_PER_SECOND = 0.1;
-    /** A stock's own overnight move is as large as that of this many minutes of trading. */
-    private static final double NIGHT_MINUTES = 30;
+    private static final double CHANGES_PER_LEVEL = 0.38;
+    /** The chance that a maker changes the same order again within milliseconds. */
+    private static final double RESTLESSNESS = 0.7;
+    /** A jump of this many times the deviation of a minute adds as much activity as the stock usually has. */
+    private static final double STRIKING_JUMP = 14;
 
     private static final double COURAGE_UNDER_PRESSURE = 0.4;
     /** All idle stocks together trade once in this time, however many they are. */
@@ -31,7 +37,6 @@ final class StockCrowd extends ActorQueue.Actor {
     final CrowdVenue venue;
     final MarketMakers makers;
 
-    private final MarketImpact marketImpact;
     private final ActorQueue actors;
     private final Economy economy;
     private final StockValue valuation;
@@ -39,12 +44,13 @@ final class StockCrowd extends ActorQueue.Actor {
     private final SeededRandom timing;
     private final SeededRandom nights;
     private long nextTrade;
-    private long nextLook;
+    private long nextChange;
     private long nextReaction = OrderFlow.NEVER;
     private boolean owesAuctionOrders;
     private boolean mustWithdraw;
     private boolean hasSlept;
     private boolean idle;
+    private boolean restless;
     private int forcedSide;
     private long forcedUntil;
 
@@ -59,10 +65,8 @@ final class StockCrowd extends ActorQueue.Actor {
         this.venue = venue;
         this.economy = economy;
         this.actors = actors;
-        BookShape shape = BookShape.of(stock, mix);
-        double halfSpread = 0.7 * Takers.step(stock);
-        makers = new MarketMakers(stock, venue, shape, economy.random("makers " + stock.symbol()), halfSpread, byOrder);
-        marketImpact = new MarketImpact(shape);
+        makers = new MarketMakers(
+                stock, venue, BookShape.of(stock, mix), economy.random("makers " + stock.symbol()), byOrder);
         valuation = new StockValue(stock, venue.lastPrice, economy);
         takers = new Takers(stock, mix, venue, valuation, makers, economy.random("takers " + stock.symbol()));
         timing = economy.random("timing " + stock.symbol());
@@ -90,7 +94,7 @@ final class StockCrowd extends ActorQueue.Actor {
             economy.idleStocks--;
             economy.activatedStocks++;
             makers.fillBook();
-            nextLook = now;
+            nextChange = now;
             nextTrade = now + tradePause();
             actors.wake(this, now);
         }
@@ -114,6 +118,7 @@ final class StockCrowd extends ActorQueue.Actor {
 
     @Override
     long act(long now, FlowCommands commands) {
+        boolean onlyChanges = restless && nextChange <= now && nextTrade > now && nextReaction == OrderFlow.NEVER;
         nextReaction = OrderFlow.NEVER;
         if (mustWithdraw || !venue.takesOrders()) {
             mustWithdraw = false;
@@ -123,33 +128,45 @@ final class StockCrowd extends ActorQueue.Actor {
             return OrderFlow.NEVER;
         }
         economy.advanceTo(now);
-        quote(now, commands);
+        boolean continuous = venue.phase == Phase.CONTINUOUS;
+        boolean trades = continuous && nextTrade <= now;
+        if (trades) {
+            takers.decide(economy, now < forcedUntil ? forcedSide : 0);
+        }
+        if (!onlyChanges) {
+            quote(now, commands);
+        }
         if (owesAuctionOrders) {
             owesAuctionOrders = false;
             takers.joinAuction(commands);
         }
-        boolean trades = venue.phase == Phase.CONTINUOUS;
-        if (idle) {
-            nextLook = OrderFlow.NEVER;
-        } else if (nextLook <= now) {
-            for (int change = 0; trades && change < CHANGES; change++) {
-                makers.requote(now, commands);
-            }
-            double looks = trades ? LOOKS * stock.activity() * economy.tradingPace() : 0;
-            double pause = timing.between(1, 2e6) / Math.max(looks, MIN_LOOKS_PER_SECOND * economy.speed());
-            nextLook = now + slowed((long) pause);
+        if (continuous && !idle && nextChange <= now) {
+            nextChange = now + changeQuote(now, commands);
         }
-        if (trades && nextTrade <= now) {
-            takers.trade(commands, economy, now < forcedUntil ? forcedSide : 0);
+        if (trades) {
+            takers.trade(commands, !idle);
             nextTrade = now + tradePause();
-            nextReaction = Math.min(nextReaction, now + PATIENCE);
         }
-        return Math.min(Math.min(nextLook, nextReaction), venue.phase == Phase.CONTINUOUS ? nextTrade : nextLook);
+        long next = idle ? nextReaction : Math.min(nextReaction, now + slowed((long) (MAX_PAUSE / economy.speed())));
+        return continuous ? Math.min(next, idle ? nextTrade : Math.min(nextTrade, nextChange)) : next;
+    }
+
+    /** Returns the pause until the next change. */
+    private long changeQuote(long now, FlowCommands commands) {
+        double rate = CHANGES_PER_LEVEL * (stock.levels() - CALM_LEVELS) * stock.activity() * economy.tradingPace();
+        if (rate <= 0) {
+            return TimeUnit.DAYS.toMicros(1);
+        }
+        makers.requote(now, commands, restless);
+        restless = timing.uniform() < RESTLESSNESS;
+        return restless
+                ? 1 + (long) Math.min(timing.between(4e3, 8e3) * (1 << timing.below(6)), 3e5 / rate)
+                : slowed(timing.delay(rate * (1 - RESTLESSNESS)));
     }
 
     private void quote(long now, FlowCommands commands) {
         valuation.follow();
-        double price = Math.clamp(valuation.belief() * marketImpact.factor(now, economy.speed()), 1.5, 1e13);
+        double price = Math.clamp(valuation.value() * makers.impact.factor(now, economy.speed()), 1.5, 1e13);
         makers.quote(now, commands, price, now < forcedUntil ? COURAGE_UNDER_PRESSURE : 1);
         if (makers.isHeldByCollar()) {
             nextReaction = Math.min(nextReaction, now + PATIENCE);
@@ -162,27 +179,16 @@ final class StockCrowd extends ActorQueue.Actor {
         actors.wake(this, nextReaction);
     }
 
-    /**
-     * Records that an outsider has bought this many lots from a trader with this role, or sold them if it is negative.
-     */
-    void tradedWithOutsider(int role, long lots) {
-        if (role < CrowdVenue.MAKERS) {
-            marketImpact.add(lots);
-        } else {
-            marketImpact.undo(lots);
-        }
-    }
-
     /** Called when the instrument enters a phase, and for the phase that it has when the crowd joins. */
     void enter(Phase phase, long time) {
         if (hasSlept && phase != Phase.CLOSED) {
-            valuation.move(stock.volatility() * 1e-4 * Math.sqrt(NIGHT_MINUTES) * nights.normal());
+            gap();
         }
         hasSlept = phase == Phase.CLOSED && venue.phase != Phase.CLOSED;
         venue.phase = phase;
         owesAuctionOrders = venue.takesOrders() && phase != Phase.CONTINUOUS && phase != Phase.PRE_OPEN;
         nextTrade = time + (idle ? tradePause() : (long) nights.between(2e5, 1e6));
-        nextLook = time;
+        nextChange = time;
         makers.restart();
         react(time);
     }
@@ -190,15 +196,33 @@ final class StockCrowd extends ActorQueue.Actor {
     /** Multiplies what is left of the traders' pauses, because the speed changes. */
     void stretchPauses(long now, double factor) {
         nextTrade = now + (long) (Math.max(0, nextTrade - now) * factor);
-        nextLook = idle ? now : now + (long) (Math.max(0, nextLook - now) * factor);
+        nextChange = now + (long) (Math.max(0, nextChange - now) * factor);
         react(now);
     }
 
     void endDay(long time) {
         venue.swapAccounts();
         valuation.endDay();
+        if (venue.phase == Phase.CONTINUOUS && !economy.isEven()) {
+            gap();
+        }
         makers.review();
         react(time);
+    }
+
+    /** What has become known between two days. A market that never closes has it at midnight. */
+    private void gap() {
+        jump(stock.beta() * Earnings.gap(nights.bits()));
+    }
+
+    private void jump(double share) {
+        valuation.move(share);
+        attract(Math.abs(share) / (STRIKING_JUMP * stock.volatility() * 1e-4));
+    }
+
+    /** Adds this many times the usual activity, which fades within some minutes. */
+    void attract(double attention) {
+        takers.attract(idle ? 0 : attention);
     }
 
     /**
@@ -208,10 +232,10 @@ final class StockCrowd extends ActorQueue.Actor {
      * @param orders how many aggressive orders it provokes in a stock with the standard activity
      */
     void shock(long now, FlowCommands commands, double share, double orders) {
-        valuation.move(share);
+        jump(share);
         if (venue.takesOrders() && !idle) {
             quote(now, commands);
-            takers.excite((int) (orders * Math.sqrt(stock.activity()) + nights.uniform()));
+            takers.excite(orders * Math.sqrt(stock.activity()));
             nextTrade = Math.min(nextTrade, now + tradePause());
             actors.wake(this, Math.min(nextTrade, nextReaction));
         }
@@ -228,15 +252,14 @@ final class StockCrowd extends ActorQueue.Actor {
         valuation.rescale(factor);
         takers.rescale(factor);
         venue.lastPrice = Math.max(1, Math.round(venue.lastPrice * factor));
-        venue.outside.clear();
         mustWithdraw = true;
         makers.restart();
         react(time);
     }
 
-    /** A split changes what a lot is, so the market impact so far becomes part of the belief. */
+    /** A split changes what a lot is, so the market impact so far becomes part of the value. */
     void settleFootprint(long time) {
-        valuation.move(marketImpact.factor(time, economy.speed()) - 1);
-        marketImpact.clear();
+        valuation.move(makers.impact.factor(time, economy.speed()) - 1);
+        makers.impact.clear();
     }
 }

@@ -4,9 +4,8 @@ import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a stock is worth in ticks. The <i>belief</i> is what everybody can know. It moves with the market, the sector,
- * news and orders, and never by a step that could have been foreseen. The <i>value</i> is known only to informed
- * traders.
+ * What a stock is worth in ticks, as far as everybody can know it. It moves with the market, the sector, news and steps
+ * of its own, and never by a step that could have been foreseen. Orders do not move it.
  */
 final class StockValue {
     private static final double LOWEST = 2;
@@ -20,11 +19,8 @@ final class StockValue {
     private final Economy.Factor sector;
     private final double beta;
     private double anchor;
-    private double belief;
+    private double value;
     private double common;
-    /** How far the value is above the belief, as a fraction of the belief. */
-    private double secret;
-
     private @Nullable DoubleSupplier crossRate;
     private double followedRate = 1;
 
@@ -33,7 +29,7 @@ final class StockValue {
         this.sector = economy.sector(stock.sector());
         this.beta = stock.beta();
         anchor = price;
-        belief = price;
+        value = price;
     }
 
     /** Makes it follow a rate that begins at 1, in place of the market and the sector. */
@@ -41,10 +37,10 @@ final class StockValue {
         crossRate = rate;
     }
 
-    /** The present belief as a multiple of the first. */
+    /** The present value as a multiple of the first. */
     double growth() {
         follow();
-        return belief / anchor;
+        return value / anchor;
     }
 
     /** Takes in what the market and the sector, or the legs of a cross, have done since the last call. */
@@ -63,36 +59,23 @@ final class StockValue {
         }
     }
 
-    double belief() {
-        return belief;
+    double value() {
+        return value;
     }
 
-    double secret() {
-        return secret;
-    }
-
-    /** Changes belief and value by a share. */
+    /** Changes the value by a share. */
     void move(double share) {
-        belief = Math.clamp(belief * Math.max(0.01, 1 + share), LOWEST, HIGHEST);
-    }
-
-    /**
-     * Moves the belief by the information in an order, while the value takes an unseen step. If both steps have the
-     * same variance, the belief follows the value without trend or reversal, as in Kyle's model of 1985.
-     */
-    void learn(double told, double unseen) {
-        move(told);
-        secret = Math.clamp(secret + unseen - told, -0.5, 0.5);
+        value = Math.clamp(value * Math.max(0.01, 1 + share), LOWEST, HIGHEST);
     }
 
     /** Applies a split, a dividend or a finer tick. */
     void rescale(double factor) {
         anchor *= factor;
-        belief = Math.clamp(belief * factor, LOWEST, HIGHEST);
+        value = Math.clamp(value * factor, LOWEST, HIGHEST);
     }
 
     void endDay() {
-        double nearest = Math.clamp(belief, anchor / FREE_RANGE, anchor * FREE_RANGE);
-        move(StrictMath.pow(nearest / belief, DAILY_PULL) - 1);
+        double nearest = Math.clamp(value, anchor / FREE_RANGE, anchor * FREE_RANGE);
+        move(StrictMath.pow(nearest / value, DAILY_PULL) - 1);
     }
 }

@@ -2,12 +2,10 @@ package dev.bourse.simulator.scenario;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
-import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.crowd.CrowdHistory;
 import dev.bourse.simulator.crowd.CrowdScenario;
-import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -21,10 +19,9 @@ public final class SyntheticCompanies implements Simulation {
         this.past = past;
     }
 
-    /** The stocks of a crowd, whose past ends at a time. */
-    public static Simulation ofCrowd(CrowdScenario scenario, long seed, TradingCalendar calendar, Instant until) {
-        return new SyntheticCompanies(
-                companiesOf(scenario), Optional.of(new CrowdHistory(scenario, seed, calendar, until)));
+    /** The stocks of a crowd, with their past. */
+    public static Simulation ofCrowd(CrowdScenario scenario, CrowdHistory past) {
+        return new SyntheticCompanies(companiesOf(scenario), Optional.of(past));
     }
 
     /** The stocks of a scenario whose crowd is absent. */
@@ -49,6 +46,16 @@ public final class SyntheticCompanies implements Simulation {
     @Override
     public List<Company> companies() {
         return companies;
+    }
+
+    @Override
+    public long endOfPast() {
+        return past.map(CrowdHistory::end).orElse(Long.MIN_VALUE);
+    }
+
+    @Override
+    public List<Bar> lead(String symbol) {
+        return past.map(walks -> walks.lead(symbol)).orElse(List.of());
     }
 
     @Override

@@ -42,7 +42,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("long")
 class CrowdDistanceIT {
-    private static final double MAX_MEDIAN = 1;
+    private static final double MAX_MEDIAN = 0.3;
     /** The stocks, by their ranks in activity. */
     private static final List<Integer> RANKS = List.of(1, 3, 10, 30, 90);
 

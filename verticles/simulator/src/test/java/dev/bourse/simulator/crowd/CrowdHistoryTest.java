@@ -7,6 +7,7 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import java.math.BigDecimal;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -24,7 +25,9 @@ class CrowdHistoryTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"1s", "1m", "5m", "1h", "1d", "1w", "1mo"})
-    void barsLeadToTheOpeningPriceWithoutAGap(String period) {
+    void seamlessBarsLeadToTheOpeningPriceWithoutAGap(String period) {
+        past = CrowdHistory.seamless(scenario, 1, TradingCalendar.of(TradingCalendar.CONTINUOUS), START);
+
         List<Bar> bars = bars(period, NOW, 100);
 
         assertThat(bars).hasSize(100);
@@ -35,6 +38,22 @@ class CrowdHistoryTest {
             assertThat(bars.get(i).start()).isEqualTo(bars.get(i - 1).end());
             assertThat(range.open()).isEqualTo(range(bars.get(i - 1)).close()).isBetween(range.low(), range.high());
         }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {TradingCalendar.CONTINUOUS, TradingCalendar.US_EQUITIES})
+    void theLeadAgreesWithTheChartAndEndsAtTheOpeningPrice(String calendar) {
+        past = new CrowdHistory(scenario, 1, TradingCalendar.of(calendar), START);
+        Bar yesterday = bars("1d", NOW, 1).getLast();
+
+        List<Bar> lead = past.lead("AERO01");
+
+        assertThat(lead).isSortedAccordingTo(Comparator.comparing(Bar::start)).hasSizeBetween(60, 300);
+        assertThat(lead.getLast().end()).isEqualTo(micros(START));
+        assertThat(range(lead.getLast()).close()).isEqualTo("22.32");
+        assertThat(lead.get(lead.size() - 2)).isEqualTo(bars("1m", NOW, 1).getLast());
+        Bar closing = lead.stream().filter(bar -> bar.end() <= yesterday.end()).toList().getLast();
+        assertThat(range(closing).close()).isEqualTo(range(yesterday).close());
     }
 
     @Test

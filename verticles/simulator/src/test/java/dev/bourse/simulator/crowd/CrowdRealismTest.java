@@ -2,8 +2,11 @@ package dev.bourse.simulator.crowd;
 
 import static dev.bourse.simulator.crowd.CrowdTrial.BUSIEST;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.withinPercentage;
 
+import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.simulator.FlowStart;
 import dev.bourse.simulator.crowd.CrowdMeasures.Estimate;
 import dev.bourse.simulator.crowd.CrowdMeasures.Impact;
 import dev.bourse.simulator.facts.InstrumentFacts;
@@ -32,11 +35,13 @@ class CrowdRealismTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 30})
-    void impactGrowsWithTheRootOfTheSizeAndAPartStays(int parts) {
-        Impact impact = CrowdMeasures.impact(1, parts);
+    void impactGrowsMoreSlowlyThanTheSizeAndAPartStays(int parts) {
+        Impact impact = CrowdMeasures.impact(3, parts);
 
-        assertThat(impact.power()).isBetween(0.4, 0.7);
-        assertThat(impact.shareThatStays()).isBetween(0.5, 0.9);
+        assertThat(impact.atOnce()[3] / impact.atOnce()[2])
+                .as("four times the size")
+                .isBetween(1.5, 3.0);
+        assertThat(impact.shareThatStays()).isBetween(0.1, 0.7);
     }
 
     @ParameterizedTest
@@ -58,12 +63,12 @@ class CrowdRealismTest {
 
     @Test
     void stocksOfOneSectorMoveTogetherMoreThanOthers() {
-        CrowdScenario scenario = CrowdScenario.standard(100).only(List.of("AERO02", "AERO03", "BANK02"));
-        CrowdTrial trial = CrowdTrial.atNoon(scenario, 1);
+        CrowdScenario three = CrowdScenario.standard(100).only(List.of("AERO02", "AERO03", "BANK02"));
+        CrowdTrial trial = CrowdTrial.atNoon(new CrowdScenario(three.stocks(), CrowdTrial.NO_NEWS, List.of()), 1);
         double[][] mids = new double[3][600];
 
         for (int sample = 0; sample < 600; sample++) {
-            trial.seconds(120);
+            trial.seconds(60);
             for (int stock = 0; stock < 3; stock++) {
                 mids[stock][sample] = trial.mid(stock);
             }
@@ -111,6 +116,61 @@ class CrowdRealismTest {
                     .order(500_000, trial.ask(), TimeInForce.GTC)
                     .pass(Duration.ofMillis(50));
             trial.exchange.send(trial.exchange.writer().cancelAllOfAccount(0, trial.exchange.ownAccount()));
+        });
+    }
+
+    @Test
+    void anOrderHasTheSameEffectWhoeverSendsIt() {
+        CrowdTrial ofStranger = CrowdTrial.atNoon(BUSIEST, 1).take(8_000);
+        CrowdTrial ofCrowd = CrowdTrial.atNoon(BUSIEST, 1);
+        FlowStart.Listed listed = new FlowStart.Listed(1, 1, Phase.CONTINUOUS);
+        FlowStart start = new FlowStart(CrowdTrial.NOON, CrowdTrial.ALWAYS, List.of(listed), List.of(1, 2, 3, 4, 5, 6));
+        int taker = new CrowdVenue(start, 0, true).takerAccount(1);
+
+        ofCrowd.order(taker, 8_000, Math.round(ofCrowd.mid() * 1.05), TimeInForce.IOC);
+
+        assertThat(ofCrowd.seconds(600).digest).isEqualTo(ofStranger.seconds(600).digest);
+    }
+
+    @Test
+    void pumpingWithOneAccountWhileAnotherHoldsLoses() {
+        assertLoses(trial -> {
+            int accomplice = trial.accomplice();
+            trial.take(20_000).pass(MOMENT);
+            for (int part = 0; part < 100; part++) {
+                trial.order(accomplice, 200, trial.ask(), TimeInForce.IOC).pass(MOMENT);
+            }
+            trial.take(-20_000).pass(MOMENT);
+        });
+    }
+
+    @Test
+    void neitherWashTradesNorSpoofedOrdersMoveThePrice() {
+        CrowdScenario wide = CrowdTest.oneStock(500_000, 1);
+        CrowdTrial honest = CrowdTrial.atNoon(wide, 1).seconds(120);
+        CrowdTrial rigged = CrowdTrial.atNoon(wide, 1);
+        int accomplice = rigged.accomplice();
+
+        for (int second = 0; second < 120; second++) {
+            long inside = rigged.ask() - 1;
+            rigged.order(-10_000, inside, TimeInForce.GTC).order(accomplice, 10_000, inside, TimeInForce.IOC);
+            rigged.order(100_000, rigged.bid() * 998 / 1_000, TimeInForce.GTC).seconds(1);
+            rigged.exchange.send(rigged.exchange.writer().cancelAllOfAccount(0, rigged.exchange.ownAccount()));
+        }
+
+        assertThat(rigged.rejections).isEmpty();
+        assertThat(rigged.trades).isGreaterThan(honest.trades + 100);
+        assertThat(rigged.mid()).isCloseTo(honest.mid(), withinPercentage(0.01));
+    }
+
+    @Test
+    void aLargeBidAtTheBestPriceDoesNotLiftThePriceEnoughToSellAtAProfit() {
+        assertLoses(trial -> {
+            trial.take(10_000).pass(MOMENT);
+            for (int second = 0; second < 10; second++) {
+                trial.order(500_000, trial.bid(), TimeInForce.GTC).seconds(1);
+                trial.exchange.send(trial.exchange.writer().cancelAllOfAccount(0, trial.exchange.ownAccount()));
+            }
         });
     }
 

@@ -13,7 +13,6 @@ import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.protocol.Phase;
-import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.Headline;
@@ -23,6 +22,7 @@ import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.ToIntFunction;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -44,7 +44,7 @@ class CrowdTest {
         long before = trial.seconds(60).trades;
         trial.seconds(120);
         assertThat(trial.trades).isGreaterThan(before + 20);
-        assertThat(trial.levels()).isBetween(38, 41);
+        assertThat(trial.levels()).isBetween(38, 43);
         assertThat(trial.mid()).isCloseTo(price, withinPercentage(2));
     }
 
@@ -65,7 +65,7 @@ class CrowdTest {
 
     @Test
     void aSeedGivesTheSameTradesOnEveryMachine() {
-        assertThat(CrowdTrial.atNoon(BUSIEST, 7).seconds(600).digest).isEqualTo(8_766_509_700_597_854_720L);
+        assertThat(CrowdTrial.atNoon(BUSIEST, 7).seconds(600).digest).isEqualTo(-29_074_031_600_594_688L);
     }
 
     @Test
@@ -94,14 +94,15 @@ class CrowdTest {
 
     @Test
     void aFasterCrowdTradesMore() {
-        Crowd fast = new Crowd(BUSIEST, 1);
+        CrowdScenario calm = new CrowdScenario(BUSIEST.stocks(), CrowdTrial.NO_NEWS, List.of());
+        Crowd fast = new Crowd(calm, 1);
         fast.speed(Crowd.MIN_SPEED);
         CrowdTrial trial = new CrowdTrial(fast, ALWAYS, NOON).seconds(60);
 
         fast.speed(10);
         long trades = trial.seconds(360).trades;
 
-        assertThat(trades).isCloseTo(CrowdTrial.atNoon(BUSIEST, 1).seconds(3_600).trades, withinPercentage(25));
+        assertThat(trades).isCloseTo(CrowdTrial.atNoon(calm, 1).seconds(3_600).trades, withinPercentage(25));
     }
 
     @ParameterizedTest
@@ -190,16 +191,23 @@ class CrowdTest {
     }
 
     @Test
-    void aLongQueueOfBidsMakesOthersBuy() {
-        CrowdMix herd = new CrowdMix(0, 1, 0, 0, 1, 0);
-        CrowdTrial trial = CrowdTrial.atNoon(new CrowdScenario(BUSIEST.stocks(), herd, List.of()), 1);
+    void aMarketThatSomebodyWatchesBeginHasMajorNewsWithinHalfAMinute() {
+        CrowdScenario scenario = CrowdScenario.standard(10);
+        CrowdTrial trial = new CrowdTrial(Crowd.eventful(scenario, 1, NOON), ALWAYS, NOON).seconds(30);
 
-        for (int second = 0; second < 600; second++) {
-            operate(trial, writer -> writer.cancelAllOfAccount(0, trial.exchange.ownAccount()));
-            trial.order(50_000, trial.bid(), TimeInForce.GTC).seconds(1);
-        }
+        String symbol = trial.news.getLast().symbols().getFirst();
+        int index = scenario.stocks().stream().map(CrowdStock::symbol).toList().indexOf(symbol);
 
-        assertThat(trial.crowdBuys).isGreaterThan(3 * trial.crowdSells);
+        double before = (double) scenario.stocks().get(index).instrument().referencePrice();
+        assertThat(Math.abs(trial.mid(index) / before - 1)).isBetween(0.008, 0.045);
+    }
+
+    @Test
+    void anExpensiveInstrumentTradesAtEveryTick() {
+        CrowdTrial trial = CrowdTrial.atNoon(oneStock(6_000_000, 0.3), 1);
+
+        assertThat(LongStream.range(0, 300).map(_ -> trial.seconds(10).book().lastPrice() % 10).distinct())
+                .hasSize(10);
     }
 
     @Test

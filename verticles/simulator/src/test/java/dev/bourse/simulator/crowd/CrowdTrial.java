@@ -3,6 +3,7 @@ package dev.bourse.simulator.crowd;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
@@ -23,6 +24,7 @@ import java.util.List;
 /** A crowd, and an outsider who trades its first stock. Prices are in ticks. */
 final class CrowdTrial extends OutputObserver {
     static final CrowdScenario BUSIEST = CrowdScenario.standard(1);
+    static final CrowdMix NO_NEWS = new CrowdMix(55, 20, 15, 10, 1, 0);
     static final TradingCalendar ALWAYS = TradingCalendar.of(TradingCalendar.CONTINUOUS);
     static final TradingCalendar NEW_YORK = TradingCalendar.of(TradingCalendar.US_EQUITIES);
     /** A Monday. */
@@ -35,8 +37,6 @@ final class CrowdTrial extends OutputObserver {
     final List<Phase> phases = new ArrayList<>();
     final List<RejectReason> rejections = new ArrayList<>();
     long trades;
-    long crowdBuys;
-    long crowdSells;
     /** What aggressive orders have bought, less what they have sold. */
     long netTaken;
 
@@ -101,13 +101,28 @@ final class CrowdTrial extends OutputObserver {
     }
 
     CrowdTrial order(long lots, long price, TimeInForce timeInForce) {
+        return order(exchange.ownAccount(), lots, price, timeInForce);
+    }
+
+    /** Opens and funds a further account outside the crowd. Its trades count for the same position and cash. */
+    int accomplice() {
+        int account = exchange.ownAccount() + 1;
+        exchange.send(exchange.writer().openAccount(0, account));
+        exchange.send(exchange.writer().changeKyc(0, account, Kyc.VERIFIED));
+        for (int asset = 1; asset <= 2; asset++) {
+            exchange.send(exchange.writer().deposit(0, account, asset, 1_000_000_000_000L, asset));
+        }
+        return account;
+    }
+
+    CrowdTrial order(int account, long lots, long price, TimeInForce timeInForce) {
         exchange.send(NewOrder.of(1)
                 .side(lots > 0 ? Side.BUY : Side.SELL)
                 .timeInForce(timeInForce)
                 .price(price)
                 .quantity(Math.abs(lots))
                 .build()
-                .command(0, exchange.ownAccount()));
+                .command(0, account));
         return this;
     }
 
@@ -125,12 +140,9 @@ final class CrowdTrial extends OutputObserver {
         digest = 31 * (31 * (31 * digest + outputTime()) + event.price()) + event.quantity();
         long lots = event.side() == Side.BUY ? event.quantity() : -event.quantity();
         netTaken += event.liquidity() == Liquidity.TAKER ? lots : 0;
-        if (event.accountId() == exchange.ownAccount()) {
+        if (event.accountId() >= exchange.ownAccount()) {
             position += lots;
             cash -= lots * event.price();
-        } else if (event.liquidity() == Liquidity.TAKER) {
-            crowdBuys += event.side() == Side.BUY ? 1 : 0;
-            crowdSells += event.side() == Side.SELL ? 1 : 0;
         }
     }
 

@@ -4,6 +4,7 @@ import static dev.bourse.simulator.crowd.CrowdTrial.ALWAYS;
 import static dev.bourse.simulator.crowd.CrowdTrial.MIDNIGHT;
 import static dev.bourse.simulator.crowd.CrowdTrial.NEW_YORK;
 import static dev.bourse.simulator.crowd.CrowdTrial.NOON;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
@@ -21,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Prints what docs/guides/crowd.md says about the default market as a whole. */
+/** Checks and prints what docs/guides/crowd.md says about the default market as a whole. */
 @Tag("long")
 class DefaultMarketIT {
     private static final CrowdScenario ALL = CrowdScenario.standard(CrowdScenario.STANDARD_STOCKS);
@@ -57,6 +58,7 @@ class DefaultMarketIT {
             long count = Arrays.stream(values).filter(fact::isRealistic).count();
             print("%s: median %.2f, inside for %d", fact.label(), values[values.length / 2], count);
         }
+        assertThat(seven).isGreaterThanOrEqualTo(21);
     }
 
     @Test
@@ -81,6 +83,7 @@ class DefaultMarketIT {
                 (trial.exchange.commands() - commands) / 1_200.0,
                 Arrays.stream(changed).average().orElseThrow(),
                 lively);
+        assertThat(lively).isGreaterThan(changed.length / 2);
     }
 
     private static long[] lastPrices(CrowdTrial trial) {
@@ -110,6 +113,8 @@ class DefaultMarketIT {
                     100 * Math.sqrt(moment(returns, 2)),
                     100 * Math.sqrt(moment(gaps, 2)),
                     moment(returns, 4) / Math.pow(moment(returns, 2), 2) - 3);
+            assertThat(Math.sqrt(moment(gaps, 2))).isBetween(0.004, 0.015);
+            assertThat(moment(returns, 4) / Math.pow(moment(returns, 2), 2) - 3).isGreaterThan(0.7);
         }
     }
 

@@ -5,6 +5,7 @@ import dev.bourse.market.simulation.Simulation;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.crowd.Crowd;
+import dev.bourse.simulator.crowd.CrowdHistory;
 import dev.bourse.simulator.crowd.CrowdScenario;
 import dev.bourse.simulator.scenario.SyntheticCompanies;
 import java.security.SecureRandom;
@@ -32,13 +33,14 @@ final class CrowdParticipants implements Participants {
         this.seed = seed;
         origin = ChronoUnit.MICROS.between(Instant.EPOCH, firstStart);
         // The past is public, so it must not reveal anything about the secret seed.
-        simulation = SyntheticCompanies.ofCrowd(scenario, seed.orElse(origin), calendar, firstStart);
+        simulation = SyntheticCompanies.ofCrowd(
+                scenario, new CrowdHistory(scenario, seed.orElse(origin), calendar, firstStart));
         crowd = newCrowd();
         instruments = crowd.instruments();
     }
 
     private Crowd newCrowd() {
-        return new Crowd(scenario, seed.orElseGet(() -> new SecureRandom().nextLong()), origin);
+        return Crowd.eventful(scenario, seed.orElseGet(() -> new SecureRandom().nextLong()), origin);
     }
 
     @Override

@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The defaults that keep a simulated market within a few GB. Its traders write about 5 GB a day. */
+/** The defaults that bound the disk of a simulated market. Its traders write many GB a day. */
 final class DemoRetention {
     private DemoRetention() {}
 

@@ -12,6 +12,7 @@ import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.GatewayEndpoint;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.history.HistoryGroup;
+import dev.bourse.market.bar.Bar;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.marketdata.MarketDataGroup;
 import dev.bourse.platform.cluster.Node;
@@ -316,7 +317,11 @@ public final class TradingGroup implements Group {
      */
     public Optional<Feed> feed(Settings settings) {
         market(settings);
-        return isEnabled(settings) ? Optional.of(new ExchangeFeed(this::outputsOf)) : Optional.empty();
+        return isEnabled(settings) ? Optional.of(new ExchangeFeed(this::outputsOf, this::pastOf)) : Optional.empty();
+    }
+
+    private List<Bar> pastOf(String symbol) {
+        return participants.simulation().map(market -> market.lead(symbol)).orElse(List.of());
     }
 
     /** Called when the feed is configured, but not if the settings name another one. */

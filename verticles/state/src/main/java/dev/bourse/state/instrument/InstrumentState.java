@@ -271,8 +271,9 @@ public final class InstrumentState {
             trades = new TradeStatistics(rules, calendar);
             bars.clear();
         }
+        boolean held = TickFlags.isBarPart(flags) || TickFlags.isInvented(flags);
         if (source != Source.TRADES) {
-            boolean setsLast = TickFlags.setsLast(flags) && !TickFlags.isBarPart(flags);
+            boolean setsLast = TickFlags.setsLast(flags) && !held;
             source = setsLast ? Source.TRADES : Source.CONDITIONAL_TRADES;
         }
         if (!barsOnly && trades.add(time, price, size, flags) && quotes != null) {
@@ -284,7 +285,7 @@ public final class InstrumentState {
             bars.add(time, price, size, flags);
         }
         newestTrade = Math.max(newestTrade, time);
-        if (TickFlags.isBarPart(flags)) {
+        if (held) {
             return TickOutcome.HELD;
         }
         if (TickFlags.closesBar(flags)) {

@@ -37,6 +37,8 @@ final class SessionMinutes {
     /** Adds a trade of the session. A late price counts for the newest minute, so that no breakout is overstated. */
     void add(long time, long price, long size, int flags) {
         if (time >= (minute + 1) * MINUTE) {
+            // An invented bar has traded in all of its minutes.
+            earlierMinutes += TickFlags.isInvented(flags) && TickFlags.closesBar(flags) ? time / MINUTE - minute : 0;
             advance(time / MINUTE);
         }
         boolean setsLast = TickFlags.setsLast(flags);

@@ -10,7 +10,10 @@ public enum TickOutcome {
     ROUNDED,
     /** A cancel that was applied. The prices of a bar are an estimate, because its other trades are no longer kept. */
     ESTIMATED,
-    /** It takes effect later: a bid with its ask, a price of a bar with the close, a dividend with the next price. */
+    /**
+     * It takes effect later: a bid with its ask, a price of a bar with the close, a dividend or an invented past with
+     * the next price.
+     */
     HELD,
     /** A cancel that was dropped because there is no such trade. */
     UNMATCHED,

@@ -60,6 +60,9 @@ final class TradeStatistics implements KnownPrices {
             return false;
         }
         windows.add(time, price);
+        if (TickFlags.isInvented(flags)) {
+            return false;
+        }
         if (time < ticks.newestTime()) {
             insert(time, price, size, flags);
             return false;

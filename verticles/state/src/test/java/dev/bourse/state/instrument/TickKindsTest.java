@@ -62,6 +62,22 @@ class TickKindsTest {
     }
 
     @Test
+    void anInventedPastGivesTheFirstTradeItsSessionButIsNoTrade() {
+        int open = TickFlags.INVENTED | TickFlags.BAR_PART | NO_VOLUME;
+        int close = TickFlags.INVENTED | TickFlags.BAR_CLOSE | TickFlags.NO_COUNT;
+
+        assertThat(market.tick(-DAY, 900, 500, close)).isEqualTo(TickOutcome.HELD);
+        market.tick(-1_800_000, 950, 0, open);
+        assertThat(market.tick(-1, 990, 300, close)).isEqualTo(TickOutcome.HELD);
+        assertThat(market.state.hasTicks()).isFalse();
+        market.tick(0, 1_000, 7, BUY);
+
+        assertThat(market.values("last previous_close session_open session_volume session_trades"))
+                .isEqualTo("10 9 9.5 307 1");
+        assertThat(market.state.newestTrades()).hasSize(1);
+    }
+
+    @Test
     void barsShowTheMidUntilTheFirstTrade() {
         market.quote(0, 1_000, 1_002);
         market.quote(1, 1_010, 1_013);

@@ -106,7 +106,10 @@ public final class HistoryQueries {
                 .toList();
     }
 
-    /** Joins the bars. Of two with the same start, the one with more trades is complete. */
+    /**
+     * Joins the bars. Of two with the same start, the one with more trades is complete, unless the other has more
+     * volume, as with the invented past of a simulation.
+     */
     static List<Bar> join(List<Bar> older, List<Bar> newer) {
         if (newer.isEmpty()) {
             return older;
@@ -117,7 +120,8 @@ public final class HistoryQueries {
             if (bar.start() < first.start()) {
                 all.add(bar);
             } else if (bar.start() == first.start()
-                    && bar.totals().trades() > first.totals().trades()) {
+                    && bar.totals().trades() > first.totals().trades()
+                    && bar.totals().volume().compareTo(first.totals().volume()) >= 0) {
                 first = bar;
             }
         }

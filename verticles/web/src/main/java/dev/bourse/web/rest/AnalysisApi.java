@@ -259,11 +259,8 @@ public final class AnalysisApi {
         int limit = request.number("limit", 300);
         int needed = limit + (indicators.isEmpty() ? 0 : Indicator.WARM_UP_BARS);
         long end = request.whole("endTime", BarLookup.NOW);
-        Optional<Simulation> inventor = simulation
-                .get()
-                .filter(present ->
-                        request.text("simulated").map(Boolean::parseBoolean).orElse(false));
-        return new BarLookup(vertx, owners, history, inventor)
+        boolean invents = request.text("simulated").map(Boolean::parseBoolean).orElse(false);
+        return new BarLookup(vertx, owners, history, simulation.get(), invents)
                 .before(instrument, period, needed, end)
                 .compose(found -> vertx.executeBlocking(
                         () -> AnalysisDocuments.candles(

@@ -16,9 +16,10 @@ import java.util.stream.Stream;
  * Finds bars in the analysis, then in the history, then in the simulation. REST and the charts of frames both use it,
  * so that their indicators form one line. Used on the clients' context.
  *
- * @param simulation empty if no bars may be invented
+ * @param invents whether the simulation may add the bars of its past
  */
-public record BarLookup(Vertx vertx, OwnerQueries owners, HistoryQueries history, Optional<Simulation> simulation) {
+public record BarLookup(
+        Vertx vertx, OwnerQueries owners, HistoryQueries history, Optional<Simulation> simulation, boolean invents) {
     /** The end time that selects the newest bars. */
     public static final long NOW = Long.MAX_VALUE;
 
@@ -33,11 +34,21 @@ public record BarLookup(Vertx vertx, OwnerQueries owners, HistoryQueries history
         }
     }
 
+    /** The analysis has only a sketch of a simulation's past. This leaves out the bars that have nothing else. */
+    public static List<Bar> withoutPast(Optional<Simulation> simulation, List<Bar> analysed) {
+        long end = simulation.map(Simulation::endOfPast).orElse(Long.MIN_VALUE);
+        return analysed.stream()
+                .filter(bar -> bar.end() > end || bar.totals().trades() > 0)
+                .toList();
+    }
+
     /** Finds at least {@code count} bars before a time in microseconds, if there are so many. */
     public Future<Found> before(Instrument instrument, BarSize period, int count, long end) {
         return owners.bars(instrument.id(), period, end == NOW ? count : Math.max(count, SEARCHED_BARS))
+                .map(newest -> withoutPast(simulation, newest))
                 .compose(newest -> history.barsBefore(instrument, period, count, newest, end))
                 .compose(real -> simulation
+                        .filter(market -> invents)
                         .map(market -> vertx.executeBlocking(
                                 () -> market.past(
                                         instrument.symbols().getFirst(),

@@ -51,7 +51,7 @@ record SignalOutcomes(Vertx vertx, OwnerQueries owners, HistoryQueries history) 
         int count = (int) Math.min(MAX_CANDLES, Math.ceilDiv(until - oldest, SignalOutcome.MINUTE));
         return count == 0
                 ? Future.succeededFuture(List.of())
-                : new BarLookup(vertx, owners, history, Optional.empty())
+                : new BarLookup(vertx, owners, history, Optional.empty(), false)
                         .before(instrument, BarSize.MINUTE, count, AnalysisDocuments.micros(until))
                         .map(BarLookup.Found::real);
     }
