@@ -105,7 +105,8 @@ class ExchangeTradesTest {
 
         assertThat(take(trades, 1, last()))
                 .filteredOn(tick -> tick.startsWith("S3/USD"))
-                .startsWith("S3/USD 60000 1000 0", "S3/USD 60000 1250 0", "S3/USD 60000 900 0", "S3/USD 119999 1100 10");
+                .startsWith(
+                        "S3/USD 60000 1000 0", "S3/USD 60000 1250 0", "S3/USD 60000 900 0", "S3/USD 119999 1100 10");
     }
 
     @Test

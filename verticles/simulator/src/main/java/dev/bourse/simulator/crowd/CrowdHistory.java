@@ -176,7 +176,8 @@ public final class CrowdHistory {
         Course course = new Course(path);
         List<Bar> bars = new ArrayList<>();
         for (PastDay day = day(now);
-                (day.shape().end() > oldest || day.later() < LEAD_DAYS) && day.shape().end() > now - REACH.toNanos() / 1_000;
+                (day.shape().end() > oldest || day.later() < LEAD_DAYS)
+                        && day.shape().end() > now - REACH.toNanos() / 1_000;
                 day = day(day.shape().start() - 1)) {
             long[] cuts = cuts(day.shape(), now);
             for (int cut = cuts.length - 1; cut > 0; cut--) {
@@ -189,9 +190,12 @@ public final class CrowdHistory {
     private static long[] cuts(DayShape day, long now) {
         long open = day.open();
         LongStream cuts = day.end() <= now
-                ? LongStream.of(open, open + HALF_HOUR, open + 2 * HALF_HOUR, open + 4 * HALF_HOUR, day.close() - 2 * HALF_HOUR)
+                ? LongStream.of(
+                        open, open + HALF_HOUR, open + 2 * HALF_HOUR, open + 4 * HALF_HOUR, day.close() - 2 * HALF_HOUR)
                 : LongStream.iterate(
-                        open, time -> time < now, time -> time + (time + 2 * HALF_HOUR <= now ? HALF_HOUR : (long) MINUTE));
+                        open,
+                        time -> time < now,
+                        time -> time + (time + 2 * HALF_HOUR <= now ? HALF_HOUR : (long) MINUTE));
         return LongStream.concat(cuts, LongStream.of(now))
                 .map(time -> Math.clamp(time, open, day.close()))
                 .sorted()
@@ -223,7 +227,9 @@ public final class CrowdHistory {
             DayShape day = DayShape.of(calendar, days.firstKey() - 1);
             PastDay next = days.firstEntry().getValue();
             double minutes = next.minutesBefore() + day.elapsed(day.end()) / MINUTE;
-            days.put(day.start(), new PastDay(day, minutes, next.later() + (next.shape().trades() ? 1 : 0)));
+            days.put(
+                    day.start(),
+                    new PastDay(day, minutes, next.later() + (next.shape().trades() ? 1 : 0)));
         }
         return days.floorEntry(time).getValue();
     }
@@ -254,7 +260,8 @@ public final class CrowdHistory {
                     minutesBefore,
                     _ -> path.stock()
                             .cross()
-                            .filter(legs -> legs.base().isPresent() || legs.quote().isPresent())
+                            .filter(legs ->
+                                    legs.base().isPresent() || legs.quote().isPresent())
                             .map(legs -> legs.base().map(ofLeg).orElse(0.0)
                                     - legs.quote().map(ofLeg).orElse(0.0))
                             .orElseGet(() -> path.at(minutesBefore)));
@@ -318,10 +325,18 @@ public final class CrowdHistory {
             PastDay day = day(from);
             double gap = Math.abs(path.gap(day.later())) / path.stock().beta();
             double interest = seamless || to > day.shape().end() ? 1 : 0.75 + 45 * gap;
-            double orders = 60 * (minutesBefore(from) - minutesBefore(to)) * path.stock().activity();
+            double orders = 60
+                    * (minutesBefore(from) - minutesBefore(to))
+                    * path.stock().activity();
             double scatter = Math.clamp(2 / Math.sqrt(orders), 0.2, 0.9);
             double luck = StrictMath.exp(scatter * (path.activity().normal(from) - scatter / 2));
-            return 1 + Math.round(orders * interest * (0.5 + clearness) * luck * Takers.MEAN_SIZE * path.stock().orderSize());
+            return 1
+                    + Math.round(orders
+                            * interest
+                            * (0.5 + clearness)
+                            * luck
+                            * Takers.MEAN_SIZE
+                            * path.stock().orderSize());
         }
     }
 }

@@ -133,8 +133,8 @@ final class Takers {
         }
         double cause = random.uniform() * rate(economy) / economy.speed() - provoked / PROVOKED_SECONDS;
         provoked += (random.uniform() < PROVOKED ? 1 : 0) - (cause < 0 ? 1 : 0);
-        attracted += (random.uniform() < ATTRACTED ? 1 : 0)
-                - (cause >= 0 && cause < attracted / ATTRACTED_SECONDS ? 1 : 0);
+        attracted +=
+                (random.uniform() < ATTRACTED ? 1 : 0) - (cause >= 0 && cause < attracted / ATTRACTED_SECONDS ? 1 : 0);
         valuation.move(nextStep);
         nextStep = step * random.normal();
         average += TREND_MEMORY * (makers.centre() - average);

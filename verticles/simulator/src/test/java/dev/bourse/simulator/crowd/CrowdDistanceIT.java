@@ -121,7 +121,8 @@ class CrowdDistanceIT {
     private void readStocks() throws IOException {
         for (String[] row : rows("trades/us_trades_20131007_AIG_BAC_IBM_SPY.csv.gz")) {
             if (!row[4].equals("D") && row[6].equals("0")) {
-                tapes.computeIfAbsent(row[1], name -> new SampledTape(stocks.computeIfAbsent(name, _ -> new MarketSample())))
+                tapes.computeIfAbsent(
+                                row[1], name -> new SampledTape(stocks.computeIfAbsent(name, _ -> new MarketSample())))
                         .trade(Long.parseLong(row[0]) - OPENING, Long.parseLong(row[2]) / 100, Long.parseLong(row[3]));
             }
         }
@@ -187,7 +188,8 @@ class CrowdDistanceIT {
 
         @Override
         public void onOrderRested(OrderRestedDecoder event) {
-            book.rest(millis(), event.orderId(), event.side() == Side.BUY ? 1 : -1, event.price(), (double) event.displayed());
+            book.rest(millis(), event.orderId(), event.side() == Side.BUY ? 1 : -1, event.price(), (double)
+                    event.displayed());
         }
 
         @Override

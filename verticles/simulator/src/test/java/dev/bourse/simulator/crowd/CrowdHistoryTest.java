@@ -52,7 +52,10 @@ class CrowdHistoryTest {
         assertThat(lead.getLast().end()).isEqualTo(micros(START));
         assertThat(range(lead.getLast()).close()).isEqualTo("22.32");
         assertThat(lead.get(lead.size() - 2)).isEqualTo(bars("1m", NOW, 1).getLast());
-        Bar closing = lead.stream().filter(bar -> bar.end() <= yesterday.end()).toList().getLast();
+        Bar closing = lead.stream()
+                .filter(bar -> bar.end() <= yesterday.end())
+                .toList()
+                .getLast();
         assertThat(range(closing).close()).isEqualTo(range(yesterday).close());
     }
 

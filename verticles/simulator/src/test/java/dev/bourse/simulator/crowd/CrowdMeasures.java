@@ -99,9 +99,12 @@ final class CrowdMeasures {
                 }
             }
         }
-        LongFunction<CrowdTrial> market = seed -> CrowdTrial.atNoon(CrowdTrial.BUSIEST, seed).seconds(1_800);
+        LongFunction<CrowdTrial> market =
+                seed -> CrowdTrial.atNoon(CrowdTrial.BUSIEST, seed).seconds(1_800);
         Estimate ofStranger = Estimate.over(4 * seeds, seed -> {
-            double with = market.apply(seed).split(8_000, 40, Duration.ofMillis(1_500)).mid();
+            double with = market.apply(seed)
+                    .split(8_000, 40, Duration.ofMillis(1_500))
+                    .mid();
             return 1e4 * Math.log(with / market.apply(seed).seconds(60).mid());
         });
         return List.of(Estimate.of(ofCrowd.build().toArray()), ofStranger);

@@ -206,7 +206,9 @@ class CrowdTest {
     void anExpensiveInstrumentTradesAtEveryTick() {
         CrowdTrial trial = CrowdTrial.atNoon(oneStock(6_000_000, 0.3), 1);
 
-        assertThat(LongStream.range(0, 300).map(_ -> trial.seconds(10).book().lastPrice() % 10).distinct())
+        assertThat(LongStream.range(0, 300)
+                        .map(_ -> trial.seconds(10).book().lastPrice() % 10)
+                        .distinct())
                 .hasSize(10);
     }
 

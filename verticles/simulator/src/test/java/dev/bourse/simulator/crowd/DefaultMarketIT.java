@@ -49,7 +49,9 @@ class DefaultMarketIT {
                 .toArray();
         long seven = Arrays.stream(inside).filter(count -> count == 7).count();
         long six = Arrays.stream(inside).filter(count -> count >= 6).count();
-        print("%d stocks have seven facts, %d six or more. %,d commands in %.1f s", seven, six, exchange.commands(), seconds);
+        print(
+                "%d stocks have seven facts, %d six or more. %,d commands in %.1f s",
+                seven, six, exchange.commands(), seconds);
         for (StylizedFact fact : StylizedFact.values()) {
             double[] values = IntStream.range(0, inside.length)
                     .mapToDouble(stock -> facts.get(stock).value(fact))
@@ -76,7 +78,8 @@ class DefaultMarketIT {
                     .count();
         }
 
-        long lively = Arrays.stream(changed).filter(count -> count > VISIBLE / 2).count();
+        long lively =
+                Arrays.stream(changed).filter(count -> count > VISIBLE / 2).count();
         print(
                 "%.1f trades and %.0f commands a second. %.1f of 20 prices change in 10 s, most in %d of 120 windows",
                 (trial.trades - trades) / 1_200.0,
@@ -119,6 +122,9 @@ class DefaultMarketIT {
     }
 
     private static double moment(double[] values, int power) {
-        return Arrays.stream(values).map(each -> Math.pow(each, power)).average().orElseThrow();
+        return Arrays.stream(values)
+                .map(each -> Math.pow(each, power))
+                .average()
+                .orElseThrow();
     }
 }

@@ -143,7 +143,8 @@ final class SampledBook {
     private double look(NavigableMap<Long, List<BookOrder>> levels) {
         List<List<BookOrder>> best = levels.values().stream().limit(LEVELS).toList();
         double[] volumes = best.stream()
-                .mapToDouble(queue -> queue.stream().mapToDouble(BookOrder::size).sum())
+                .mapToDouble(
+                        queue -> queue.stream().mapToDouble(BookOrder::size).sum())
                 .toArray();
         for (int level = 1; level < best.size(); level++) {
             long gap = best.get(level).getFirst().price - best.get(level - 1).getFirst().price;
