@@ -83,15 +83,16 @@ function offeredPanels(): readonly PanelType[] {
 
 function showLayouts(workspace: Workspace): Layouts {
   const saved = preference<SavedLayouts>('layouts', {});
-  const standard = presetNamed('program') ?? (configuration.value.trading ? 'Trade' : 'Watch');
-  const layouts = new Layouts(workspace, saved, standard);
+  const ofVisitors = presetNamed('program') ?? 'Watch';
+  const ofUsers = presetNamed('program') ?? (configuration.value.trading ? 'Trade' : 'Watch');
+  const layouts = new Layouts(workspace, saved, trading.session.state === 'out' ? ofVisitors : ofUsers);
   const isSignedIn = new Value(false);
   trading.session.watch(() => isSignedIn.set(trading.session.state === 'in'));
   mountTips(byId('tips'), configuration.value, isSignedIn);
   leadLinksToChart(layouts);
   layouts.start(presetNamed(query.get('layout')));
   saved.replaced.on(() => layouts.reload());
-  leadStaffToConsole(layouts);
+  leadUsersToTheirWork(layouts, ofUsers);
   mountLayouts(byId('layouts'), layouts);
   during(workspace.isNarrow, async (isNarrow, until) => {
     if (isNarrow && configuration.value.trading) {
@@ -110,14 +111,15 @@ function leadLinksToChart(layouts: Layouts): void {
   }
 }
 
-function leadStaffToConsole(layouts: Layouts): void {
+/** A sign-in leads staff to the console, and others to the layout of users unless they have chosen one. */
+function leadUsersToTheirWork(layouts: Layouts, ofUsers: string): void {
   const { session } = trading;
   let before: { state: string; user: string | undefined } | undefined;
   session.watch(() => {
     const { state, user, role } = session;
     const isStaff = state === 'in' && (role === 'operator' || role === 'auditor');
-    if (isStaff && (before?.state !== state || before.user !== user)) {
-      layouts.suggest('Operate', before !== undefined && before.state !== 'restoring');
+    if (state === 'in' && (before?.state !== state || before.user !== user)) {
+      layouts.suggest(isStaff ? 'Operate' : ofUsers, isStaff && before !== undefined && before.state !== 'restoring');
     }
     document.body.classList.toggle('staff', isStaff);
     before = { state, user };

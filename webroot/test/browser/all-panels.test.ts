@@ -41,7 +41,10 @@ describe('every panel of the registry', () => {
 describe('the presets', () => {
   it('cut no text from a tablet to a laptop, and the first visit is accessible @live @long', async () => {
     const { page } = await open({ colorScheme: 'light' });
-    await expect(panel(page, 'watchlist')).toBeVisible();
+    await expect(panel(page, 'sectors')).toBeVisible();
+    await expectFitting(page, 'Watch');
+    await expectNone('Watch', () => violations(page));
+    await choose(page, 'Layouts', 'Trade');
     await expectFitting(page, 'Trade');
     await expectNone('Trade', () => violations(page));
 

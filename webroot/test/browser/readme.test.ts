@@ -5,8 +5,10 @@ describe('the first thing to try in the README', () => {
   it('works on the whole page: a demo account, a stock, and a trade with the simulated market @live', async () => {
     const { page } = await open();
     const ticket = page.locator('[data-panel=ticket]');
+    await expect(page.getByRole('radio', { name: 'Watch' })).toBeChecked();
 
     await page.getByTestId('try-out').click();
+    await expect(page.getByRole('radio', { name: 'Trade' })).toBeChecked();
     await expect(page.getByTestId('equity')).toHaveText('100,000.00 USD');
     await page.getByTestId('market-row').filter({ hasText: 'AERO02' }).click();
     await ticket.locator('[name=kind]').selectOption('market');

@@ -38,7 +38,7 @@ describe('the header', () => {
 
   it("is the one place that names the instrument on a first screen with half the font, and without engineers' words @live @long", async () => {
     // A new profile has nothing in its cache.
-    const { page } = await open({ path: '#AERO01', viewport: LAPTOP, device: {} });
+    const { page } = await open({ path: '?layout=trade#AERO01', viewport: LAPTOP, device: {} });
     await expect(page.getByTestId('instrument-last')).toBeVisible();
     await expect(page.locator('[data-panel][data-status=loading]')).toHaveCount(0);
 

@@ -5,9 +5,8 @@ import { expect, it, newUser, open, violations } from './harness/index.ts';
 import { choose, panel } from './harness/workspace.ts';
 
 /** Two light panels in place of the preset. */
-const storage = {
-  'bourse.layouts': JSON.stringify({ wide: { Trade: split(1, tabs(1, 'watchlist'), tabs(1, 'details')) } }),
-};
+const LIGHT = split(1, tabs(1, 'watchlist'), tabs(1, 'details'));
+const storage = { 'bourse.layouts': JSON.stringify({ current: 'Trade', wide: { Trade: LIGHT } }) };
 
 /** The header follows the row of its instrument. */
 const OF_THE_HEADER = 1;

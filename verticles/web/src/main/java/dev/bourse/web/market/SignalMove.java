@@ -4,6 +4,7 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalPrice;
+import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateField;
 import org.jspecify.annotations.Nullable;
 
@@ -56,12 +57,16 @@ record SignalMove(double change, double volume) {
         return new SignalMove(change, Math.clamp(volume, 1, MAX_VOLUME));
     }
 
-    /** The price from which a built-in engine has seen the move begin. */
+    /**
+     * The price from which a built-in engine has seen the move begin. A new high counts from the old one, unless it is
+     * the highest price of some minutes. Then the whole range is the move.
+     */
     private static double origin(Signal signal, double otherwise) {
+        boolean breaksOut = signal.inputs().stream().anyMatch(input -> input.name().equals(SignalReason.BREAKOUT));
         String name = switch (signal.source().engine()) {
             case "reversion" -> "mean";
             case "crossover" -> "long";
-            case "range" -> signal.signalClass().equals("NEW_HIGH") ? "minimum" : "maximum";
+            case "range" -> signal.signalClass().equals("NEW_HIGH") == breaksOut ? "minimum" : "maximum";
             default -> "";
         };
         for (Signal.Input input : signal.inputs()) {

@@ -103,6 +103,7 @@ public final class AnalysisApi {
     /** Checks conditions for a caller, whose share of the work its scans use. */
     @FunctionalInterface
     public interface Checks {
+        /** One result for each condition, in their order. */
         Future<List<Api.ConditionResult>> check(List<Api.MarketCondition> conditions, Party caller);
     }
 

@@ -74,6 +74,7 @@ public final class Scans {
         return scan;
     }
 
+    /** Forgets a scan when its last user has returned it. */
     public void release(Scan scan) {
         if (--scan.users == 0) {
             scans.remove(scan.query);

@@ -3,6 +3,7 @@ package dev.bourse.web.market;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateField;
 import dev.bourse.web.StateBatches;
 import java.util.List;
@@ -60,11 +61,15 @@ class SignalRankingTest {
         signal(1, "own", 1_002, 0);
         signal(2, "reversion", 1_050, 48_000, new Signal.Input("mean", 1_051, 2));
         signal(3, "crossover", 1_050, 1, new Signal.Input("long", 1_049, 2));
-        signal(4, "range", 1_050, 1, new Signal.Input("minimum", 1_048, 2));
+        Signal.Input breakout = new Signal.Input(SignalReason.BREAKOUT, 5, 0);
+        Signal.Input high = new Signal.Input("maximum", 1_049, 2);
+        signal(4, "range", 1_050, 1, high, new Signal.Input("minimum", 1_048, 2), breakout);
         signal(5, "own", 1_003, 0);
+        signal(6, "range", 1_050, 1, high, new Signal.Input("minimum", 1_000, 2));
+        signal(7, "range", 1_050, 1, high, new Signal.Input("minimum", 1_000, 2), breakout);
 
-        assertThat(after(0)).containsExactly("S5");
-        assertThat(log.next()).isEqualTo(5);
+        assertThat(after(0)).containsExactly("S7", "S5");
+        assertThat(log.next()).isEqualTo(7);
     }
 
     @Test
