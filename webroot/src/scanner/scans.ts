@@ -18,7 +18,7 @@ export const READY_MADE: readonly NamedScan[] = [
   ['gainers', 'Gainers', 'change > 0 order by change desc'],
   ['losers', 'Losers', 'change < 0 order by change'],
   ['now', 'Moving now', 'change_5m != 0 and age < 60 order by abs(change_5m) desc'],
-  ['volume', 'Unusual volume', 'relative_volume >= 150 and age < 60 order by relative_volume desc'],
+  ['volume', 'Unusual volume', 'relative_volume >= 200 and age < 60 order by relative_volume desc'],
   ['up-on-volume', 'Up on volume', 'change >= 2 and relative_volume >= 300 and age < 60 order by change desc'],
   ['heavy', 'Heavy day', 'session_relative_volume >= 150 order by session_relative_volume desc'],
   ['gaps', 'Gaps', 'abs(gap) >= 1 order by abs(gap) desc'],
