@@ -38,7 +38,7 @@ await withBourse(MARKET, async ({ browser, url }) => {
   console.log(await page.evaluate(firstVisit));
   await sleep(SETTLE_FOR);
   const summary = (await page.getByTestId('summary').innerText()).replace(/\s+/g, ' ');
-  console.log(`${await page.getByTestId('count').innerText()}; ${summary}\n`);
+  console.log(`${await page.getByTestId('matches').first().innerText()} movers; ${summary}\n`);
 
   console.log('Main thread in ms by the clock, and on the processor in brackets:\n');
   console.log(

@@ -14,9 +14,13 @@ const { values } = parseArgs({ options: { all: { type: 'boolean' }, seconds: { t
 
 await withBourse([], async (session) => {
   console.log(`The market trades for ${values.seconds} s, which fills the heat map.`);
-  await sleep(Number(values.seconds) * 1_000);
-
+  const filled = sleep(Number(values.seconds) * 1_000);
   const trader = await open(session);
+  if (!values.all) {
+    await save(trader, '../docs/pictures/watch.png', 60_000);
+  }
+  await filled;
+
   await trade(trader, session.url);
   await (values.all ? everyPanel(trader, false) : tradersPictures(trader, session));
   await trader.close();
@@ -57,8 +61,6 @@ async function tradersPictures(page: Page, session: Session): Promise<void> {
   await page.getByRole('tab', { name: 'Positions' }).click();
   await save(page, '../docs/pictures/trade.png');
   await layoutPicture(page, 'Order flow', 'order-flow');
-  await choose(page, 'Appearance', 'Light');
-  await layoutPicture(page, 'Watch', 'watch');
 }
 
 /** Three screens of the same user's phone, side by side. */

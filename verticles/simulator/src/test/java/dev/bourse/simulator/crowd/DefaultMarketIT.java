@@ -89,6 +89,24 @@ class DefaultMarketIT {
         assertThat(lively).isGreaterThan(changed.length / 2);
     }
 
+    @Test
+    void aBracketOfFiveTicksOnTheFirstStockEndsWithinMinutes() {
+        int[] seconds = new int[21];
+
+        for (int seed = 0; seed < seconds.length; seed++) {
+            Crowd crowd = Crowd.eventful(CrowdScenario.standard(1), seed, NOON);
+            CrowdTrial trial = new CrowdTrial(crowd, ALWAYS, NOON).seconds(60);
+            long entry = trial.ask();
+            while (Math.abs(trial.seconds(1).book().lastPrice() - entry) < 5) {
+                seconds[seed]++;
+            }
+        }
+
+        Arrays.sort(seconds);
+        print("a bracket ends after %d s, in the median after %d, at most %d", seconds[0], seconds[10], seconds[20]);
+        assertThat(seconds[10]).isLessThan(300);
+    }
+
     private static long[] lastPrices(CrowdTrial trial) {
         return IntStream.rangeClosed(1, VISIBLE)
                 .mapToLong(id -> trial.exchange.view().book(id).lastPrice())

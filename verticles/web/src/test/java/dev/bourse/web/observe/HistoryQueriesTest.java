@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.message.Signal;
 import dev.bourse.web.StateBatches;
+import java.math.BigDecimal;
 import java.util.List;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -27,6 +28,16 @@ class HistoryQueriesTest {
     void partOfACandle() {
         assertThat(HistoryQueries.join(List.of(candle(1, 5), candle(2, 6)), List.of(candle(2, 3), candle(3, 1))))
                 .isEqualTo(List.of(candle(1, 5), candle(2, 6), candle(3, 1)));
+    }
+
+    @Test
+    @DisplayName("but not one that lacks the volume of a simulation's past")
+    void inventedVolume() {
+        BigDecimal much = new BigDecimal("1000000");
+        Bar plain = candle(2, 3);
+        Bar withPast = new Bar(plain.start(), plain.end(), plain.prices(), new Bar.Totals(much, much, much, much, 3));
+
+        assertThat(HistoryQueries.join(List.of(candle(2, 6)), List.of(withPast))).isEqualTo(List.of(withPast));
     }
 
     @Test
