@@ -15,7 +15,7 @@ import org.agrona.IoUtil;
 public final class PythonPackage implements AutoCloseable {
     private static final String NAME = "bourse_client";
     private static final List<String> MODULES =
-            List.of("__init__", "__main__", "client", "live", "sandbox", "simulation", "strategy");
+            List.of("__init__", "__main__", "client", "live", "own_orders", "sandbox", "simulation", "strategy");
 
     private final String interpreter;
     private final Path folder = Files.createTempDirectory("bourse-strategy");

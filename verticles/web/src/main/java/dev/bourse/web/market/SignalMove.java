@@ -62,7 +62,8 @@ record SignalMove(double change, double volume) {
      * the highest price of some minutes. Then the whole range is the move.
      */
     private static double origin(Signal signal, double otherwise) {
-        boolean breaksOut = signal.inputs().stream().anyMatch(input -> input.name().equals(SignalReason.BREAKOUT));
+        boolean breaksOut =
+                signal.inputs().stream().anyMatch(input -> input.name().equals(SignalReason.BREAKOUT));
         String name = switch (signal.source().engine()) {
             case "reversion" -> "mean";
             case "crossover" -> "long";
