@@ -204,7 +204,8 @@ final class Interventions {
         long justBefore = buys ? grid.floor(stop - 1) : grid.ceil(stop + 1);
         move(instrument, percent, stop, () -> {
             sweep(instrument, buys, justBefore);
-            place(instrument, !buys, stop, lots + 1, TimeInForce.GTC);
+            // The crowd may already quote beyond the stop, and then takes a part of the house's order.
+            place(instrument, !buys, stop, lots + 1 + lotsUpTo(instrument, !buys, stop), TimeInForce.GTC);
             place(instrument, buys, stop, 1, TimeInForce.IOC);
             market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
         });
