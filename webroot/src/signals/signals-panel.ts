@@ -35,7 +35,7 @@ function why({ reason, event }: Row): unknown {
     return reasonText(reason);
   }
   const change = formatPercent(event.change / 10_000);
-  return html`<b class=${wayOf(change)} title="From the average price of five minutes">${change}</b>
+  return html`<b class=${wayOf(change)}>${change}</b> in 5 min.
     <span title="Reported by ${event.engines.join(', ')}">${reasonText(reason)}</span>
     ${event.headline === null ? nothing : html`<span class="signals-news">${event.headline}</span>`}`;
 }

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What the market did at a signal. Each engine has its own idea of strength, so signals are compared by this instead.
  *
- * @param change of the price from its average of five minutes, as a fraction
+ * @param change of the price in the last five minutes, as a fraction
  * @param volume how many times the usual volume has traded, at least 1
  */
 record SignalMove(double change, double volume) {
@@ -22,39 +22,39 @@ record SignalMove(double change, double volume) {
     private static final double MIN_CHANGE = 0.0005;
 
     private static final double MAX_VOLUME = 9;
-    private static final double USUAL_VOLUME = 100_0000;
+    /** 100 % in the columns of the state. */
+    private static final double WHOLE = 100_0000;
 
     /** A signal that is further from the newest state cannot be measured by it. */
     private static final long MAX_AGE_MILLIS = 60_000;
 
-    /** Null if the price has hardly moved, or if that is not known. */
+    /** Null if the price has hardly moved, if it has moved against the signal, or if that is not known. */
     static @Nullable SignalMove of(Signal signal, MarketView market, int slot) {
         NewestState state = market.state(slot);
         if (state == null
                 || Math.abs(value(state, StateField.TIME) - signal.cause().time()) > MAX_AGE_MILLIS
-                || value(state, StateField.AVERAGE_5M) == StateField.ABSENT) {
+                || value(state, StateField.CHANGE_5M) == StateField.ABSENT) {
             return null;
         }
         Instrument instrument = market.instruments().instrument(slot);
         Scale scale = market.scale(slot);
         Signal.Input own = SignalPrice.of(signal);
-        double price = own == null || own.value() == StateField.ABSENT
-                ? decimal(value(state, StateField.LAST), scale.price())
-                : decimal(own.value(), own.decimals());
-        double average = decimal(value(state, StateField.AVERAGE_5M), scale.fine());
-        // Trades that alternate between bid and ask are no move either.
-        double noise = Math.max(
-                MIN_TICKS * decimal(instrument.tickSize(), instrument.priceDecimals()),
-                decimal(value(state, StateField.SPREAD), scale.price()));
-        double change = (price - average) / average;
-        if (average <= 0
-                || Math.abs(change) < MIN_CHANGE
-                || Math.abs(price - average) <= noise
-                || Math.abs(price - origin(signal, average)) <= noise) {
+        double last = decimal(value(state, StateField.LAST), scale.price());
+        double price = own == null || own.value() == StateField.ABSENT ? last : decimal(own.value(), own.decimals());
+        double before = last / (1 + value(state, StateField.CHANGE_5M) / WHOLE);
+        if (!(before > 0 && Double.isFinite(before))) {
             return null;
         }
-        double volume = value(state, StateField.RELATIVE_VOLUME) / USUAL_VOLUME;
-        return new SignalMove(change, Math.clamp(volume, 1, MAX_VOLUME));
+        double ticks = MIN_TICKS * decimal(instrument.tickSize(), instrument.priceDecimals());
+        // Trades that alternate between bid and ask are no move either.
+        double spread = decimal(value(state, StateField.SPREAD), scale.price());
+        double noise = Math.max(Math.max(ticks, spread), MIN_CHANGE * before);
+        double direction = Math.signum(price - before);
+        if (direction * (price - before) <= noise || direction * (price - origin(signal, before)) <= noise) {
+            return null;
+        }
+        double volume = value(state, StateField.RELATIVE_VOLUME) / WHOLE;
+        return new SignalMove(price / before - 1, Math.clamp(volume, 1, MAX_VOLUME));
     }
 
     /**

@@ -5,15 +5,18 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
  * The few signals that matter, in a list that changes slowly enough to be read. All signals of one move of an
- * instrument are one event, and an instrument has one event at a time. Used by one thread.
+ * instrument are one event, and an instrument has one event at a time. So has a headline about a whole sector. Used by
+ * one thread.
  */
 public final class SignalRanking {
     static final int ROWS = 10;
@@ -54,7 +57,7 @@ public final class SignalRanking {
      * An event.
      *
      * @param signal its strongest signal
-     * @param change of the price from its average of five minutes, in basis points
+     * @param change of the price in five minutes, in basis points
      * @param engines all that have reported it
      */
     public record Row(Signal signal, long change, List<String> engines, Optional<String> headline) {}
@@ -74,6 +77,11 @@ public final class SignalRanking {
 
         double strengthAt(long time) {
             return move.strength() * StrictMath.pow(0.5, (time - signal.cause().time()) / HALF_LIFE_MILLIS);
+        }
+
+        /** Whether another event has its headline. If not, the headline is added to those. */
+        boolean isToldBefore(Set<String> headlines) {
+            return headline.isPresent() && !headlines.add(headline.get());
         }
 
         Row row() {
@@ -149,11 +157,12 @@ public final class SignalRanking {
 
     private void admit(long nowMillis) {
         Comparator<Event> byScore = Comparator.comparingDouble(event -> event.score);
-        List<Event> candidates = events.values().stream()
-                .filter(event -> !shown.contains(event))
-                .sorted(byScore.reversed())
-                .limit(ROWS)
-                .toList();
+        Set<String> told = new HashSet<>();
+        shown.removeIf(event -> event.isToldBefore(told));
+        List<Event> candidates = new ArrayList<>(events.values());
+        candidates.removeAll(shown);
+        candidates.sort(byScore.reversed());
+        candidates.removeIf(event -> event.isToldBefore(told));
         int replaced = 0;
         for (Event candidate : candidates) {
             if (shown.size() == ROWS) {

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 public final class NewsService {
     private static final String BEARER = "Bearer ";
     private static final long AHEAD_MILLIS = 60_000;
-    private static final long EXPLAINS_MILLIS = 600_000;
+    private static final long EXPLAINS_MILLIS = 300_000;
     private static final long TRIM_MILLIS = 1_000;
     private static final FairPool.Shares IN_FLIGHT = new FairPool.Shares(4_096, 256, 256);
 
@@ -74,7 +74,7 @@ public final class NewsService {
         listeners.add(listener);
     }
 
-    /** The newest headline of a symbol from ten minutes before a time in milliseconds until a minute after it. */
+    /** The newest headline of a symbol from five minutes before a time in milliseconds until a minute after it. */
     public Optional<String> headlineAt(String symbol, long time) {
         return index.newest(Optional.of(symbol), (time + AHEAD_MILLIS) * 1_000, 1).stream()
                 .filter(item -> item.time() / 1_000 >= time - EXPLAINS_MILLIS)

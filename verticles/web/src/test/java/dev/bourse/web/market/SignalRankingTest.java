@@ -13,7 +13,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** All instruments have a tick of a cent, and an average of 10.00. */
+/** All instruments have a tick of a cent, and cost 10.00 five minutes ago. */
 class SignalRankingTest {
     private final MarketView market = new MarketView();
     private final SignalLog log = new SignalLog();
@@ -30,7 +30,7 @@ class SignalRankingTest {
         updates.live(new StateBatches().state(id, ++sequence, now, cents).batch(), now);
         updates.drainTo(market, log);
         long[] state = Objects.requireNonNull(market.state(id)).record();
-        state[StateField.AVERAGE_5M.ordinal()] = 1_000_0000;
+        state[StateField.CHANGE_5M.ordinal()] = (cents - 1_000) * 1_000;
         state[StateField.SPREAD.ordinal()] = StateField.ABSENT;
         state[StateField.RELATIVE_VOLUME.ordinal()] = id == 99 ? 400_0000 : StateField.ABSENT;
         Signal.Source source = new Signal.Source(engine, "1");
@@ -70,6 +70,24 @@ class SignalRankingTest {
 
         assertThat(after(0)).containsExactly("S7", "S5");
         assertThat(log.next()).isEqualTo(7);
+    }
+
+    @Test
+    void aSignalAgainstTheMoveOfFiveMinutesIsNotRanked() {
+        signal(1, "reversion", 1_050, 48_000, new Signal.Input("mean", 1_060, 2));
+        signal(2, "reversion", 1_050, 48_000, new Signal.Input("mean", 1_040, 2));
+
+        assertThat(after(0)).containsExactly("S2");
+    }
+
+    @Test
+    void aHeadlineAboutASectorIsOneRow() {
+        log.ranking().explainBy((symbol, time) -> Optional.of("Costs fall").filter(_ -> !symbol.equals("S4")));
+        IntStream.rangeClosed(1, 4).forEach(id -> signal(id, "own", 1_010 + id, 0));
+        assertThat(after(0)).containsExactly("S3", "S4");
+
+        signal(5, "own", 1_015, 0);
+        assertThat(after(SignalRanking.REFRESH_MILLIS)).containsExactly("S3", "S4");
     }
 
     @Test

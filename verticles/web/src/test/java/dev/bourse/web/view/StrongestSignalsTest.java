@@ -18,7 +18,7 @@ class StrongestSignalsTest extends ClientsFixture {
         tickAt(100);
         assertThat(sink(client).take()).singleElement().asString().contains("\"strongest\":[]");
 
-        Objects.requireNonNull(market.state(0)).record()[StateField.AVERAGE_5M.ordinal()] = 10_000_0000;
+        Objects.requireNonNull(market.state(0)).record()[StateField.CHANGE_5M.ordinal()] = 1_0000;
         updates.signals(List.of(StateBatches.signal(0, 1, "NEW_HIGH")));
         tickAt(5_100);
         assertThat(sink(client).take())
