@@ -90,7 +90,7 @@ function symbolOf({ alert, firing }: Row): string | undefined {
 
 function notFired(alert: AnyAlert): unknown {
   return alert.missing === undefined
-    ? html`<span class="quiet">Not yet</span>`
+    ? html`<span class="quiet">Waiting</span>`
     : [html`<span class="error">Cannot fire</span>`, note(missingText(alert))];
 }
 

@@ -41,7 +41,9 @@ export function announce(list: Readable<AlertList | undefined>, alerts: AlertCal
   document.addEventListener('visibilitychange', tell, { signal: until });
 }
 
-function show(firings: readonly Firing[], prefix: string): void {
+/** Of an alert that has fired several times, only the newest firing is shown. */
+function show(all: readonly Firing[], prefix: string): void {
+  const firings = all.filter((each) => each === all.find(({ alert }) => alert.id === each.alert.id));
   const texts =
     firings.length > MAX_ANNOUNCED
       ? [`${firings.length} alerts have fired. The panel Alerts lists them.`]

@@ -51,14 +51,14 @@ describe('alerts', () => {
       storage: { 'bourse.alerts': JSON.stringify(alerts) },
     });
     const rows = page.locator(`${PANEL} tbody tr`);
-    await expect(rows).toHaveText([/90.00.*Not yet/s, /100.50.*Not yet/s]);
+    await expect(rows).toHaveText([/90.00.*Waiting/s, /100.50.*Waiting/s]);
 
     await stock.trade('100.60', 1);
-    await expect(rows).toHaveText([/90.00.*Not yet/s, /100.50.*100.60/s]);
+    await expect(rows).toHaveText([/90.00.*Waiting/s, /100.50.*100.60/s]);
 
     await page.getByTestId('try-out').press('Enter');
     await expect(button(page, 'Webhook')).toBeVisible();
-    await expect(rows).toHaveText([/90.00.*Not yet/s]);
+    await expect(rows).toHaveText([/90.00.*Waiting/s]);
     await setAlert(page, '101');
     await expect(rows).toHaveText([/Rises to 101/, /Falls to 90.00/]);
   });
@@ -165,12 +165,12 @@ describe('alerts', () => {
     await stock.trade('100.00', 1);
     await expect(page.getByText(`${symbol} has risen to 100.60`, { exact: true })).toBeVisible();
     await operate('POST', '/v1/corporateActions', { symbol, type: 'split', newShares: 2, oldShares: 1, now: true });
-    await expect(rows).toHaveText([/45.00.*Not yet/s, /Cannot fire.*GONE is not traded/s, /100.60/, /92.00/]);
+    await expect(rows).toHaveText([/45.00.*Waiting/s, /Cannot fire.*GONE is not traded/s, /100.60/, /92.00/]);
     await expectSound(page, PANEL);
 
     await button(page, 'Try it').first().press('Enter');
     await expect(toasts(page, 'An earlier alert is removed (GONE: Falls to 1.00). No instrument has')).toBeVisible();
-    await expect(rows).toHaveText([/45.00.*Not yet/s]);
+    await expect(rows).toHaveText([/45.00.*Waiting/s]);
     await expect(button(page, 'Webhook')).toBeVisible();
   });
 
@@ -198,7 +198,7 @@ describe('alerts', () => {
     await expectSound(page, 'dialog');
     await button(page, 'Set alert').press('Enter');
     const row = page.getByRole('row', { name: stock.symbol });
-    await expect(row).toContainText('Not yet');
+    await expect(row).toContainText('Waiting');
     // The engine looks back twenty trades.
     await Promise.all([...Array<string>(20).fill('100.00'), '100.20'].map((price) => stock.offer(price, 1)));
     await stock.bid('100.20', 21);

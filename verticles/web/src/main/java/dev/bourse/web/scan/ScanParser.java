@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -29,7 +30,8 @@ final class ScanParser extends FormulaParser<ScanParser.Term> {
     private static final int STEPS_OF_COLUMN = 4;
 
     /** No column contains the character of a comparison, so these need no spaces. */
-    private static final Pattern SCAN_WORDS = Pattern.compile("'[^']+'|[(),']|[<>=!]+|[^\\s(),'<>=!]+");
+    private static final Pattern SCAN_WORDS =
+            Pattern.compile("'[^']+'|[(),']|[<>=!]+|[^\\s(),'<>=!]+", Pattern.UNICODE_CHARACTER_CLASS);
 
     private static final List<String> COMPARISONS = List.of("<", "<=", ">", ">=", "=", "!=");
     private static final String COMPARISON = "one of < <= > >= = !=";
@@ -75,7 +77,9 @@ final class ScanParser extends FormulaParser<ScanParser.Term> {
                 rank = apply(rank, rank, false, (value, same) -> -value);
             }
         }
-        expect("", isOrdered ? "asc, desc or the end" : "and, or, order by or the end");
+        boolean hasCapitals = !peek().text().equals(peek().text().toLowerCase(Locale.ROOT));
+        String allowed = isOrdered ? "asc, desc or the end" : "and, or, order by or the end";
+        expect("", hasCapitals ? allowed + ", in small letters" : allowed);
         return new Plan(condition, rank, shown(), steps + stepsOfPatterns + STEPS_OF_COLUMN * named.size());
     }
 
@@ -135,8 +139,11 @@ final class ScanParser extends FormulaParser<ScanParser.Term> {
         if (word.matches(".+[-+*/].*|[-+*/].+")) {
             return "a number or a column, with spaces around + - * /";
         }
+        if (word.equalsIgnoreCase("price")) {
+            return "a number or a column such as last";
+        }
         String similar = columns.keySet().stream()
-                .max(Comparator.comparingInt(name -> likeness(name, word)))
+                .max(Comparator.comparingInt(name -> likeness(name, word.toLowerCase(Locale.ROOT))))
                 .orElseThrow();
         return "a number or a column such as " + similar;
     }

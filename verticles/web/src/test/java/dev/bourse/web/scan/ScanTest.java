@@ -89,7 +89,8 @@ class ScanTest {
         change [and] gap > 1               | one of < <= > >= = !=
         change > 2 and gap [order] by last | one of < <= > >= = !=
         1 < change [<] 2                   | and or or after a condition
-        change > 2 [AND] gap > 1           | and, or, order by or the end
+        change > 2 [AND] gap > 1           | and, or, order by or the end, in small letters
+        change\u00a0> 2 and [Price] > 9        | a column such as last
         (change > 2[]                      | an operator or )
         change > []                        | a number or a column
         change > 2 order [last]            | by

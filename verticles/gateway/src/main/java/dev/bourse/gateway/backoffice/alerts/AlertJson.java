@@ -88,12 +88,14 @@ final class AlertJson {
     }
 
     /**
-     * The condition of a scan. Anybody can register users, so those who are not verified have one share of the work
-     * together.
+     * The condition of a scan. Anybody can register users or open demo accounts, so those who are not verified and demo
+     * users have one share of the work together.
      */
     static Api.MarketCondition condition(String scan, String user, Users users) {
         Api.MarketCondition json = new Api.MarketCondition().type("scan").scan(scan);
-        json.json().put(ConditionChecks.OWNER, users.isVerified(user) ? user : "");
+        boolean isKnown =
+                users.isVerified(user) && !users.user(user).orElseThrow().isDemo();
+        json.json().put(ConditionChecks.OWNER, isKnown ? user : "");
         return json;
     }
 
