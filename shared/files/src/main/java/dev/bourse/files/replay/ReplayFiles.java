@@ -183,7 +183,7 @@ public final class ReplayFiles {
         }
         hasTradeList = true;
         BitstampEvents.readTrades(content, listedTrades, market);
-        return "the trades of Bitstamp, for the score";
+        return "the list of trades of Bitstamp, which is not played";
     }
 
     private String readLobster(SourceFile file) throws IOException {

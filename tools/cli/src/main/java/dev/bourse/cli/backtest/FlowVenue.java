@@ -88,7 +88,7 @@ abstract class FlowVenue implements BacktestMarket {
 
             @Override
             public Map<String, String> describe(long seed) {
-                return Map.of("Replay", RecordedFiles.names(files) + ": " + String.join("; ", recording.notes()));
+                return Map.of("Replay", String.join(" ", recording.notes()));
             }
 
             @Override
