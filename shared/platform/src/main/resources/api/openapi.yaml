@@ -7077,7 +7077,7 @@ components:
         turnover: {$ref: '#/components/schemas/AnalysisDecimal', description: Sum of price times quantity}
         vwap: {$ref: '#/components/schemas/AnalysisDecimal', description: Turnover divided by volume. Missing without volume}
         trades: {type: integer, format: int64, minimum: 0, description: Number of trades}
-        simulated: {type: boolean, description: True for an invented candle. Missing for a real one}
+        simulated: {type: boolean, description: True for a candle that is invented in whole or in part. Missing for a real one}
         indicators:
           description: Values by column, such as rsi_14, of the requested indicators and those of the setting state.indicators
           type: object

@@ -89,6 +89,10 @@ class CrowdMarketIT {
         // The analysis follows the exchange, and knows a stock only after its first tick.
         String past = "analysis/candles?symbol=AERO01&period=1d&limit=50&simulated=true";
         await().pollInterval(Polling.SLOW).until(() -> api.rows(past, "candles").size(), equalTo(50));
+        assertThat(api.rows("analysis/candles?symbol=AERO01&period=1mo", "candles"))
+                .as("the first month is invented in part")
+                .first()
+                .returns(true, candle -> candle.getBoolean("simulated"));
     }
 
     @Test

@@ -14,8 +14,8 @@ record LiveAnalysis(MarketApi api, List<String> symbols) {
     void awaitAllTrades() {
         for (String symbol : symbols) {
             await().pollInterval(Polling.SLOW).until(() -> {
-                List<String> traded = volumes("marketdata", symbol);
-                return !traded.isEmpty() && traded.equals(volumes("analysis", symbol));
+                List<Long> traded = tradesOfDays("marketdata", symbol);
+                return !traded.isEmpty() && traded.equals(tradesOfDays("analysis", symbol));
             });
         }
     }
@@ -51,9 +51,10 @@ record LiveAnalysis(MarketApi api, List<String> symbols) {
         return api.rows("analysis/signals?limit=1000&symbol=" + symbol, "signals");
     }
 
-    private List<String> volumes(String service, String symbol) {
+    /** Volumes would differ, because the first day of the analysis has that of the invented past. */
+    private List<Long> tradesOfDays(String service, String symbol) {
         return api.rows(service + "/candles?resolution=86400&symbol=" + symbol, "candles").stream()
-                .map(candle -> candle.getString("volume"))
+                .map(candle -> candle.getLong("trades"))
                 .toList();
     }
 }

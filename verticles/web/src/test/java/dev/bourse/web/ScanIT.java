@@ -12,7 +12,12 @@ import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import io.vertx.junit5.VertxExtension;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -53,9 +58,32 @@ class ScanIT {
                             "[]symbol",
                             "[]scanAt character 9 of the scan: expected a number or a column such as change,"
                                     + " but found the end"));
+
+            assertThat(timeOfChecks(web.port(), 4))
+                    .as("4,000 conditions of an address that may have 2,000 a second")
+                    .isGreaterThan(Duration.ofMillis(400));
         } finally {
             web.stop().await(20, TimeUnit.SECONDS);
         }
+    }
+
+    /** A slow machine can only make this longer. */
+    private static Duration timeOfChecks(int port, int calls) throws Exception {
+        JsonObject scan = JsonObject.of("type", "scan", "scan", "last > 0");
+        JsonObject body = JsonObject.of("conditions", new JsonArray(Collections.nCopies(100, scan)));
+        HttpRequest request = HttpRequest.newBuilder(URI.create("http://127.0.0.1:" + port + "/v1/analysis/checks"))
+                .header("Content-Type", "application/json")
+                .POST(HttpRequest.BodyPublishers.ofString(body.encode()))
+                .build();
+        long start = System.nanoTime();
+        try (HttpClient http = HttpClient.newHttpClient()) {
+            for (int call = 0; call < calls; call++) {
+                assertThat(http.send(request, HttpResponse.BodyHandlers.ofString())
+                                .statusCode())
+                        .isEqualTo(200);
+            }
+        }
+        return Duration.ofNanos(System.nanoTime() - start);
     }
 
     private static JsonObject view(String scan) {

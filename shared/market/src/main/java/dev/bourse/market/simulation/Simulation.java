@@ -13,8 +13,8 @@ public interface Simulation {
     /** All companies. The stock of the first one trades most. */
     List<Company> companies();
 
-    /** When the invented past ends, in microseconds since 1970 UTC. The lowest long if there is none. */
-    long endOfPast();
+    /** When the {@link #lead} ends, in microseconds since 1970 UTC. The lowest long if the analysis gets none. */
+    long endOfLead();
 
     /**
      * Invents the last days of the past as bars of falling length, oldest first. The analysis begins with them, so that

@@ -1,12 +1,16 @@
 package dev.bourse.simulator.crowd;
 
 import dev.bourse.exchange.matching.TickTable;
+import dev.bourse.exchange.protocol.BookListener;
 import dev.bourse.exchange.protocol.DayEndedDecoder;
 import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.InstrumentAdjustedDecoder;
 import dev.bourse.exchange.protocol.InstrumentDelistedDecoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.PhaseChangedDecoder;
 import dev.bourse.exchange.protocol.PriceBandsSetDecoder;
@@ -36,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * time has come. The market is anonymous: traders learn the last price and what happens to their own orders, but never
  * who is on the other side.
  */
-public final class Crowd extends OrderFlow {
+public final class Crowd extends OrderFlow implements BookListener {
     /** The lowest factor of {@link #speed}. */
     public static final double MIN_SPEED = 0.01;
 
@@ -291,6 +295,17 @@ public final class Crowd extends OrderFlow {
             crowd.react(outputTime());
         }
     }
+
+    /** The makers know where their own orders rest, and nobody reads those of others. */
+    @Override
+    public void onOrderRested(OrderRestedDecoder event) {}
+
+    @Override
+    public void onOrderReplaced(OrderReplacedDecoder event) {}
+
+    /** After {@link #onInstrumentAdjusted}, the crowd withdraws its orders. */
+    @Override
+    public void onOrderAdjusted(OrderAdjustedDecoder event) {}
 
     @Override
     public void onExecuted(ExecutedDecoder event) {

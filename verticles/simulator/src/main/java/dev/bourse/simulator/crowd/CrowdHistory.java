@@ -119,9 +119,9 @@ public final class CrowdHistory {
         days.put(first.start(), new PastDay(first, first.elapsed(first.end()) / MINUTE, 0));
     }
 
-    /** When the past ends, in microseconds since 1970. */
-    public long end() {
-        return DayShape.micros(start);
+    /** When the {@link #lead} ends, in microseconds since 1970. The lowest long for a seamless past. */
+    public long endOfLead() {
+        return seamless ? Long.MIN_VALUE : DayShape.micros(start);
     }
 
     private static double square(double number) {

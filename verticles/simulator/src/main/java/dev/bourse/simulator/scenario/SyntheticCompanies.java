@@ -49,8 +49,8 @@ public final class SyntheticCompanies implements Simulation {
     }
 
     @Override
-    public long endOfPast() {
-        return past.map(CrowdHistory::end).orElse(Long.MIN_VALUE);
+    public long endOfLead() {
+        return past.map(CrowdHistory::endOfLead).orElse(Long.MIN_VALUE);
     }
 
     @Override

@@ -51,6 +51,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -82,6 +83,14 @@ public final class AnalysisApi {
      * that is being set.
      */
     private static final FairPool.Shares CHECKS = FairPool.Shares.inParts(32, PARTS);
+
+    /**
+     * Conditions are read and answered on the thread that also writes the frames. An address may have this many checked
+     * in a second, and a scan with its list of symbols counts as several.
+     */
+    private static final int CONDITIONS_PER_SECOND = 2_000;
+
+    private static final int CONDITIONS_OF_SCAN = 10;
 
     private static final int MAX_WAITING = 512;
     /** A search reads all instruments or news, on the thread that also forwards orders. */
@@ -160,13 +169,29 @@ public final class AnalysisApi {
             router.post(ChatService.PREFIX + "/*")
                     .handler(BodyHandler.create(false).setBodyLimit(MAX_BODY_BYTES));
             router.get(PREFIX + "/stream").handler(stream.start(vertx, contract));
+            Checks paced = paced(vertx, checks, clock);
             ContractRouter.Service checking = (operation, context) -> new Operations(contract)
-                    .put(operation, answering(request -> check(checks, request, partyOf(context))))
+                    .put(operation, answering(request -> check(paced, request, partyOf(context))))
                     .answer(operation, context);
             router.route()
                     .subRouter(ContractRouter.create(vertx, contract, shared(operations, checking, maxQueries, clock)));
             return router;
         });
+    }
+
+    /** An address that asks for too much waits. A refusal could hit the same alerts of a gateway in every round. */
+    private static Checks paced(Vertx vertx, Checks checks, Clock clock) {
+        TokenBuckets<Party> rates = new TokenBuckets<>(CONDITIONS_PER_SECOND, CONDITIONS_PER_SECOND, MAX_ADDRESSES);
+        return (conditions, caller) -> {
+            long wait = rates.take(caller, clock.monotonicNanos());
+            long cost = conditions.stream()
+                    .mapToLong(condition -> condition.scan().isPresent() ? CONDITIONS_OF_SCAN : 1)
+                    .sum();
+            rates.charge(caller, cost, clock.monotonicNanos());
+            return wait == 0
+                    ? checks.check(conditions, caller)
+                    : vertx.timer(wait, TimeUnit.NANOSECONDS).compose(waited -> checks.check(conditions, caller));
+        };
     }
 
     /** Gives each address a share of the calls that ask other groups, or that search. */
@@ -273,11 +298,11 @@ public final class AnalysisApi {
         int needed = limit + (indicators.isEmpty() ? 0 : Indicator.WARM_UP_BARS);
         long end = request.whole("endTime", BarLookup.NOW);
         boolean invents = request.text("simulated").map(Boolean::parseBoolean).orElse(false);
+        long endOfLead = BarLookup.endOfLead(simulation.get());
         return new BarLookup(vertx, owners, history, simulation.get(), invents)
                 .before(instrument, period, needed, end)
                 .compose(found -> vertx.executeBlocking(
-                        () -> AnalysisDocuments.candles(
-                                        instrument, period, indicators, found.invented(), found.real(), limit)
+                        () -> AnalysisDocuments.candles(instrument, period, indicators, found, endOfLead, limit)
                                 .json(),
                         false));
     }

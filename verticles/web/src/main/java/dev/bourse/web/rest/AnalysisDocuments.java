@@ -13,7 +13,6 @@ import dev.bourse.platform.http.SignalDocument;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.stream.Stream;
 
 /** Writes the JSON documents of the REST API. Prices and sizes are decimal strings. */
 final class AnalysisDocuments {
@@ -29,15 +28,19 @@ final class AnalysisDocuments {
                         .toList());
     }
 
-    /** The newest {@code limit} candles. The earlier ones warm up the indicators. */
+    /**
+     * The newest {@code limit} candles. The earlier ones warm up the indicators.
+     *
+     * @param endOfLead a candle that starts before this time is invented in part
+     */
     static Api.AnalysisCandles candles(
             Instrument instrument,
             BarSize period,
             List<Indicator> indicators,
-            List<Bar> invented,
-            List<Bar> real,
+            BarLookup.Found found,
+            long endOfLead,
             int limit) {
-        List<Bar> bars = Stream.concat(invented.stream(), real.stream()).toList();
+        List<Bar> bars = found.all();
         IndicatorCalculator calculator = new IndicatorCalculator(indicators);
         int first = Math.max(0, bars.size() - limit);
         bars.subList(0, first).forEach(calculator::add);
@@ -45,8 +48,10 @@ final class AnalysisDocuments {
         candles.replaceAll(calculator::annotate);
         List<Api.AnalysisCandle> encoded =
                 candles.stream().map(BarJson::document).toList();
-        for (int index = first; index < invented.size(); index++) {
-            encoded.get(index - first).simulated(true);
+        for (int index = first; index < bars.size(); index++) {
+            if (index < found.invented().size() || bars.get(index).start() < endOfLead) {
+                encoded.get(index - first).simulated(true);
+            }
         }
         return new Api.AnalysisCandles()
                 .symbol(instrument.symbol())

@@ -34,9 +34,14 @@ public record BarLookup(
         }
     }
 
+    /** A bar that starts before this time has a part that a simulation has invented. */
+    static long endOfLead(Optional<Simulation> simulation) {
+        return simulation.map(Simulation::endOfLead).orElse(Long.MIN_VALUE);
+    }
+
     /** The analysis has only a sketch of a simulation's past. This leaves out the bars that have nothing else. */
     public static List<Bar> withoutPast(Optional<Simulation> simulation, List<Bar> analysed) {
-        long end = simulation.map(Simulation::endOfPast).orElse(Long.MIN_VALUE);
+        long end = endOfLead(simulation);
         return analysed.stream()
                 .filter(bar -> bar.end() > end || bar.totals().trades() > 0)
                 .toList();

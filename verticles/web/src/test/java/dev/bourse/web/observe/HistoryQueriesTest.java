@@ -37,7 +37,8 @@ class HistoryQueriesTest {
         Bar plain = candle(2, 3);
         Bar withPast = new Bar(plain.start(), plain.end(), plain.prices(), new Bar.Totals(much, much, much, much, 3));
 
-        assertThat(HistoryQueries.join(List.of(candle(2, 6)), List.of(withPast))).isEqualTo(List.of(withPast));
+        assertThat(HistoryQueries.join(List.of(candle(2, 6)), List.of(withPast)))
+                .isEqualTo(List.of(withPast));
     }
 
     @Test
