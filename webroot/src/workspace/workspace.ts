@@ -84,7 +84,7 @@ export class Workspace implements PanelHost {
     const panels: SerializedDockview['panels'] = {};
     const offered = prune(layout, (type) => this.typeOf(type) !== undefined);
     const grid = toGrid(offered, clientWidth, clientHeight, (saved) => {
-      const panel = this.create(saved);
+      const panel = this.create(saved, Object.values(panels));
       panels[panel.id] = { ...panel, contentComponent: 'panel' };
       return panel.id;
     });
@@ -97,7 +97,7 @@ export class Workspace implements PanelHost {
   /** Adds a panel to the active group. */
   add(saved: SavedPanel): void {
     if (this.typeOf(saved.type) !== undefined) {
-      this.focus(this.dock.addPanel({ ...this.create(saved), component: 'panel' }));
+      this.focus(this.dock.addPanel({ ...this.create(saved, this.dock.panels), component: 'panel' }));
     }
   }
 
@@ -194,11 +194,16 @@ export class Workspace implements PanelHost {
     return this.dock.getPanel((found.find(({ visible }) => visible.value) ?? found[0])?.id ?? '');
   }
 
-  private create(saved: SavedPanel): { id: string; title: string } {
+  /** A screen reader tells panels of one type apart by their titles, so those get numbers. */
+  private create(saved: SavedPanel, others: readonly { title?: string | undefined }[]): { id: string; title: string } {
     const type = this.typeOf(saved.type) as PanelType;
     const id = `${type.id}-${++this.opened}`;
     this.byId.set(id, new OpenPanel(id, type, saved, this));
-    return { id, title: type.title, ...MIN_SIZE };
+    let title = type.title;
+    for (let number = 2; others.some((other) => other.title === title); number++) {
+      title = `${type.title} ${number}`;
+    }
+    return { id, title, ...MIN_SIZE };
   }
 
   private focus(panel: IDockviewPanel | undefined): void {

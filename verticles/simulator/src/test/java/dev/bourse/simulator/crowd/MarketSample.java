@@ -80,7 +80,7 @@ final class MarketSample {
     double share(Statistic statistic, long bin) {
         Map<Long, Long> histogram = histogram(statistic);
         long all = histogram.values().stream().mapToLong(Long::longValue).sum();
-        return histogram.getOrDefault(bin, 0L) / Math.max(1.0, all);
+        return histogram.getOrDefault(bin, 0L) / Math.max(1.0, (double) all);
     }
 
     Map<Long, Long> histogram(Statistic statistic) {
