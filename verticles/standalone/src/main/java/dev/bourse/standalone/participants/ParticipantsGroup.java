@@ -179,8 +179,11 @@ public final class ParticipantsGroup implements Group {
                 ParticipantsOptions::rate, rate -> flow.speed(speed(rate).doubleValue()));
         boolean lists =
                 options.rate() > 0 || recording != null || options.scenario().isPresent();
-        if (lists) {
+        // The analysis keeps the invented past while the crowd rests.
+        if (folder(settings).hasListed(lists)) {
             simulation = participants.simulation();
+        }
+        if (lists) {
             int count = participants.instruments().size();
             listing = "Listing " + count + (count == 1 ? " instrument" : " instruments");
             announcement = title().map(title -> "The recording of " + title + " is played")
@@ -245,7 +248,7 @@ public final class ParticipantsGroup implements Group {
         return BigDecimal.valueOf(rate, 2).stripTrailingZeros();
     }
 
-    /** Returns the companies and the invented past, unless the group was deployed with nothing to do. */
+    /** Returns the companies and the invented past, unless the group has never listed its instruments. */
     public Optional<Simulation> simulation() {
         return Optional.ofNullable(simulation);
     }

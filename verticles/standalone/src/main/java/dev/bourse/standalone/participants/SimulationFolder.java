@@ -45,6 +45,15 @@ record SimulationFolder(Path folder) {
         return first.orElse(now);
     }
 
+    /** Whether the simulation lists its instruments now, or has done so at an earlier start. Notes the first. */
+    boolean hasListed(boolean listsNow) {
+        boolean earlier = read("simulation-listed").isPresent();
+        if (listsNow && !earlier) {
+            write("simulation-listed", "");
+        }
+        return listsNow || earlier;
+    }
+
     private Optional<String> read(String name) {
         Path file = folder.resolve(name);
         try {

@@ -31,7 +31,7 @@ final class AnalysisDocuments {
     /**
      * The newest {@code limit} candles. The earlier ones warm up the indicators.
      *
-     * @param endOfLead a candle that starts before this time is invented in part
+     * @param endOfLead when the invented past ends that the analysis has got
      */
     static Api.AnalysisCandles candles(
             Instrument instrument,
@@ -49,7 +49,7 @@ final class AnalysisDocuments {
         List<Api.AnalysisCandle> encoded =
                 candles.stream().map(BarJson::document).toList();
         for (int index = first; index < bars.size(); index++) {
-            if (index < found.invented().size() || bars.get(index).start() < endOfLead) {
+            if (index < found.invented().size() || isInventedInPart(bars.get(index), endOfLead)) {
                 encoded.get(index - first).simulated(true);
             }
         }
@@ -57,6 +57,14 @@ final class AnalysisDocuments {
                 .symbol(instrument.symbol())
                 .period(period.toString())
                 .candles(encoded);
+    }
+
+    /** Invented volume has no side. The folder of an earlier release has real bars of that time. */
+    private static boolean isInventedInPart(Bar bar, long endOfLead) {
+        Bar.Totals totals = bar.totals();
+        return bar.start() < endOfLead
+                && bar.end() > endOfLead
+                && totals.volume().compareTo(totals.buyVolume().add(totals.sellVolume())) > 0;
     }
 
     /** The analysis counts milliseconds. */

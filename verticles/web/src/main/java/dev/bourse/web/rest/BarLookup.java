@@ -34,7 +34,6 @@ public record BarLookup(
         }
     }
 
-    /** A bar that starts before this time has a part that a simulation has invented. */
     static long endOfLead(Optional<Simulation> simulation) {
         return simulation.map(Simulation::endOfLead).orElse(Long.MIN_VALUE);
     }
