@@ -45,10 +45,11 @@ final class CrowdMeasures {
     /** The moves of the middle in basis points for each of the sizes: right after the order, and half an hour later. */
     @SuppressWarnings("ArrayRecordComponent") // It is never compared.
     record Impact(double[] atOnce, double[] later) {
-        /** The slope of the line through the logarithms. */
+        /** The slope of the line through the logarithms. The smallest size moves by too little of a tick to count. */
         double power() {
-            double[] sizes = Arrays.stream(SIZES).mapToDouble(Math::log).toArray();
-            return covariance(sizes, Arrays.stream(atOnce).map(Math::log).toArray()) / covariance(sizes, sizes);
+            double[] sizes = Arrays.stream(SIZES).skip(1).mapToDouble(Math::log).toArray();
+            double[] moves = Arrays.stream(atOnce).skip(1).map(Math::log).toArray();
+            return covariance(sizes, moves) / covariance(sizes, sizes);
         }
 
         double shareThatStays() {

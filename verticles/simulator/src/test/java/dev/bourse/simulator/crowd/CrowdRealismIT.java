@@ -17,8 +17,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The claims of docs/guides/crowd.md with many seeds. It prints the figures that the guide shows, which are those of
- * {@code -Dbourse.crowd.seeds=10}.
+ * The claims of docs/guides/crowd.md with many seeds. It prints the figures that the guide shows. The property
+ * {@code bourse.crowd.seeds} sets another number of seeds.
  */
 @Tag("long")
 class CrowdRealismIT {
