@@ -36,6 +36,7 @@
     <module>verticles/fix</module>
     <module>verticles/dialect</module>
     <module>verticles/binance</module>
+    <module>verticles/alpaca</module>
     <module>verticles/reporting</module>
     <module>verticles/history</module>
     <module>verticles/simulator</module>
@@ -68,6 +69,7 @@
     <agrona.version>2.4.1</agrona.version>
     <sbe.version>1.38.1</sbe.version>
     <picocli.version>4.7.7</picocli.version>
+    <msgpack.version>0.9.12</msgpack.version>
     <bouncycastle.version>1.87</bouncycastle.version>
     <zxcvbn.version>1.9.0</zxcvbn.version>
     <quickfixj.version>2.3.1</quickfixj.version>
@@ -187,6 +189,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-standalone</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-dialect</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-binance</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-alpaca</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-sandbox</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-crashtest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos</artifactId><version>${project.version}</version></dependency>
@@ -201,6 +204,7 @@
       <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>${slf4j.version}</version></dependency>
       <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-classic</artifactId><version>${logback.version}</version></dependency>
       <dependency><groupId>info.picocli</groupId><artifactId>picocli</artifactId><version>${picocli.version}</version></dependency>
+      <dependency><groupId>org.msgpack</groupId><artifactId>msgpack-core</artifactId><version>${msgpack.version}</version></dependency>
       <dependency><groupId>io.aeron</groupId><artifactId>aeron-driver</artifactId><version>${aeron.version}</version></dependency>
       <dependency><groupId>com.nulab-inc</groupId><artifactId>zxcvbn</artifactId><version>${zxcvbn.version}</version></dependency>
       <dependency><groupId>org.bouncycastle</groupId><artifactId>bcprov-jdk18on</artifactId><version>${bouncycastle.version}</version></dependency>

@@ -58,6 +58,11 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
+      <artifactId>bourse-alpaca</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>dev.bourse</groupId>
       <artifactId>bourse-platform</artifactId>
       <type>test-jar</type>
       <scope>test</scope>
@@ -78,6 +83,15 @@
             <configuration>
               <skip>${maven.test.skip}</skip>
               <executable>${maven.multiModuleProjectDirectory}/clients/binance/install</executable>
+            </configuration>
+          </execution>
+          <execution>
+            <id>alpaca-clients</id>
+            <phase>generate-test-resources</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${maven.test.skip}</skip>
+              <executable>${maven.multiModuleProjectDirectory}/clients/alpaca/install</executable>
             </configuration>
           </execution>
         </executions>

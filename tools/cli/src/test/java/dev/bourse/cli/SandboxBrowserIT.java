@@ -47,6 +47,7 @@ class SandboxBrowserIT {
                 usual.dialectRules(),
                 usual.traders(),
                 /* hasMarket= */ true,
-                /* hasCrowd= */ true);
+                /* hasCrowd= */ true,
+                /* hasUsualInstruments= */ false);
     }
 }

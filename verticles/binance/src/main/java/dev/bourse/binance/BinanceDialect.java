@@ -13,6 +13,7 @@ import dev.bourse.binance.trading.OrderDirectory;
 import dev.bourse.binance.trading.OrderOperations;
 import dev.bourse.binance.trading.WalletOperations;
 import dev.bourse.dialect.Dialect;
+import dev.bourse.dialect.DialectSocket;
 import dev.bourse.dialect.TradingVenue;
 import dev.bourse.dialect.WireFormat;
 import dev.bourse.dialect.market.MarketBroadcast;
@@ -103,8 +104,8 @@ public final class BinanceDialect implements Dialect {
                 new RequestAdmission(venue, options.weightLimit(), options.orderLimit(), rules),
                 venue.clock());
         MarketBroadcast broadcast = venue.broadcast(name -> MarketStreams.of(name, venue, options.depth()));
-        BinanceRoutes routes = new BinanceRoutes(readers, broadcast, directory, options.sockets(), venue.telemetry());
-        venue.everySecond(routes::check);
-        return routes.router(venue.vertx());
+        venue.everySecond(readers.listenKeys()::expire);
+        return new BinanceRoutes(readers, broadcast, directory, DialectSocket.clients(NAME, options.sockets(), venue))
+                .router(venue.vertx());
     }
 }

@@ -1,6 +1,7 @@
 package dev.bourse.binance;
 
 import dev.bourse.binance.market.PublishedDepth;
+import dev.bourse.dialect.DialectSocket;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.socket.SocketServer;
@@ -23,9 +24,6 @@ record BinanceOptions(
         int weightLimit,
         int orderLimit,
         SocketServer.Limits sockets) {
-    /** A client cannot resume these streams, so all events of an order with 1,000 fills must fit. */
-    private static final int MAX_UNREAD = 2_000_000;
-
     private static final int WEIGHT_LIMIT = 6_000;
     private static final int ORDER_LIMIT = 100;
 
@@ -36,7 +34,7 @@ record BinanceOptions(
             PublishedDepth.WHOLE_BOOK,
             WEIGHT_LIMIT,
             ORDER_LIMIT,
-            sockets(Settings.of(Map.of()), 10 * MAX_UNREAD));
+            DialectSocket.limits(Settings.of(Map.of()), /* sandbox= */ true));
 
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
     static BinanceOptions from(Settings settings) {
@@ -48,11 +46,6 @@ record BinanceOptions(
                 settings.flag("binance.whole-book", false) ? PublishedDepth.WHOLE_BOOK : PublishedDepth.BEST_LEVELS,
                 settings.integer("binance.weight-limit", WEIGHT_LIMIT, 250, 1_000_000_000),
                 settings.integer("binance.order-limit", ORDER_LIMIT, 2, 1_000_000_000),
-                sockets(settings, MAX_UNREAD));
-    }
-
-    private static SocketServer.Limits sockets(Settings settings, int unread) {
-        SocketServer.Limits ofGateway = SocketServer.Limits.from(settings, "gateway");
-        return new SocketServer.Limits(ofGateway.clients(), ofGateway.share(), unread, ofGateway.readTimeout());
+                DialectSocket.limits(settings, /* sandbox= */ false));
     }
 }

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -33,13 +34,14 @@ import java.util.stream.Stream;
 
 /**
  * A caller's only account. Orders go through the calls of Bourse's own API, so they meet the same rights, limits and
- * checks, but they never borrow. A call completes once the account shows its effect.
+ * checks. They borrow only if the trader is {@link #onMargin}. A call completes once the account shows its effect.
  */
 public final class AccountTrader {
     private final Caller caller;
     private final Principal principal;
     private final ExchangeService exchange;
     private final AccountAccess accounts;
+    private final boolean borrows;
 
     /** What a trader can do to orders. */
     public enum Operation {
@@ -76,11 +78,17 @@ public final class AccountTrader {
         void fellBehind();
     }
 
-    AccountTrader(Caller caller) {
+    AccountTrader(Caller caller, boolean borrows) {
         this.caller = caller;
+        this.borrows = borrows;
         principal = caller.principal;
         exchange = caller.venue.gateway.exchange();
         accounts = caller.venue.gateway.accounts();
+    }
+
+    /** The same trader, whose orders use the credit of a margin account. */
+    public AccountTrader onMargin() {
+        return new AccountTrader(caller, /* borrows= */ true);
     }
 
     /** The account as it is now. Fails if the caller may not read it. */
@@ -133,7 +141,7 @@ public final class AccountTrader {
      * @param options see {@link SpotTerms}
      */
     public Future<Order> place(Map<String, Object> order, Map<String, Object> options) {
-        SpotTerms terms = new SpotTerms(new Fields(new LinkedHashMap<>(options)), caller.venue.isSandbox());
+        SpotTerms terms = new SpotTerms(new Fields(new LinkedHashMap<>(options)), caller.venue.isSandbox(), borrows);
         return call(Operation.PLACE, Map.of(), new Fields(new LinkedHashMap<>(order)), terms)
                 .map(answer -> {
                     if (answer.containsKey("repeated")) {
@@ -181,6 +189,31 @@ public final class AccountTrader {
         return stream::close;
     }
 
+    /**
+     * Reads the stored events after an output, oldest first.
+     *
+     * @param count the most outputs to read
+     * @param balances gets the balances that an output has changed, before {@code orders} gets its event of an order
+     * @return the last output that was read, or the given one
+     */
+    public static long replay(
+            Account account, long sequence, int count, Consumer<BalanceEvent> balances, Consumer<AccountEvent> orders) {
+        EventCursor cursor = new EventCursor(account, sequence, /* withBalances= */ true);
+        long last = sequence;
+        for (int read = 0; read < count && cursor.hasNext(); read++) {
+            EventCursor.Entry entry = cursor.next();
+            Optional.ofNullable(entry.ofBalances()).ifPresent(balances);
+            Optional.ofNullable(entry.ofOrder()).ifPresent(orders);
+            last = entry.sequence();
+        }
+        return last;
+    }
+
+    /** Whether {@link #replay} would read anything after an output. */
+    public static boolean hasEventsAfter(Account account, long sequence) {
+        return new EventCursor(account, sequence, /* withBalances= */ true).hasNext();
+    }
+
     /** The stored events of one kind after an output, oldest first. */
     public static <T extends AccountEvent> Stream<T> eventsAfter(Account account, long sequence, Class<T> kind) {
         EventRing<AccountEvent> events = account.events();
@@ -191,7 +224,7 @@ public final class AccountTrader {
     }
 
     private Future<JsonObject> call(Operation operation, Map<String, String> parameters, Fields body) {
-        return call(operation, parameters, body, SpotTerms.PLAIN);
+        return call(operation, parameters, body, new SpotTerms(Fields.ABSENT, /* lenient= */ false, borrows));
     }
 
     private Future<JsonObject> call(Operation operation, Map<String, String> parameters, Fields body, SpotTerms terms) {

@@ -124,7 +124,7 @@ public final class Caller {
 
     /** The caller's account and orders. */
     public AccountTrader trader() {
-        return new AccountTrader(this);
+        return new AccountTrader(this, /* borrows= */ false);
     }
 
     private Signatures signatures() {

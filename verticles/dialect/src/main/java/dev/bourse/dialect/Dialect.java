@@ -5,6 +5,7 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.Router;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -36,6 +37,18 @@ public interface Dialect {
         public static final SandboxRules STRICT = new SandboxRules(/* rateLimits= */ true, /* listenKeys= */ false);
     }
 
+    /**
+     * What the clients of a US stock broker expect of a sandbox: a margin account without commissions, and stocks.
+     *
+     * @param dollars the cash of a new account
+     * @param stocks those that a sandbox adds to its usual instruments
+     */
+    record Brokerage(BigDecimal dollars, List<Stock> stocks) {
+
+        /** @param volatility the deviation of the price's change in a minute, in basis points */
+        public record Stock(String symbol, String name, String sector, BigDecimal price, int volatility) {}
+    }
+
     /** One word in lower case, with which its settings and metrics begin. */
     String name();
 
@@ -63,6 +76,11 @@ public interface Dialect {
      */
     default Optional<List<JsonObject>> readPairs(
             JsonObject answer, Predicate<String> wanted, BiConsumer<String, String> notes) {
+        return Optional.empty();
+    }
+
+    /** What a sandbox sets up when the first request of this API arrives, so that other clients see nothing of it. */
+    default Optional<Brokerage> brokerage() {
         return Optional.empty();
     }
 

@@ -2,13 +2,11 @@ package dev.bourse.dialect;
 
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.gateway.GatewayOptions;
-import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
 import io.vertx.core.Future;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
@@ -56,7 +54,7 @@ public final class DialectGroup implements Group {
         for (Dialect dialect : Dialects.ALL) {
             Dialect.Api api = api(dialect, settings);
             if (api.enabled()) {
-                ready = ready.compose(before -> open(node, dialect.name(), api));
+                ready = ready.compose(before -> open(node, dialect.name(), api, VenueFacts.of(settings)));
             }
         }
         return ready;
@@ -83,9 +81,9 @@ public final class DialectGroup implements Group {
         return api;
     }
 
-    private Future<Integer> open(Node node, String name, Dialect.Api api) {
+    private Future<Integer> open(Node node, String name, Dialect.Api api, VenueFacts facts) {
         DialectServer server = DialectServer.start(
-                name, api, gateway.services(), node.clock(), CandleBackfill.NONE, Map.of(), node.telemetry());
+                name, api, gateway.services(), node.clock(), facts, node.telemetry());
         servers.add(server);
         return server.port()
                 .onSuccess(port -> LOG.info(

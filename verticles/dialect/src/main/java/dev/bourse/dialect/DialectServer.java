@@ -2,13 +2,10 @@ package dev.bourse.dialect;
 
 import dev.bourse.dialect.market.PublicMarketHost;
 import dev.bourse.gateway.GatewayServices;
-import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
-import io.vertx.core.json.JsonObject;
-import java.util.Map;
 import java.util.function.Predicate;
 
 /** Serves one dialect on a running gateway, with the gateway's users, rights and limits. Thread-safe. */
@@ -25,19 +22,16 @@ public final class DialectServer {
      * Starts to listen.
      *
      * @param clock the wall clock, for signatures and rate limits
-     * @param past what a simulated market has invented for the time before its first trade
-     * @param filters those of {@link TradingVenue#filters}, by symbol
      */
     public static DialectServer start(
             String name,
             Dialect.Api api,
             GatewayServices gateway,
             Clock clock,
-            CandleBackfill past,
-            Map<String, Map<String, JsonObject>> filters,
+            VenueFacts facts,
             Telemetry telemetry) {
         TradingVenue venue = new TradingVenue(
-                gateway, new PublicMarketHost(name, gateway, past, clock), filters, clock, telemetry, api.sandbox());
+                gateway, new PublicMarketHost(name, gateway, facts.past(), clock), facts, clock, telemetry, api.sandbox());
         return new DialectServer(venue, gateway.call(() -> venue.listen(name, api)));
     }
 

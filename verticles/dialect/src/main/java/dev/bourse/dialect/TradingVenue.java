@@ -5,12 +5,16 @@ import dev.bourse.dialect.market.PublicMarket;
 import dev.bourse.dialect.market.PublicMarketHost;
 import dev.bourse.dialect.market.StreamDefinition;
 import dev.bourse.exchange.account.FeeSchedule;
+import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.MarginStatus;
 import dev.bourse.gateway.model.ReadModel;
+import dev.bourse.market.calendar.Interval;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
@@ -19,6 +23,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServer;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -43,7 +48,7 @@ public final class TradingVenue {
     private final Clock clock;
     private final Telemetry telemetry;
     private final boolean sandbox;
-    private final Map<String, Map<String, JsonObject>> filters;
+    private final VenueFacts facts;
     private final List<Long> timers = new ArrayList<>();
     private Future<Void> synchronising = Future.succeededFuture();
     private boolean synchronisingWaits;
@@ -53,12 +58,12 @@ public final class TradingVenue {
     TradingVenue(
             GatewayServices gateway,
             PublicMarketHost market,
-            Map<String, Map<String, JsonObject>> filters,
+            VenueFacts facts,
             Clock clock,
             Telemetry telemetry,
             boolean sandbox) {
         this.sandbox = sandbox;
-        this.filters = filters;
+        this.facts = facts;
         this.gateway = gateway;
         this.market = market;
         this.clock = clock;
@@ -135,7 +140,37 @@ public final class TradingVenue {
 
     /** The filters that a sandbox's scenario gives to an instrument, by type. A real market has none. */
     public Map<String, JsonObject> filters(ListedInstrument instrument) {
-        return filters.getOrDefault(instrument.symbol(), Map.of());
+        return facts.filters().getOrDefault(instrument.symbol(), Map.of());
+    }
+
+    /** The market's calendar, without the changes of operators. */
+    public TradingCalendar calendar() {
+        return facts.calendar();
+    }
+
+    /** From the open of a date to its close, with the changes of operators. Empty if the market does not open. */
+    public Optional<Interval> session(LocalDate date) {
+        return TradingSessions.of(facts.calendar().day(date), model().plan(), marketMicros());
+    }
+
+    /** The instrument with a number. */
+    public Optional<ListedInstrument> instrument(int id) {
+        return model().instrument(id);
+    }
+
+    /** The figures of a margin account. Empty for a cash account. */
+    public Optional<MarginStatus> margin(Account account) {
+        return model().loans().status(account.id());
+    }
+
+    /** Whether the exchange has some of an asset left to lend. */
+    public boolean canLend(Asset asset) {
+        return model().loans().lendable(asset) > 0;
+    }
+
+    /** All splits, dividends and changes of symbols in any state, newest first. */
+    public Collection<CorporateAction> corporateActions() {
+        return model().actions().before(Long.MAX_VALUE);
     }
 
     /** The fees that an account pays in an instrument. */
@@ -189,7 +224,7 @@ public final class TradingVenue {
      * Waits for the outputs of all gateways' commands. Callers share one command, so that queries do not crowd out
      * orders.
      */
-    Future<Void> synchronise() {
+    public Future<Void> synchronise() {
         if (!synchronisingWaits) {
             synchronisingWaits = true;
             synchronising = synchronising.transform(before -> {

@@ -6,6 +6,7 @@ import dev.bourse.dialect.wire.StreamMessage;
 import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.dialect.wire.VenueError;
+import dev.bourse.platform.http.socket.FrameCodec;
 import io.netty.handler.codec.http.QueryStringDecoder;
 import io.vertx.core.MultiMap;
 import io.vertx.core.buffer.Buffer;
@@ -35,6 +36,11 @@ public interface WireFormat {
 
     /** The protocol of the WebSocket at a path. */
     ClientProtocol socket(String path, @Nullable String query);
+
+    /** The frames of the WebSocket that a handshake opens. */
+    default FrameCodec frames(HttpServerRequest handshake) {
+        return FrameCodec.TEXT;
+    }
 
     /** The API key in the headers of a request, or empty. */
     String key(MultiMap headers);

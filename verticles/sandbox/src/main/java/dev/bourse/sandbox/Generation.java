@@ -3,6 +3,7 @@ package dev.bourse.sandbox;
 import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.DialectServer;
 import dev.bourse.dialect.Dialects;
+import dev.bourse.dialect.VenueFacts;
 import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.EmbeddedGateway;
 import dev.bourse.gateway.GatewayOptions;
@@ -39,6 +40,8 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -62,6 +65,8 @@ final class Generation implements Backends {
     private final Map<Backend, Future<Integer>> demanded = new HashMap<>();
     private final Map<Backend, Integer> ports = new ConcurrentHashMap<>();
     private final Map<String, ProgramProfit> profits = new ConcurrentHashMap<>();
+    private final Map<Backend, Dialect.Brokerage> brokerages = new ConcurrentHashMap<>();
+    private final Set<OptionalInt> welcomed = ConcurrentHashMap.newKeySet();
     private boolean stopping;
     private @Nullable EmbeddedGateway gateway;
     private @Nullable EmbeddedMarketData marketData;
@@ -179,10 +184,11 @@ final class Generation implements Backends {
                 dialect.sandboxApi(shared.blueprint().dialectRules()),
                 gateway().services(),
                 shared.clock(),
-                market.limits().past(),
-                shared.blueprint().filters(),
+                new VenueFacts(
+                        shared.blueprint().calendar(), market.limits().past(), shared.blueprint().filters()),
                 telemetry);
         stops.push(server::stop);
+        dialect.brokerage().ifPresent(brokerage -> brokerages.put(new Backend(dialect.name()), brokerage));
         return server.onDemand(market::activate).compose(_ -> server.port()).andThen((port, failure) -> {
             if (failure == null) {
                 ports.put(new Backend(dialect.name()), port);
@@ -219,6 +225,14 @@ final class Generation implements Backends {
                     : Future.failedFuture(Problem.of(ErrorCode.UNKNOWN_PATH));
         }
         return Future.succeededFuture(Objects.requireNonNull(ports.get(backend)));
+    }
+
+    @Override
+    public Future<Void> welcome(Backend backend, OptionalInt account) {
+        Dialect.Brokerage brokerage = brokerages.get(backend);
+        return brokerage == null || welcomed.contains(account)
+                ? Future.succeededFuture()
+                : market.welcome(brokerage, account).onSuccess(_ -> welcomed.add(account));
     }
 
     @Override

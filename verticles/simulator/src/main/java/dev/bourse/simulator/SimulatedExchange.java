@@ -39,6 +39,11 @@ public final class SimulatedExchange implements FlowCommands {
     /** All accounts together get the core's maximum amount divided by this, which leaves room for a split. */
     private static final int ROOM = 4;
 
+    /** Stocks are split by 10 or by 50, and again and again. */
+    private static final int ROOM_OF_SHARES = 4_096;
+
+    private static final int MAX_SHARE_DECIMALS = 3;
+
     private static final long PLAN_EVERY = TimeUnit.DAYS.toMicros(7);
 
     private final ExchangeDriver driver = new ExchangeDriver(EXPECTED_ORDERS, this::now, this::distribute);
@@ -154,9 +159,17 @@ public final class SimulatedExchange implements FlowCommands {
         for (int index = 0; index < view.assetCount(); index++) {
             int asset = view.assetId(index);
             if (flow.startsWith(asset)) {
-                send(writer.deposit(0, account, asset, Money.MAX / ROOM / (flow.accounts() + 1), asset));
+                long room = setup != null && isShare(asset) ? ROOM_OF_SHARES : ROOM;
+                send(writer.deposit(0, account, asset, Money.MAX / room / (flow.accounts() + 1), asset));
             }
         }
+    }
+
+    /** Coins have more decimals, and money is what others are priced in. */
+    private boolean isShare(int asset) {
+        return view.assetDecimals(asset) <= MAX_SHARE_DECIMALS
+                && IntStream.range(0, view.instrumentCount())
+                        .noneMatch(index -> view.quoteAssetId(view.instrumentId(index)) == asset);
     }
 
     /** The number of the one funded account that is not the flow's. */

@@ -62,6 +62,11 @@ public final class Programs {
             .answering("certifi.cacert", "-c", "import aiohttp, certifi, requests; print(certifi.where())")
             .fromConda("certifi", "requests", "aiohttp");
 
+    /** A Python with Alpaca's SDK, whose package does not ask for pytz although it imports it. */
+    public static final ExternalProgram ALPACA = ExternalProgram.named("alpaca", "Python with alpaca-py 0.43.2", "python3")
+            .answering("0\\.43\\.2", "-c", "import alpaca, pytz; print(alpaca.__version__)")
+            .fromConda("alpaca-py=0.43.2", "pytz");
+
     /** The machine's C++ compiler, set up to find QuickFIX, the engine of the second FIX client of the tests. */
     public static final ExternalProgram QUICKFIX = ExternalProgram.named("quickfix", "g++ with QuickFIX", "g++")
             .answering("", "-fsyntax-only", "-include", "quickfix/FixFieldNumbers.h", "-x", "c++", "/dev/null")

@@ -97,9 +97,12 @@ final class ArchitectureRules {
     private static final String[] DIALECT_VALUES = {
         "exchange.account.FeeSchedule",
         "exchange.book.TickSizes",
+        "exchange.margin.MarginTerms",
         "exchange.matching.TickTable",
         "exchange.order.NewOrder",
+        "exchange.order.OrderChange",
         "exchange.order.OrderIds",
+        "exchange.protocol.ActionKind",
         "exchange.protocol.CancelReason",
         "exchange.protocol.FeeAsset",
         "exchange.protocol.Liquidity",
@@ -108,14 +111,18 @@ final class ArchitectureRules {
         "exchange.protocol.SelfTradePrevention",
         "exchange.protocol.Side",
         "exchange.protocol.TimeInForce",
+        "exchange.state.CorporateAction",
         "gateway.model.Account",
         "gateway.model.AccountEvent",
         "gateway.model.Asset",
         "gateway.model.Balance",
         "gateway.model.BalanceEvent",
         "gateway.model.ListedInstrument",
+        "gateway.model.MarginStatus",
         "gateway.model.Order",
+        "gateway.model.Position",
         "gateway.model.Step",
+        "gateway.model.Valuation",
         "marketdata.trade.Trade"
     };
 

@@ -231,6 +231,11 @@ public final class BinanceParameters {
         return values;
     }
 
+    /** Whether a value can be the id of a request on a WebSocket: a text, a whole number or null. */
+    public static boolean isId(@Nullable Object id) {
+        return id == null || id instanceof String || (id instanceof BigDecimal number && number.scale() == 0);
+    }
+
     /** Decodes a part of an address or a form. */
     public static String unescape(String text) {
         try {

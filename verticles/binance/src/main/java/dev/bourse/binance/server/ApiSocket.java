@@ -8,6 +8,7 @@ import dev.bourse.binance.protocol.BinanceRequest.Action;
 import dev.bourse.binance.trading.OrderDirectory;
 import dev.bourse.binance.trading.UserDataStream;
 import dev.bourse.dialect.Caller;
+import dev.bourse.dialect.DialectSocket;
 import dev.bourse.platform.http.ExactJson;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -27,7 +28,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A client of the WebSocket API: its requests, its logon, and its subscriptions to user data. */
-final class ApiSocket extends BinanceSocket {
+final class ApiSocket extends DialectSocket {
     private static final int MAX_PENDING = 256;
     private static final int MAX_SUBSCRIPTIONS = 1_000;
 
@@ -72,7 +73,7 @@ final class ApiSocket extends BinanceSocket {
     }
 
     @Override
-    void receive(String text) {
+    protected void receive(String text) {
         if (logon != null && !logon.caller().isLive()) {
             logOut();
             connection.send(refusal(BinanceError.rejectedKey()).putNull("id"));
@@ -101,7 +102,7 @@ final class ApiSocket extends BinanceSocket {
 
     /** Ends the user data of keys that have expired or were revoked. */
     @Override
-    void check() {
+    protected void check() {
         super.check();
         Map.copyOf(subscriptions).forEach((id, stream) -> {
             if (!stream.caller().isLive()) {
@@ -111,13 +112,13 @@ final class ApiSocket extends BinanceSocket {
     }
 
     @Override
-    void release() {
+    protected void release() {
         List.copyOf(subscriptions.keySet()).forEach(this::end);
     }
 
     private RequestAdmission.Received parse(String text, Envelope envelope) {
         Map<String, @Nullable Object> message = ExactJson.read(Buffer.buffer(text));
-        if (!isId(message.get("id"))) {
+        if (!BinanceParameters.isId(message.get("id"))) {
             throw BinanceError.missing("id");
         }
         envelope.id = message.get("id");

@@ -5,18 +5,15 @@ import dev.bourse.binance.protocol.BinanceOperation;
 import dev.bourse.binance.protocol.BinanceParameters;
 import dev.bourse.binance.trading.OrderDirectory;
 import dev.bourse.dialect.Caller;
+import dev.bourse.dialect.DialectHttp;
+import dev.bourse.dialect.DialectSocket;
 import dev.bourse.dialect.market.MarketBroadcast;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.http.Responses;
-import dev.bourse.platform.http.problem.ErrorCode;
-import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.http.socket.SocketClients;
-import dev.bourse.platform.http.socket.SocketServer;
-import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.Json;
@@ -25,14 +22,12 @@ import io.vertx.ext.web.RoutingContext;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The routes of the listener: REST, and the handshakes of both kinds of WebSocket. */
 public final class BinanceRoutes {
-    private static final int MAX_BODY_BYTES = 4_096;
 
     /** ccxt puts the number of its connection where the name of a stream would be. */
     private static final Pattern STREAMS = Pattern.compile("/(ws|stream)(?:/[0-9]*|/(.+))?");
@@ -41,26 +36,19 @@ public final class BinanceRoutes {
     private final RequestAdmission admission;
     private final MarketBroadcast broadcast;
     private final OrderDirectory directory;
-    private final SocketClients<BinanceSocket> sockets;
+    private final SocketClients<DialectSocket> sockets;
     private final StreamShares shares = new StreamShares();
 
     public BinanceRoutes(
             OperationReaders readers,
             MarketBroadcast broadcast,
             OrderDirectory directory,
-            SocketServer.Limits limits,
-            Telemetry telemetry) {
+            SocketClients<DialectSocket> sockets) {
         this.readers = readers;
         this.broadcast = broadcast;
         this.directory = directory;
         admission = readers.admission();
-        sockets = new SocketClients<>(
-                "binance",
-                limits,
-                readers.clock(),
-                telemetry,
-                new BinanceSocket.SocketLifecycle(),
-                (connection, client, text) -> client.receive(text));
+        this.sockets = sockets;
     }
 
     /** Creates the router, which answers every failure in Binance's form. */
@@ -74,12 +62,6 @@ public final class BinanceRoutes {
                                 ? error
                                 : Responses.problem(context.failure(), context.statusCode())));
         return router;
-    }
-
-    /** Runs the periodic checks of all WebSockets and listen keys. Call it each second. */
-    public void check() {
-        sockets.check();
-        readers.listenKeys().expire();
     }
 
     private void route(RoutingContext context) {
@@ -120,7 +102,7 @@ public final class BinanceRoutes {
                     caller.machine(),
                     connection -> new ApiSocket(connection, caller, readers, directory, showsLimits));
         } else {
-            readBody(context, body -> answer(context, caller, body));
+            DialectHttp.readBody(context, body -> answer(context, caller, body));
         }
     }
 
@@ -129,20 +111,6 @@ public final class BinanceRoutes {
         BinanceParameters parameters = BinanceParameters.ofForms(query(context), "");
         BinanceParameters.requireMillis(parameters.text("timeUnit", "MILLISECOND"));
         return parameters;
-    }
-
-    /** The body handler of Vert.x would decode the form, with errors of its own. The signature needs it as it is. */
-    private static void readBody(RoutingContext context, Consumer<Buffer> then) {
-        Buffer body = Buffer.buffer();
-        context.request()
-                .handler(part -> {
-                    if (body.length() <= MAX_BODY_BYTES) {
-                        body.appendBuffer(part);
-                    }
-                })
-                .exceptionHandler(broken -> context.request().connection().close())
-                .endHandler(ended -> then.accept(body))
-                .resume();
     }
 
     private void answer(RoutingContext context, Caller caller, Buffer body) {
@@ -156,7 +124,7 @@ public final class BinanceRoutes {
             attempt.putUsedLimits(response.headers());
             if (result.succeeded()) {
                 attempt.answered(result.result().length());
-                end(response, result.result());
+                DialectHttp.end(response, result.result());
             } else {
                 fail(response, result.cause());
             }
@@ -166,9 +134,7 @@ public final class BinanceRoutes {
     private static RequestAdmission.Received parse(RoutingContext context, Buffer body) {
         HttpServerRequest request = context.request();
         BinanceOperation operation = BinanceOperation.ofRoute(request.method() + " " + request.path());
-        if (body.length() > MAX_BODY_BYTES) {
-            throw Problem.of(ErrorCode.BODY_TOO_LARGE, "A body can have " + MAX_BODY_BYTES + " bytes");
-        }
+        DialectHttp.requireShort(body);
         if (request.headers().contains("X-MBX-SBE")) {
             throw BinanceError.of(-1155, "SBE is not enabled.").lacking("SBE");
         }
@@ -191,13 +157,6 @@ public final class BinanceRoutes {
         if (error.retryAfterSeconds() > 0) {
             response.putHeader("Retry-After", String.valueOf(error.retryAfterSeconds()));
         }
-        end(response.setStatusCode(error.status()), error.body().encode());
-    }
-
-    private static void end(HttpServerResponse response, String json) {
-        response.putHeader(HttpHeaders.CONTENT_TYPE, "application/json;charset=UTF-8")
-                .putHeader(HttpHeaders.CACHE_CONTROL, "no-store")
-                .putHeader("X-Content-Type-Options", "nosniff")
-                .end(json);
+        DialectHttp.end(response.setStatusCode(error.status()), error.body().encode());
     }
 }

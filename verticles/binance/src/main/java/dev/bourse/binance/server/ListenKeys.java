@@ -75,7 +75,7 @@ public final class ListenKeys {
     }
 
     /** Ends the keys whose time is up, or whose API key was revoked. */
-    void expire() {
+    public void expire() {
         long now = clock.millis();
         for (Lease lease : List.copyOf(byUser.values())) {
             if (lease.endNanos <= clock.pacedNanos() || !lease.caller.isLive()) {

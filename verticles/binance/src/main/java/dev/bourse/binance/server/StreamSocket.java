@@ -1,6 +1,8 @@
 package dev.bourse.binance.server;
 
 import dev.bourse.binance.protocol.BinanceError;
+import dev.bourse.binance.protocol.BinanceParameters;
+import dev.bourse.dialect.DialectSocket;
 import dev.bourse.dialect.market.MarketBroadcast;
 import dev.bourse.platform.http.ExactJson;
 import dev.bourse.platform.http.limit.Party;
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A client of the market streams and of listen keys, whose errors have codes of their own. */
-final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscriber {
+final class StreamSocket extends DialectSocket implements MarketBroadcast.Subscriber {
     private static final int MAX_STREAMS = 1_024;
     private static final short TRY_AGAIN_LATER = 1013;
     private static final String SHARE_USED = "an address can have " + StreamShares.MAX_STREAMS + " streams";
@@ -68,17 +70,17 @@ final class StreamSocket extends BinanceSocket implements MarketBroadcast.Subscr
     }
 
     @Override
-    void release() {
+    protected void release() {
         remove(List.copyOf(streams));
     }
 
     @Override
-    void receive(String text) {
+    protected void receive(String text) {
         Object id = null;
         try {
             admitMessage.run();
             Map<String, @Nullable Object> message = parse(text);
-            if (!isId(message.get("id"))) {
+            if (!BinanceParameters.isId(message.get("id"))) {
                 throw invalid("request ID must be an unsigned integer");
             }
             id = message.get("id");

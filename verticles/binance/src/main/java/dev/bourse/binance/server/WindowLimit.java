@@ -1,27 +1,19 @@
 package dev.bourse.binance.server;
 
 import dev.bourse.binance.protocol.BinanceError;
+import dev.bourse.dialect.WindowCounts;
 import dev.bourse.platform.http.limit.Party;
 import io.vertx.core.json.JsonObject;
-import java.util.HashMap;
 import java.util.Locale;
-import java.util.Map;
 
-/**
- * One of Binance's rate limits. It counts in fixed windows of the wall clock, because clients rely on those windows.
- */
+/** One of Binance's rate limits. */
 final class WindowLimit {
-    /** Parties beyond this number in one window are not counted. The gateway's own limits still apply to them. */
-    private static final int MAX_PARTIES = 100_000;
-
     private final String type;
     private final int number;
     private final Unit unit;
-    private final long lengthMillis;
     private final int limit;
     private final BinanceError refusal;
-    private final Map<Party, Integer> counts = new HashMap<>();
-    private long window;
+    private final WindowCounts counts;
 
     enum Unit {
         SECOND(1_000),
@@ -41,7 +33,7 @@ final class WindowLimit {
         this.unit = unit;
         this.limit = limit;
         this.refusal = refusal.status(429);
-        lengthMillis = number * unit.millis;
+        counts = new WindowCounts(number * unit.millis);
     }
 
     /** The weight of the requests of a minute. */
@@ -59,24 +51,17 @@ final class WindowLimit {
     /** Fails if there is no room for an amount. */
     void require(Party party, int amount, long nowMillis) {
         if (used(party, nowMillis) + amount > limit) {
-            long end = (window + 1) * lengthMillis;
-            throw refusal.retryAfter(Math.ceilDiv(end - nowMillis, 1_000));
+            throw refusal.retryAfter(Math.ceilDiv(counts.endMillis(nowMillis) - nowMillis, 1_000));
         }
     }
 
     /** Adds an amount, which can be negative. No count falls below 0. */
     void add(Party party, int amount, long nowMillis) {
-        if (used(party, nowMillis) > 0 || counts.size() < MAX_PARTIES) {
-            counts.put(party, Math.max(0, used(party, nowMillis) + amount));
-        }
+        counts.add(party, amount, nowMillis);
     }
 
     int used(Party party, long nowMillis) {
-        if (nowMillis / lengthMillis != window) {
-            window = nowMillis / lengthMillis;
-            counts.clear();
-        }
-        return counts.getOrDefault(party, 0);
+        return counts.used(party, nowMillis);
     }
 
     JsonObject document() {

@@ -331,6 +331,11 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
         return prices.last / tickQuoteUnits;
     }
 
+    /** The last price of the day before in ticks, or the first price if there was none. */
+    public long previousClose() {
+        return prices.previousClose / tickQuoteUnits;
+    }
+
     void traded(long priceTicks) {
         prices.trade(value(priceTicks, 1));
     }

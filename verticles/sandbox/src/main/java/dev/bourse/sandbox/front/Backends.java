@@ -1,6 +1,7 @@
 package dev.bourse.sandbox.front;
 
 import io.vertx.core.Future;
+import java.util.OptionalInt;
 
 /** One generation of the groups behind the front. Its futures may complete on any thread. */
 public interface Backends {
@@ -12,6 +13,15 @@ public interface Backends {
      * none.
      */
     Future<Integer> port(Backend backend);
+
+    /**
+     * Prepares the market for a request of an API. Called for each request.
+     *
+     * @param account that of the request's key, if it has a known one
+     */
+    default Future<Void> welcome(Backend backend, OptionalInt account) {
+        return Future.succeededFuture();
+    }
 
     /** Where the faults happen that need a trade or a halt. */
     FaultMarket market();

@@ -56,6 +56,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,6 +64,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,6 +132,18 @@ public final class Front extends VerticleBase {
 
         Future<Integer> port(Backend backend) {
             return Future.fromCompletionStage(backends.port(backend).toCompletionStage(), context);
+        }
+
+        /** The port, once the market is ready for the request. In a sealed network, any key is the first trader's. */
+        Future<Integer> port(Backend backend, HttpServerRequest request, WireFormat format) {
+            String key = format.key(request.headers());
+            OptionalInt account = Stream.concat(
+                            options.clients().stream().filter(client -> client.key().equals(key)),
+                            options.clients().stream().filter(_ -> request.headers().contains(Caller.STAND_IN)))
+                    .mapToInt(client -> Math.toIntExact(client.account()))
+                    .findFirst();
+            Future<Integer> port = backends.welcome(backend, account).compose(_ -> backends.port(backend));
+            return Future.fromCompletionStage(port.toCompletionStage(), context);
         }
 
         FaultInjector trader(String name) {
@@ -372,7 +386,7 @@ public final class Front extends VerticleBase {
                         Caller.MACHINE,
                         traderOfPort + " at " + ConnectionGuard.of(routing).client());
         attached.future()
-                .compose(present -> present.port(backend).compose(port -> {
+                .compose(present -> present.port(backend, request, format).compose(port -> {
                     if (routing.response().closed()) {
                         // The client has disconnected while it waited for this generation.
                         return Future.succeededFuture();
@@ -401,6 +415,7 @@ public final class Front extends VerticleBase {
                                 port,
                                 (client, socket) -> new SocketRelay(
                                                 format,
+                                                format.frames(request),
                                                 client,
                                                 ConnectionGuard.of(routing),
                                                 socket,

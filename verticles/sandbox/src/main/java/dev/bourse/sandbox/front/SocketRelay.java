@@ -5,6 +5,7 @@ import dev.bourse.dialect.wire.ParsedRequest;
 import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueError;
 import dev.bourse.platform.http.ConnectionGuard;
+import dev.bourse.platform.http.socket.FrameCodec;
 import io.netty.handler.codec.http.websocketx.WebSocketCloseStatus;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -30,6 +31,7 @@ final class SocketRelay extends ClientStream {
     private static final short GOING_AWAY = 1001;
 
     private final WireFormat format;
+    private final FrameCodec frames;
     private final ServerWebSocket client;
     private final WebSocket backend;
     private final ConnectionGuard.Guarded connection;
@@ -44,6 +46,7 @@ final class SocketRelay extends ClientStream {
 
     SocketRelay(
             WireFormat format,
+            FrameCodec frames,
             ServerWebSocket client,
             ConnectionGuard.Guarded connection,
             WebSocket backend,
@@ -52,6 +55,7 @@ final class SocketRelay extends ClientStream {
             UnsupportedCalls unsupported) {
         super(format.socket(client.path(), client.query()), owner);
         this.format = format;
+        this.frames = frames;
         this.client = client;
         this.connection = connection;
         this.backend = backend;
@@ -72,12 +76,14 @@ final class SocketRelay extends ClientStream {
     }
 
     private void join(WebSocketBase from, WebSocketBase to, Consumer<String> messages) {
-        from.textMessageHandler(text -> {
+        Consumer<String> read = text -> {
             if (isOpen() || (from.equals(backend) && !settled.isComplete())) {
                 messages.accept(text);
             }
-        });
-        from.binaryMessageHandler(bytes -> write(to, () -> to.writeBinaryMessage(bytes)));
+        };
+        from.textMessageHandler(read::accept);
+        from.binaryMessageHandler(bytes ->
+                frames.decode(bytes).ifPresentOrElse(read, () -> write(to, () -> to.writeBinaryMessage(bytes))));
         // Each side must see that the other is alive. The front itself answers the pings.
         from.frameHandler(frame -> {
             if (frame.isPing() && !isHeld()) {
@@ -145,7 +151,7 @@ final class SocketRelay extends ClientStream {
 
     @Override
     void send(String text) {
-        write(client, () -> client.writeTextMessage(text));
+        write(client, () -> frames.write(client, text));
     }
 
     @Override

@@ -15,19 +15,23 @@ import dev.bourse.gateway.inprocess.OutputStore;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Rejections;
+import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.simulator.FlowStart;
 import dev.bourse.simulator.Headline;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.SimulatedExchange;
 import dev.bourse.simulator.crowd.Crowd;
+import dev.bourse.simulator.crowd.CrowdStock;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -68,6 +72,11 @@ public final class DrivenMarket {
     /** The symbols that faults have halted. Their timers do not outlive a restore. */
     private final Set<String> faultHalts = new TreeSet<>();
 
+    private final MarketPast past = new MarketPast();
+
+    /** The steps that happen only once, and have happened. */
+    private final Set<String> done = new HashSet<>();
+
     private boolean remembers;
 
     /** Lists the instruments and opens the accounts. The flow waits for {@link #begin}. */
@@ -85,17 +94,16 @@ public final class DrivenMarket {
                 new SimulatedExchange.Setup(
                         blueprint.listing(), blueprint.traders().size(), log::append));
         exchange.read(news);
+        past.add(blueprint.simulation(origin.seed(), origin.start()));
         timers = new WallTimers(exchange, wall);
-        int first = house() - flow.accounts();
         // Filters would stop the accounts that make the market. All are exempt before execute() lets the first quote.
-        for (int account = first; account <= house() && !blueprint.filters().isEmpty(); account++) {
-            exchange.send(exempt(exchange.writer(), account));
+        if (!blueprint.filters().isEmpty()) {
+            makerAccounts().forEach(account -> exchange.send(exempt(exchange.writer(), account)));
         }
         // Fees would drain them.
-        for (int account = first; account <= house(); account++) {
-            execute(writer.setFeeSchedule(0, account, FeeSchedule.FREE));
-        }
+        makerAccounts().forEach(account -> execute(writer.setFeeSchedule(0, account, FeeSchedule.FREE)));
         Interventions interventions = new Interventions(this);
+        flow.instruments().forEach(interventions::setGrid);
         blueprint.traders().forEach(interventions::open);
         if (flow instanceof Crowd) {
             flow.instruments().forEach(interventions::tradeFirstLot);
@@ -221,6 +229,33 @@ public final class DrivenMarket {
         }
     }
 
+    /** Notes a step that is to happen only once. False if it has happened, also before a save. */
+    boolean isFirst(String step) {
+        boolean first = done.add(step);
+        if (first) {
+            remember(market -> market.isFirst(step));
+        }
+        return first;
+    }
+
+    /** Gives stocks that were just listed their past and their crowd. */
+    void admit(List<CrowdStock> stocks) {
+        remember(market -> market.admit(stocks));
+        past.add(blueprint.simulation(stocks, origin.seed(), now()));
+        if (flow instanceof Crowd crowd) {
+            List<FlowStart.Listed> listed = stocks.stream()
+                    .map(stock -> {
+                        int id = instrument(stock.symbol());
+                        return new FlowStart.Listed(id, stock.instrument().referencePrice(), phase(id));
+                    })
+                    .toList();
+            crowd.add(stocks, new FlowStart(now(), blueprint.calendar(), listed, makerAccounts()));
+            // The makers react a moment later, for which a paused market would wait in vain.
+            listed.forEach(stock -> crowd.quoteNow(stock.id(), now()));
+            finishWork();
+        }
+    }
+
     private static boolean isTick(byte[] command) {
         return Messages.templateId(new UnsafeBuffer(command), 0) == TickDecoder.TEMPLATE_ID;
     }
@@ -318,8 +353,21 @@ public final class DrivenMarket {
         return exchange.ownAccount();
     }
 
+    /** The accounts of the flow, and then the house. */
+    List<Integer> makerAccounts() {
+        return IntStream.rangeClosed(house() - flow.accounts(), house()).boxed().toList();
+    }
+
+    /** Lists the broker's stocks if a test names one before the broker's first client has come. */
+    void listIfBrokers(String symbol) {
+        if (blueprint.brokerStocks().stream().anyMatch(stock -> stock.symbol().equals(symbol))) {
+            new StockBroker(this).listStocks();
+        }
+    }
+
     /** The number of an instrument. Throws a {@link Problem} if there is none with this symbol. */
     public int instrument(String symbol) {
+        listIfBrokers(symbol);
         int id = view().instrumentId(symbol);
         if (id < 0) {
             throw Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "The instrument '" + symbol + "' does not exist")
@@ -333,7 +381,7 @@ public final class DrivenMarket {
     }
 
     /** The phase that the calendar has now. */
-    private Phase scheduledPhase() {
+    Phase scheduledPhase() {
         return Phase.valueOf(blueprint
                 .calendar()
                 .at(Instant.EPOCH.plus(now(), ChronoUnit.MICROS))
@@ -350,6 +398,10 @@ public final class DrivenMarket {
 
     MarketBlueprint blueprint() {
         return blueprint;
+    }
+
+    Simulation past() {
+        return past;
     }
 
     long lastOutput() {

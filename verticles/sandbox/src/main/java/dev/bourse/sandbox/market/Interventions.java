@@ -71,6 +71,14 @@ final class Interventions {
         });
     }
 
+    /** Gives an instrument its tick table, which a market file cannot have. */
+    void setGrid(FlowInstrument listed) {
+        if (!listed.grid().allowsEveryTick()) {
+            int id = market.instrument(listed.symbol());
+            market.execute(writer.setTicks(0, id, view.priced(id).tickDivisor(), listed.grid()));
+        }
+    }
+
     /** Gives even a quiet stock a last price, and a first candle that joins its invented past. */
     void tradeFirstLot(FlowInstrument listed) {
         tradeUpTo(market.instrument(listed.symbol()), true, listed.referencePrice());
@@ -78,6 +86,7 @@ final class Interventions {
 
     /** Sets the available balance. Amounts held for open orders stay held. */
     void setBalance(int account, String symbol, BigDecimal amount) {
+        market.listIfBrokers(symbol);
         Asset asset = asset(symbol);
         if (amount.signum() < 0 || amount.compareTo(asset.step().times(MAX_BALANCE)) > 0) {
             throw Problem.of(
@@ -116,6 +125,10 @@ final class Interventions {
         Asset asset = asset(symbol);
         long limit = asset.step().count("amount", amount.toPlainString());
         market.execute(writer.setCreditLimit(0, account, asset.id(), limit));
+        fundLoans();
+    }
+
+    void fundLoans() {
         PlayLoans loans = new PlayLoans(new Commands(), view::lendable, market.lastOutput());
         for (int index = 0; index < view.instrumentCount(); index++) {
             int id = view.instrumentId(index);
@@ -205,8 +218,8 @@ final class Interventions {
         move(instrument, percent, stop, () -> {
             sweep(instrument, buys, justBefore);
             // The crowd may already quote beyond the stop, and then takes a part of the house's order.
-            place(instrument, !buys, stop, lots + 1 + lotsUpTo(instrument, !buys, stop), TimeInForce.GTC);
-            place(instrument, buys, stop, 1, TimeInForce.IOC);
+            place(instrument, !buys, stop, lots + share(instrument) + lotsUpTo(instrument, !buys, stop), TimeInForce.GTC);
+            place(instrument, buys, stop, share(instrument), TimeInForce.IOC);
             market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
         });
     }
@@ -251,9 +264,19 @@ final class Interventions {
         if (market.phase(instrument) != Phase.CONTINUOUS) {
             return;
         }
-        place(instrument, !rises, target, 1, TimeInForce.GTC);
+        place(instrument, !rises, target, share(instrument), TimeInForce.GTC);
         sweep(instrument, rises, target);
         market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
+    }
+
+    /** The lots of the house's smallest order. */
+    private long share(int instrument) {
+        String symbol = view.instrumentSymbol(instrument);
+        return market.blueprint().instruments().stream()
+                .filter(listed -> listed.symbol().equals(symbol))
+                .mapToLong(FlowInstrument::shareLots)
+                .findFirst()
+                .orElse(1);
     }
 
     /** The house trades with all orders up to a price. */

@@ -1,6 +1,7 @@
 package dev.bourse.sandbox.market;
 
 import dev.bourse.dialect.Dialect;
+import dev.bourse.dialect.Dialects;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.order.Commands;
@@ -12,16 +13,19 @@ import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.TimeJump;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.sandbox.scenario.SandboxTrader;
+import dev.bourse.sandbox.scenario.UsStocks;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.crowd.Crowd;
 import dev.bourse.simulator.crowd.CrowdHistory;
+import dev.bourse.simulator.crowd.CrowdScenario;
 import dev.bourse.simulator.crowd.CrowdStock;
 import dev.bourse.simulator.crowd.DayShape;
 import dev.bourse.simulator.replay.ReplayFlow;
 import dev.bourse.simulator.scenario.FlowListing;
 import dev.bourse.simulator.scenario.SyntheticCompanies;
 import io.vertx.core.json.JsonObject;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -35,6 +39,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** What all markets of one sandbox have in common. It is worked out once, so that a reset is cheap. Immutable. */
@@ -52,6 +57,7 @@ public final class MarketBlueprint {
     private final SandboxScenario scenario;
     private final Counterparties counterparties;
     private final List<FlowInstrument> instruments;
+    private final List<CrowdStock> brokerStocks;
     private final Set<String> onDemand;
     private final List<byte[]> listing = new ArrayList<>();
     private final List<SandboxTrader> traders = new ArrayList<>();
@@ -84,14 +90,21 @@ public final class MarketBlueprint {
         }
         this.scenario = scenario;
         this.counterparties = counterparties;
-        instruments = flow(0, 0).instruments();
-        onDemand = scenario.crowd().stocks().stream()
-                .filter(stock -> stock.onDemand() && counterparties instanceof Counterparties.OfCrowd)
+        List<FlowInstrument> first = flow(0, 0).instruments();
+        brokerStocks = Dialects.ALL.stream()
+                .filter(_ -> scenario.hasUsualInstruments() && !isRecorded())
+                .flatMap(dialect -> dialect.brokerage().stream())
+                .flatMap(brokerage -> brokerage.stocks().stream().map(UsStocks::of))
+                .toList();
+        instruments = Stream.concat(first.stream(), brokerStocks.stream().map(CrowdStock::instrument))
+                .toList();
+        onDemand = Stream.concat(scenario.crowd().stocks().stream(), brokerStocks.stream())
+                .filter(stock -> stock.onDemand() && hasCrowd())
                 .map(CrowdStock::symbol)
                 .collect(Collectors.toUnmodifiableSet());
         listing.add(new Commands().declareMarket(true));
         listing.add(capacities());
-        listing.addAll(MarketDefinition.parse(FlowListing.NAME, FlowListing.marketFile(instruments, this::terms))
+        listing.addAll(MarketDefinition.parse(FlowListing.NAME, FlowListing.marketFile(first, this::terms))
                 .commands());
         for (SandboxScenario.TraderSpec each : scenario.traders()) {
             traders.add(new SandboxTrader(
@@ -99,7 +112,7 @@ public final class MarketBlueprint {
                     traders.size() + 1,
                     each.key().orElseGet(credentials),
                     each.secret().orElseGet(credentials),
-                    each.balances().orElseGet(() -> scenario.usualBalances(instruments, onDemand)),
+                    each.balances().orElseGet(() -> scenario.usualBalances(first, onDemand)),
                     each.faults()));
         }
     }
@@ -145,6 +158,7 @@ public final class MarketBlueprint {
         return List.copyOf(traders);
     }
 
+    /** Its instruments, with the {@link #brokerStocks} that a market may not have listed yet. */
     public List<FlowInstrument> instruments() {
         return instruments;
     }
@@ -178,6 +192,29 @@ public final class MarketBlueprint {
                         : "the market's calendar, " + calendar().name() + ", has no such break");
     }
 
+    /** The stocks that a market lists when somebody first asks for one, or for a broker's API. */
+    List<CrowdStock> brokerStocks() {
+        return brokerStocks;
+    }
+
+    /** What an account begins with, unless the scenario has chosen that. */
+    Map<String, BigDecimal> usualBalances(int account) {
+        return scenario.traders().get(account - 1).balances().isPresent()
+                ? Map.of()
+                : traders.get(account - 1).balances();
+    }
+
+    /** Whether the scenario leaves the fees of all its stocks as they usually are. */
+    boolean hasUsualFees() {
+        return instruments.stream()
+                .filter(each -> each.currency().equals(UsStocks.CURRENCY))
+                .allMatch(each -> scenario.termsOf(each).hasFeesOf(SandboxScenario.Terms.usual(each)));
+    }
+
+    boolean hasCrowd() {
+        return counterparties instanceof Counterparties.OfCrowd;
+    }
+
     boolean isRecorded() {
         return counterparties instanceof Counterparties.Recorded;
     }
@@ -200,7 +237,7 @@ public final class MarketBlueprint {
 
     /** The time at which the flow joins a market that starts at {@code start}. */
     long joining(long start) {
-        return counterparties instanceof Counterparties.OfCrowd ? start - CROWD_LEAD : start;
+        return hasCrowd() ? start - CROWD_LEAD : start;
     }
 
     OrderFlow flow(long seed, long start) {
@@ -211,18 +248,19 @@ public final class MarketBlueprint {
         };
     }
 
+    /** The past of the instruments with which a market starts. */
     Simulation simulation(long seed, long start) {
-        return switch (counterparties) {
-            case Counterparties.OfCrowd() ->
-                SyntheticCompanies.ofCrowd(
-                        scenario.crowd(),
-                        CrowdHistory.seamless(
-                                scenario.crowd(),
-                                seed,
-                                calendar(),
-                                Instant.EPOCH.plus(joining(start), ChronoUnit.MICROS)));
-            case Counterparties.Recorded _ -> SyntheticCompanies.ofRecording(instruments);
-            case Counterparties.Absent() -> SyntheticCompanies.withoutPast(scenario.crowd());
-        };
+        return isRecorded()
+                ? SyntheticCompanies.ofRecording(instruments)
+                : simulation(scenario.crowd().stocks(), seed, joining(start));
+    }
+
+    /** The past of some stocks, up to a time. */
+    Simulation simulation(List<CrowdStock> stocks, long seed, long end) {
+        CrowdScenario crowd = new CrowdScenario(stocks, scenario.crowd().mix(), List.of());
+        return hasCrowd()
+                ? SyntheticCompanies.ofCrowd(
+                        crowd, CrowdHistory.seamless(crowd, seed, calendar(), Instant.EPOCH.plus(end, ChronoUnit.MICROS)))
+                : SyntheticCompanies.withoutPast(crowd);
     }
 }

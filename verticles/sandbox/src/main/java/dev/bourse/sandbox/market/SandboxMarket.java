@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.market;
 
+import dev.bourse.dialect.Dialect;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.state.ExchangeState;
@@ -28,6 +29,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
@@ -117,7 +119,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
             throw refused;
         }
         interventions = new Interventions(market);
-        simulation = blueprint.simulation(seed, inputLog.start());
+        simulation = market.past();
         limits = MarketLimits.DEFAULTS
                 .withCalendar(blueprint.calendar())
                 .withPast(new SyntheticCandles(simulation, blueprint.instruments(), blueprint.onDemand()));
@@ -241,6 +243,14 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
             execute(() -> market.activate(market.instrument(symbol))).onFailure(_ -> unrequested.add(symbol));
         }
         return first;
+    }
+
+    /** Lists a broker's stocks, and makes the account, if there is one, like a new one at that broker. Only once. */
+    public Future<Void> welcome(Dialect.Brokerage brokerage, OptionalInt account) {
+        return change(() -> {
+            StockBroker broker = new StockBroker(market);
+            account.ifPresentOrElse(id -> broker.open(id, brokerage), broker::listStocks);
+        });
     }
 
     /** Sets what an account has available of an asset. */

@@ -29,6 +29,7 @@ import java.util.TreeMap;
  * @param dialectRules where dialects are more lenient than their venues
  * @param hasMarket whether the file names instruments, crowd, events or calendar, which a recording brings itself
  * @param hasCrowd whether the file names a crowd or events
+ * @param hasUsualInstruments whether the user has not chosen the instruments
  */
 public record SandboxScenario(
         CrowdScenario crowd,
@@ -40,7 +41,8 @@ public record SandboxScenario(
         Dialect.SandboxRules dialectRules,
         List<TraderSpec> traders,
         boolean hasMarket,
-        boolean hasCrowd) {
+        boolean hasCrowd,
+        boolean hasUsualInstruments) {
 
     private static final BigDecimal USUAL_DOLLARS = BigDecimal.valueOf(10_000);
     private static final MathContext ONE_DIGIT = new MathContext(1, RoundingMode.DOWN);
@@ -53,6 +55,11 @@ public record SandboxScenario(
         public static Terms usual(FlowInstrument instrument) {
             return new Terms(
                     FlowListing.base(instrument), BigDecimal.TEN, BigDecimal.TEN, FeeAsset.QUOTE, PairFilters.NONE);
+        }
+
+        /** Whether makers and takers pay what they pay under other terms. */
+        public boolean hasFeesOf(Terms other) {
+            return makerFeeBps.equals(other.makerFeeBps) && takerFeeBps.equals(other.takerFeeBps);
         }
     }
 

@@ -105,6 +105,17 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
         return instrument;
     }
 
+    @Override
+    public CrowdStock stock(ScenarioFields fields, CrowdStock read) {
+        if (!flag(fields, "usStock").orElse(false)) {
+            return read;
+        }
+        Stream.of("tick", "lot", "quote", "feeAsset", "filters")
+                .filter(fields::has)
+                .forEach(name -> fields.fault(name, name + " is not allowed with usStock, give one of them"));
+        return UsStocks.of(read);
+    }
+
     static Terms terms(ScenarioFields fields, FlowInstrument instrument, Terms usual) {
         return new Terms(
                 fields.text("base", ASSET, AN_ASSET).orElse(usual.base()),
@@ -147,7 +158,8 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                         flag(top, "listenKeys").orElse(false)),
                 traders,
                 hasCrowd || top.has("instruments") || top.has("calendar"),
-                hasCrowd);
+                hasCrowd,
+                !top.has("instruments") && pairs.equals(VenuePairs.USUAL));
     }
 
     private static Optional<Boolean> flag(ScenarioFields fields, String name) {

@@ -8,7 +8,7 @@ import dev.bourse.binance.BinanceDialect;
 import dev.bourse.dialect.Caller;
 import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.DialectServer;
-import dev.bourse.marketdata.candle.CandleBackfill;
+import dev.bourse.dialect.VenueFacts;
 import dev.bourse.platform.access.SigningKey;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
@@ -301,7 +301,7 @@ class BinanceAdmissionIT {
 
     private String serve(Dialect.Api api) {
         servers.add(DialectServer.start(
-                "binance", api, sandbox.gateway(), clock, CandleBackfill.NONE, Map.of(), new PrometheusTelemetry()));
+                "binance", api, sandbox.gateway(), clock, VenueFacts.of(Settings.of(Map.of())), new PrometheusTelemetry()));
         return "http://127.0.0.1:" + servers.getLast().port().await();
     }
 

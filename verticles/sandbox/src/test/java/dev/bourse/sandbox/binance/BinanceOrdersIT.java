@@ -9,7 +9,7 @@ import dev.bourse.binance.BinanceDialect;
 import dev.bourse.binance.protocol.BinanceOperation;
 import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.DialectServer;
-import dev.bourse.marketdata.candle.CandleBackfill;
+import dev.bourse.dialect.VenueFacts;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
@@ -607,7 +607,7 @@ type=market&quantity=1 | -1116
         Clock clock = () -> wallMillis.get() * 1_000_000;
         Dialect.Api api = new BinanceDialect().api(settings);
         servers.add(DialectServer.start(
-                "binance", api, sandbox.gateway(), clock, CandleBackfill.NONE, Map.of(), new PrometheusTelemetry()));
+                "binance", api, sandbox.gateway(), clock, VenueFacts.of(Settings.of(Map.of())), new PrometheusTelemetry()));
         return alice.at(servers.getLast().port().await(), clock);
     }
 

@@ -25,6 +25,7 @@ import dev.bourse.simulator.FlowStart;
 import dev.bourse.simulator.Headline;
 import dev.bourse.simulator.OrderFlow;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -32,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.stream.Collectors;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +63,7 @@ public final class Crowd extends OrderFlow implements BookListener {
     private @Nullable Economy economy;
     private double speed = 1;
     private long acted;
+    private long eventsFrom;
     private boolean timeless;
     private boolean eventful;
 
@@ -176,42 +179,67 @@ public final class Crowd extends OrderFlow implements BookListener {
     public void join(FlowStart start) {
         Economy shared = new Economy(seed, start.time(), start.calendar(), speed, timeless);
         economy = shared;
-        shared.idleStocks =
-                (int) scenario.stocks().stream().filter(CrowdStock::onDemand).count();
         acted = start.time();
+        List<StockCrowd> first = enter(scenario.stocks(), start);
+        if (scenario.mix().news() > 0 && !stocks.isEmpty()) {
+            planNews(shared, start.time());
+        }
+        eventsFrom = origin.orElse(start.time());
+        planEvents(first, start.time());
+    }
+
+    /**
+     * Begins to trade stocks that were listed after it had joined. Call it between two actions.
+     *
+     * @param start has only these stocks
+     */
+    public void add(List<CrowdStock> listed, FlowStart start) {
+        Economy shared = Objects.requireNonNull(economy);
+        List<StockCrowd> added = enter(listed, start);
+        if (scenario.mix().news() > 0) {
+            sectorNews(added, shared).forEach(source -> actors.add(source, source.after(start.time())));
+        }
+        planEvents(added, start.time());
+    }
+
+    private List<StockCrowd> enter(List<CrowdStock> listed, FlowStart start) {
+        Economy shared = Objects.requireNonNull(economy);
+        shared.idleStocks += (int) listed.stream().filter(CrowdStock::onDemand).count();
         int highest = start.instruments().stream()
                 .mapToInt(FlowStart.Listed::id)
                 .max()
                 .orElse(0);
-        byId = new StockCrowd[highest + 1];
-        for (CrowdStock stock : scenario.stocks()) {
-            CrowdVenue venue =
-                    new CrowdVenue(start, stocks.size(), stock.instrument().banded());
+        byId = Arrays.copyOf(byId, Math.max(byId.length, highest + 1));
+        List<StockCrowd> entered = new ArrayList<>();
+        for (CrowdStock stock : listed) {
+            CrowdVenue venue = new CrowdVenue(start, entered.size(), stock.instrument());
             StockCrowd crowd = new StockCrowd(stock, scenario.mix(), venue, shared, actors, quotes);
-            stocks.add(crowd);
+            entered.add(crowd);
             byId[venue.id] = crowd;
             bySymbol.put(stock.symbol(), crowd);
             actors.add(crowd, start.time());
             crowd.enter(venue.phase, start.time());
         }
-        for (StockCrowd crowd : stocks) {
+        for (StockCrowd crowd : entered) {
             crowd.stock
                     .cross()
                     .ifPresent(legs -> crowd.crossWith(
                             legs.base().map(this::named), legs.quote().map(this::named)));
         }
-        if (scenario.mix().news() > 0 && !stocks.isEmpty()) {
-            planNews(shared, start.time());
-        }
+        stocks.addAll(entered);
+        return entered;
+    }
+
+    private void planEvents(List<StockCrowd> among, long now) {
         for (ScenarioEvent event : scenario.events()) {
             List<StockCrowd> hit =
-                    stocks.stream().filter(each -> hits(event, each.stock)).toList();
+                    among.stream().filter(each -> hits(event, each.stock)).toList();
             if (!event.symbols().isEmpty()) {
-                hit.forEach(each -> activate(each.venue.id, start.time()));
+                hit.forEach(each -> activate(each.venue.id, now));
             }
             if (!hit.isEmpty()) {
-                PlayedEvent played = new PlayedEvent(event, hit, shared, origin.orElse(start.time()));
-                actors.add(played, played.first(start.time()));
+                PlayedEvent played = new PlayedEvent(event, hit, Objects.requireNonNull(economy), eventsFrom);
+                actors.add(played, played.first(now));
             }
         }
     }
@@ -227,20 +255,17 @@ public final class Crowd extends OrderFlow implements BookListener {
     }
 
     private void planNews(Economy shared, long now) {
-        Map<String, List<StockCrowd>> sectors = new LinkedHashMap<>();
         List<StockCrowd> independent =
                 stocks.stream().filter(each -> each.stock.cross().isEmpty()).toList();
         List<NewsSource> sources = new ArrayList<>(List.of(NewsSource.ofMarket(independent, shared, scenario.mix())));
         for (StockCrowd crowd : independent) {
-            sectors.computeIfAbsent(crowd.stock.sector(), name -> new ArrayList<>())
-                    .add(crowd);
             if (!crowd.stock.onDemand()) {
                 sources.add(NewsSource.ofCompany(crowd, shared, scenario.mix()));
                 Earnings earnings = new Earnings(crowd, shared);
                 actors.add(earnings, earnings.after(now));
             }
         }
-        sectors.values().forEach(members -> sources.add(NewsSource.ofSector(members, shared, scenario.mix())));
+        sources.addAll(sectorNews(independent, shared));
         sources.forEach(source -> actors.add(source, source.after(now)));
         NewsSource.ofSmallerCompanies(independent, shared, scenario.mix())
                 .ifPresent(source -> actors.add(source, eventful ? source.soonAfter(now) : source.after(now)));
@@ -248,6 +273,15 @@ public final class Crowd extends OrderFlow implements BookListener {
         if (eventful) {
             stocks.getFirst().attract(OPENING_ATTENTION);
         }
+    }
+
+    private List<NewsSource> sectorNews(List<StockCrowd> among, Economy shared) {
+        return among.stream()
+                .collect(Collectors.groupingBy(each -> each.stock.sector(), LinkedHashMap::new, Collectors.toList()))
+                .values()
+                .stream()
+                .map(members -> NewsSource.ofSector(members, shared, scenario.mix()))
+                .toList();
     }
 
     /** An early headline with no effect on prices, so that a new market has news from the start. */

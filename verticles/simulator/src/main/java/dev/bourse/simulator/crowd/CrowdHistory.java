@@ -286,7 +286,8 @@ public final class CrowdHistory {
                 level += (walked(to) - level) * (from - present) / (from - to);
             }
             double factor = StrictMath.exp(Math.clamp(walked(present) - level - gapsAfter(day), -10, 10));
-            return Math.max(1, Math.round(path.stock().instrument().referencePrice() * factor));
+            FlowInstrument instrument = path.stock().instrument();
+            return instrument.grid().nearest(Math.max(1, Math.round(instrument.referencePrice() * factor)));
         }
 
         /** @param closing the price at its end, if a real bar has decided that */
@@ -309,7 +310,7 @@ public final class CrowdHistory {
                     instrument.price(ticks.getMin()),
                     instrument.price(close));
             double direction = (close - open) / (ticks.getMax() - ticks.getMin() + 1.0);
-            long volume = volume(from, to, Math.abs(direction));
+            long volume = instrument.whole(volume(from, to, Math.abs(direction)));
             long bought = Math.round(volume * (0.5 + 0.2 * direction));
             Bar.Totals totals = new Bar.Totals(
                     instrument.quantity(volume),

@@ -8,6 +8,7 @@ import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.simulator.FlowCommands;
+import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.FlowStart;
 
 /**
@@ -29,19 +30,20 @@ final class CrowdVenue {
 
     final int id;
     Phase phase;
-    TickTable ticks = TickTable.EVERY_TICK;
+    TickTable ticks;
     long lastPrice;
     int collarBps;
 
     private final int[] accounts = new int[ROLES];
     private final long[] holdings = new long[ROLES];
 
-    CrowdVenue(FlowStart start, int index, boolean banded) {
+    CrowdVenue(FlowStart start, int index, FlowInstrument instrument) {
         FlowStart.Listed listed = start.instruments().get(index);
         id = listed.id();
         phase = listed.phase();
         lastPrice = listed.price();
-        collarBps = banded ? USUAL_COLLAR_BPS : 0;
+        ticks = instrument.grid();
+        collarBps = instrument.banded() ? USUAL_COLLAR_BPS : 0;
         long turn = index + start.time() / 86_400_000_000L;
         for (int role = 0; role < ROLES; role++) {
             accounts[role] = start.accounts().get(Math.floorMod(turn + role, ROLES));

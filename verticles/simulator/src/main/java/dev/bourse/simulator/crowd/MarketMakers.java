@@ -321,7 +321,7 @@ final class MarketMakers {
 
         /** Sizes are round lots where they are large enough. An order that would stay as it is grows a little. */
         private void send(long now, FlowCommands commands, QuoteSlot slot, int maker, long price, double size) {
-            long lots = Math.max(1, (long) size);
+            long lots = stock.instrument().whole(Math.max(1, (long) size));
             lots -= lots > stock.orderSize() ? lots % stock.orderSize() : 0;
             int account = venue.account(maker);
             if (price == 0) {
@@ -329,7 +329,7 @@ final class MarketMakers {
             } else {
                 boolean same = slot.rests() && slot.price() == price && slot.open() == lots;
                 latest = slot;
-                slot.quote(now, commands, account, price, same ? lots + Math.ceilDiv(lots, 4) : lots);
+                slot.quote(now, commands, account, price, same ? stock.instrument().whole(lots + Math.ceilDiv(lots, 4)) : lots);
                 latest = null;
             }
         }

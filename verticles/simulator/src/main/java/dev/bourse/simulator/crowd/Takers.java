@@ -188,13 +188,13 @@ final class Takers {
                         : kind < 0.85
                                 ? 1 + Math.ceil(2 * within)
                                 : kind < 0.99 ? 3 + Math.ceil(4 * within) : 10 + Math.ceil(15 * within);
-        return Math.max(1, (long) (size * stock.orderSize()));
+        return stock.instrument().whole(Math.max(1, (long) (size * stock.orderSize())));
     }
 
     /** Sends a buy and a sell that meet near the centre, so that an auction has a price. */
     void joinAuction(FlowCommands commands) {
         double usual = stock.orderSize() * (1 + 100 * stock.activity());
-        long lots = (long) Math.ceil(usual * random.between(0.5, 1.5));
+        long lots = stock.instrument().whole((long) Math.ceil(usual * random.between(0.5, 1.5)));
         for (int each = 1; each >= -1; each -= 2) {
             long price = venue.valid(each, makers.best(-each));
             if (price > 0) {

@@ -71,6 +71,11 @@ public final class ScenarioFile {
             return plain;
         }
 
+        /** Reads further fields that change the whole stock. */
+        default CrowdStock stock(ScenarioFields fields, CrowdStock read) {
+            return read;
+        }
+
         /** Reads its sections. The result is dropped if the file has a fault. */
         T complete(ScenarioFile file, CrowdScenario crowd);
     }
@@ -199,6 +204,7 @@ public final class ScenarioFile {
                 fields.number("volatility", CrowdStock.VOLATILITY, "0.5", "50"),
                 orderSize,
                 fields.whole("levels", CrowdStock.LEVELS, 3, 100));
+        stock = extension.stock(fields, stock);
         fields.refuseOthers();
         if (given.isPresent() && stocks.putIfAbsent(symbol, stock) != null) {
             fields.fault("symbol", symbol + " is listed twice, list it once");

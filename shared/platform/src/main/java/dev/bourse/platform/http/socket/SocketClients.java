@@ -79,10 +79,15 @@ public final class SocketClients<C> {
      * @throws Problem if the request is no handshake
      */
     public void accept(RoutingContext context, Party party, Function<WebSocketConnection, C> opened) {
+        accept(context, party, FrameCodec.TEXT, opened);
+    }
+
+    /** The same for a WebSocket that can have binary frames. */
+    public void accept(RoutingContext context, Party party, FrameCodec frames, Function<WebSocketConnection, C> opened) {
         HttpServerRequest request = context.request();
         Requests.checkHandshake(request);
         request.toWebSocket()
-                .onSuccess(socket -> attach(socket, ConnectionGuard.of(context), party, opened))
+                .onSuccess(socket -> attach(socket, ConnectionGuard.of(context), party, frames, opened))
                 .onFailure(failed -> request.connection().close());
     }
 
@@ -99,6 +104,7 @@ public final class SocketClients<C> {
             ServerWebSocket socket,
             ConnectionGuard.Guarded guarded,
             Party party,
+            FrameCodec frames,
             Function<WebSocketConnection, C> opened) {
         guarded.upgraded();
         guarded.joinWrites();
@@ -106,7 +112,7 @@ public final class SocketClients<C> {
                 new MessageSink() {
                     @Override
                     public Future<Void> send(String text) {
-                        return socket.writeTextMessage(text);
+                        return frames.write(socket, text);
                     }
 
                     @Override
@@ -128,7 +134,10 @@ public final class SocketClients<C> {
                 party,
                 opened);
         socket.textMessageHandler(text -> receive(connection, text));
-        socket.binaryMessageHandler(bytes -> connection.close(NOT_TEXT, "only text messages are supported"));
+        socket.binaryMessageHandler(bytes -> frames.decode(bytes)
+                .ifPresentOrElse(
+                        text -> receive(connection, text),
+                        () -> connection.close(NOT_TEXT, "the binary message cannot be read")));
         socket.exceptionHandler(failed -> socket.close());
         socket.closeHandler(closed -> disconnected(connection));
     }

@@ -172,6 +172,7 @@ final class TestCommand implements Callable<Integer> {
         export(tree, "PANDAS_PYTHON", installer, Programs.PANDAS);
         export(tree, "PYDANTIC_PYTHON", installer, Programs.PYDANTIC);
         export(tree, "CERTIFI_PYTHON", installer, Programs.CERTIFI);
+        export(tree, "ALPACA_PYTHON", installer, Programs.ALPACA);
         List.of(
                         Programs.PROMTOOL,
                         Programs.QUICKFIX,

@@ -231,6 +231,11 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
         return get(OrderField.DISPLAY_QUANTITY);
     }
 
+    /** The end of a GTD order in microseconds since 1970 UTC, or 0. */
+    public long expireTime() {
+        return get(OrderField.EXPIRE_TIME);
+    }
+
     public long stopPrice() {
         return get(OrderField.STOP_PRICE);
     }

@@ -1,0 +1,40 @@
+package dev.bourse.sandbox.market;
+
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.simulation.Simulation;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+
+/** The companies of a market and their past, also of the stocks that it lists while it runs. Thread-safe. */
+final class MarketPast implements Simulation {
+
+    private final List<Simulation> parts = new CopyOnWriteArrayList<>();
+
+    void add(Simulation part) {
+        parts.add(part);
+    }
+
+    @Override
+    public List<Company> companies() {
+        return parts.stream().flatMap(part -> part.companies().stream()).toList();
+    }
+
+    @Override
+    public long endOfLead() {
+        return parts.getFirst().endOfLead();
+    }
+
+    @Override
+    public List<Bar> lead(String symbol) {
+        return parts.stream().flatMap(part -> part.lead(symbol).stream()).toList();
+    }
+
+    @Override
+    public List<Bar> past(String symbol, BarSize period, Optional<Bar> next, long before, int limit) {
+        return parts.stream()
+                .flatMap(part -> part.past(symbol, period, next, before, limit).stream())
+                .toList();
+    }
+}
