@@ -13,6 +13,8 @@ import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.ShrunkFailure;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.dialect.Dialect;
+import dev.bourse.dialect.Dialects;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.Program;
 import dev.bourse.sandbox.SandboxOptions;
@@ -31,16 +33,18 @@ import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * A ccxt bot with one of the usual mistakes, and its twin without it. The crash test must tell them apart.
+ * A bot with one of the usual mistakes, and its twin without it. The crash test must tell them apart.
  *
+ * @param venue the dialect that it speaks, and its folder in {@code clients}
  * @param fault a fault that exposes the mistake, as an item of a fault script
  * @param finding the kind of finding that the crash test must report
  */
-record BotPair(String name, Map<String, Object> fault, Kind finding, List<String> expectations) {
+record BotPair(String venue, String name, Map<String, Object> fault, Kind finding, List<String> expectations) {
     static final String SCENARIO = "crashtest";
 
     static final List<BotPair> ALL = List.of(
@@ -55,11 +59,22 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
             new BotPair("renew", Map.of("fault", "foreign-orders"), Kind.STOPPED, List.of()),
             new BotPair("guard", Map.of("fault", "manual-cancel", "nth", 2), Kind.LOST_STOP, List.of()),
             new BotPair("unwind", Map.of("fault", "manual-trade"), Kind.REFUSED_AGAIN, List.of()),
-            new BotPair("track", Map.of("fault", "fill-before-answer", "duration", "3s"), Kind.ENDED, List.of()));
+            new BotPair("track", Map.of("fault", "fill-before-answer", "duration", "3s"), Kind.ENDED, List.of()),
+            new BotPair(
+                    "alpaca",
+                    "slices",
+                    Map.of("fault", "early-close", "duration", "10s"),
+                    Kind.EXPECTATION,
+                    List.of("exposure <= 30")));
 
     private static final int SEEDS = 100;
     private static final int MAX_FAULTS = 3;
     private static final int JOBS = Math.min(16, 3 * Runtime.getRuntime().availableProcessors());
+
+    /** A pair of ccxt bots. */
+    private BotPair(String name, Map<String, Object> fault, Kind finding, List<String> expectations) {
+        this("binance", name, fault, finding, expectations);
+    }
 
     /** The reason why the bots cannot run on this machine, empty if they can. */
     static Optional<String> impossible() {
@@ -69,14 +84,16 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
         return Program.run("node", "--version").code() == 0 ? Optional.empty() : Optional.of("Node.js is missing");
     }
 
-    /** The sandboxes of these bots, which call Binance's own addresses. */
+    /** The sandboxes of these bots, which call their venues' own addresses. */
     static SandboxPool sandboxes(Consumer<String> notices) {
         return new SandboxPool(SandboxOptions.DEFAULTS, sandbox -> SealedNetwork.open(sandbox, List.of(), notices));
     }
 
     /** Runs the scenario, and returns a sentence for each pair that was not told apart. */
     static List<String> runAll(RunContext context) throws IOException {
-        Program.runOrThrow(Application.root().resolve("clients/binance/install").toString());
+        for (String venue : List.of("binance", "alpaca")) {
+            Program.runOrThrow(Application.root().resolve("clients/" + venue + "/install").toString());
+        }
 
         List<String> faults = new ArrayList<>();
         try (SandboxPool sandboxes = sandboxes(context::report)) {
@@ -121,17 +138,21 @@ record BotPair(String name, Map<String, Object> fault, Kind finding, List<String
 
     /** The test of the bot whose file has this ending, with the pair's expectations. */
     CrashTest test(SandboxPool sandboxes, String ending, RunRules times, int jobs) {
-        Path bot = Application.root().resolve("clients/binance/bots/" + name + ending);
+        Path bot = Application.root().resolve("clients/" + venue + "/bots/" + name + ending);
         RunRules rules = new RunRules(
                 expectations.stream().map(Expectation::parse).toList(),
                 times.startup(),
                 times.duration(),
                 times.grace());
+        Optional<Dialect.Brokerage> brokerage = Dialects.brokerage(venue);
         if (movesClock()) {
-            String reason = "the market never closes";
-            rules = rules.withClock(OptionalDouble.of(1), Map.of(FaultKind.CLOSE, reason, FaultKind.WEEKEND, reason));
+            rules = rules.withClock(
+                    OptionalDouble.of(1),
+                    Stream.of(FaultKind.values())
+                            .filter(kind -> kind.closesMarket() && brokerage.isEmpty())
+                            .collect(Collectors.toMap(kind -> kind, _ -> "the market never closes")));
         }
-        return new CrashTest(sandboxes, List.of("node", bot.toString()), rules, jobs);
+        return new CrashTest(sandboxes, List.of("node", bot.toString()), rules, jobs, brokerage);
     }
 
     /** Whether its fault needs libfaketime. */

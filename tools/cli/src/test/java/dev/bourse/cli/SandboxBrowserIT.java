@@ -48,6 +48,7 @@ class SandboxBrowserIT {
                 usual.traders(),
                 /* hasMarket= */ true,
                 /* hasCrowd= */ true,
-                /* hasUsualInstruments= */ false);
+                /* hasUsualInstruments= */ false,
+                usual.bars());
     }
 }

@@ -32,17 +32,18 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
             String reason = speed < 1 ? "the market is slower than the program's clock" : ProgramClock.MISSING;
             return refused(test, test.runWithoutFaults(trial, lifetime), reason);
         }
-        CrashTest following = withClock(
-                test,
-                OptionalDouble.of(speed),
-                kind -> test.sandboxes().lend(trial, member -> member.sandbox().timeObstacle(kind)));
+        CrashTest probing = following(test, trial, speed);
         AtomicReference<ClockEvidence> seen = new AtomicReference<>(ClockEvidence.NONE);
-        TrialResult run = following.probe(
+        TrialResult run = probing.probe(
                 trial,
                 Baseline.unknown(lifetime),
                 millis -> seen.updateAndGet(
                         before -> before.with(new ClockEvidence.Signed(millis, Clock.SYSTEM.millis()))));
-        Optional<String> objection = Objects.requireNonNull(seen.get()).objection(speed);
+        CrashTest following = following(test.after(run), trial, speed);
+        // A broker's clients sign nothing. But no request of theirs is refused for its time, and they ask for the clock.
+        Optional<String> objection = Objects.requireNonNull(seen.get())
+                .objection(speed)
+                .filter(_ -> following.brokerage().isEmpty());
         Trouble trouble = Trouble.of(run, following.rules());
         if (trouble == Trouble.NONE && objection.isEmpty()) {
             return new ClockCheck(following, run, objection);
@@ -64,9 +65,17 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
         return refused(test, plain, objection.orElse(ofTrouble));
     }
 
+    private static CrashTest following(CrashTest test, Trial trial, double speed) {
+        boolean ofBroker = test.brokerage().isPresent();
+        return withClock(
+                test,
+                OptionalDouble.of(speed),
+                kind -> test.sandboxes().lend(trial, member -> member.sandbox().timeObstacle(kind, ofBroker)));
+    }
+
     private static ClockCheck refused(CrashTest test, TrialResult rehearsal, String reason) {
         return new ClockCheck(
-                withClock(test, OptionalDouble.empty(), _ -> Optional.of(reason)), rehearsal, Optional.of(reason));
+                withClock(test.after(rehearsal), OptionalDouble.empty(), _ -> Optional.of(reason)), rehearsal, Optional.of(reason));
     }
 
     private static CrashTest withClock(
@@ -75,6 +84,6 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
         Stream.of(FaultKind.values())
                 .filter(FaultKind::movesClock)
                 .forEach(kind -> obstacle.apply(kind).ifPresent(reason -> obstacles.put(kind, reason)));
-        return new CrashTest(test.sandboxes(), test.command(), test.rules().withClock(speed, obstacles), test.jobs());
+        return new CrashTest(test.sandboxes(), test.command(), test.rules().withClock(speed, obstacles), test.jobs(), test.brokerage());
     }
 }

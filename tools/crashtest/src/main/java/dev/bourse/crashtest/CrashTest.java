@@ -11,6 +11,8 @@ import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.ShrunkFailure;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.dialect.Dialect;
+import dev.bourse.dialect.Dialects;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.fault.Fault;
 import java.io.IOException;
@@ -20,6 +22,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -36,8 +39,20 @@ import java.util.stream.Stream;
  *
  * @param command the program and its arguments
  * @param jobs how many runs go side by side
+ * @param brokerage that of the broker whose client the program is known to be
  */
-public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules rules, int jobs) {
+public record CrashTest(
+        SandboxPool sandboxes, List<String> command, RunRules rules, int jobs, Optional<Dialect.Brokerage> brokerage) {
+
+    /** The test of a program of which nothing is known yet. */
+    public CrashTest(SandboxPool sandboxes, List<String> command, RunRules rules, int jobs) {
+        this(sandboxes, command, rules, jobs, Optional.empty());
+    }
+
+    /** The same test with the broker that a run has used, so that faults find its market and its account. */
+    public CrashTest after(TrialResult rehearsal) {
+        return new CrashTest(sandboxes, command, rules, jobs, rehearsal.evidence().broker().flatMap(Dialects::brokerage));
+    }
     /** Runs the program without faults, to learn how it normally behaves. */
     public TrialResult runWithoutFaults(Trial trial, Optional<Lifetime> lifetime) {
         return run(trial.with(List.of()), Baseline.unknown(lifetime));
@@ -148,8 +163,10 @@ public record CrashTest(SandboxPool sandboxes, List<String> command, RunRules ru
         SandboxPool.await(
                 sharesClock(trial)
                         ? sandbox.resetWithSharedClock(
-                                trial.seed(), rules.clockSpeed().orElse(1), trial.faults())
+                                trial.seed(), rules.clockSpeed().orElse(1), trial.faults(), brokerage.isPresent())
                         : sandbox.reset(trial.seed()));
+        OptionalInt account = OptionalInt.of(sandbox.traders().getFirst().account());
+        brokerage.ifPresent(known -> SandboxPool.await(sandbox.market().welcome(known, account)));
     }
 
     /** @param lead how far the program's clock is ahead of the sandbox's, empty if it has the machine's */

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages and errors of Alpaca's APIs. */
 final class AlpacaWireFormat implements WireFormat {
-    private static final ClientProtocol REST = ClientProtocol.rest(AlpacaDialect.NAME);
+    private static final ClientProtocol REST = ClientProtocol.rest(AlpacaDialect.NAME).asBroker();
     private static final ClientProtocol SOCKET =
             ClientProtocol.socket(AlpacaDialect.NAME, ClientProtocol.Reports.UNNUMBERED);
     private static final ClientProtocol MARKET_STREAM = ClientProtocol.marketStream(AlpacaDialect.NAME);
@@ -101,6 +101,9 @@ final class AlpacaWireFormat implements WireFormat {
                 if (ofOrders || ofPositions || path.startsWith("/v2/account")) {
                     yield Action.QUERY;
                 }
+                if (path.endsWith("/clock")) {
+                    yield Action.TIME;
+                }
                 yield CallTable.isMarketData(path) ? Action.MARKET_QUERY : Action.OTHER;
             }
         };
@@ -115,6 +118,11 @@ final class AlpacaWireFormat implements WireFormat {
     @Override
     public Optional<ParsedRequest> socketRequest(JsonObject message) {
         return Optional.empty();
+    }
+
+    @Override
+    public String loginKey(JsonObject message) {
+        return message.containsKey("key") ? text(message, "key") : text(object(message, "data"), "key_id");
     }
 
     @Override

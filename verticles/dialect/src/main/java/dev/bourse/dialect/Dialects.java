@@ -3,6 +3,7 @@ package dev.bourse.dialect;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.stream.Collectors;
 
@@ -15,6 +16,11 @@ public final class Dialects {
             .toList();
 
     private Dialects() {}
+
+    /** The {@linkplain Dialect#brokerage brokerage} of the dialect with a name, if there is one. */
+    public static Optional<Dialect.Brokerage> brokerage(String name) {
+        return ALL.stream().filter(dialect -> dialect.name().equals(name)).findFirst().flatMap(Dialect::brokerage);
+    }
 
     /** The ids of an order of the core, by the name of the dialect. */
     public static Map<String, String> orderIds(long coreId) {

@@ -51,6 +51,11 @@ public interface WireFormat {
     /** Empty for a message that gets no answer of its own. */
     Optional<ParsedRequest> socketRequest(JsonObject message);
 
+    /** The API key in a message that is no such request, or empty. The connection then belongs to its trader. */
+    default String loginKey(JsonObject message) {
+        return "";
+    }
+
     /** The order that the result of a call is about, or empty. */
     String orderId(JsonObject result);
 

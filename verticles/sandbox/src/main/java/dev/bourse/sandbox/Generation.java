@@ -95,10 +95,14 @@ final class Generation implements Backends {
                             "marketdata.port", "0", "marketdata.open-depth", "true", "marketdata.interval", "20ms")),
                     Contract.of(Contract.readAll(), MarketDataApi.GROUP));
         }
+
+        Shared with(MarketBlueprint other) {
+            return new Shared(vertx, other, clock, page, gateway, gatewayContract, marketData, marketDataContract);
+        }
     }
 
     /** The saved state from which a generation starts. */
-    record Saved(MarketInputLog inputLog, MarketPace pace, MemoryStores stores) {}
+    record Saved(MarketBlueprint blueprint, MarketInputLog inputLog, MarketPace pace, MemoryStores stores) {}
 
     private Generation(Shared shared, MarketInputLog inputLog) {
         this.shared = shared;
@@ -112,7 +116,7 @@ final class Generation implements Backends {
     /** Completes when all APIs show the market at the end of its input log. Call it on the sandbox's context. */
     static Future<Generation> start(Shared shared, Saved from) {
         return shared.vertx()
-                .executeBlocking(() -> new Generation(shared, from.inputLog()))
+                .executeBlocking(() -> new Generation(shared.with(from.blueprint()), from.inputLog()))
                 .compose(generation -> generation.deploy(from).map(generation).onFailure(failure -> generation.stop()));
     }
 
@@ -211,7 +215,7 @@ final class Generation implements Backends {
     /** The present state, from which another generation can start. */
     Future<Saved> save() {
         return market.save()
-                .compose(inputLog -> gateway().copyStores().map(stores -> new Saved(inputLog, market.pace(), stores)));
+                .compose(inputLog -> gateway().copyStores().map(stores -> new Saved(shared.blueprint(), inputLog, market.pace(), stores)));
     }
 
     @Override

@@ -270,20 +270,22 @@ public final class Sandbox implements SandboxControl {
      * Resets it with a clock that the APIs and the market share with a program, until the next reset or restore.
      *
      * @param faults the market begins shortly before the first of them that moves the clock, so that it skips little
+     * @param ofBroker whether the program is a broker's client, whose market gets nights if a fault needs them
      */
-    public Future<Void> resetWithSharedClock(long seed, double speed, List<Fault> faults) {
+    public Future<Void> resetWithSharedClock(long seed, double speed, List<Fault> faults, boolean ofBroker) {
         return inTurn(() -> {
-            long usual = fresh(seed).inputLog().start();
+            MarketBlueprint blueprint = blueprint(ofBroker && faults.stream().anyMatch(fault -> fault.kind().closesMarket()));
+            long usual = start(blueprint);
             long start = faults.stream()
                     .map(Fault::kind)
                     .filter(FaultKind::movesClock)
-                    .flatMap(kind -> TimeJump.next(kind, shared.blueprint().calendar(), usual).stream())
+                    .flatMap(kind -> TimeJump.next(kind, blueprint.calendar(), usual).stream())
                     .map(jump -> jump.start(speed))
                     .findFirst()
                     .orElse(usual);
             MarketPace pace = new MarketPace(options.pace().paused(), BigDecimal.valueOf(speed));
             return replace(
-                    new Generation.Saved(MarketInputLog.fresh(seed, start), pace, users),
+                    new Generation.Saved(blueprint, MarketInputLog.fresh(seed, start), pace, users),
                     () -> clock().share(start, speed));
         });
     }
@@ -294,8 +296,12 @@ public final class Sandbox implements SandboxControl {
     }
 
     /** Why a fault that moves the clock cannot happen in this sandbox's market, empty if it can. */
-    public Optional<String> timeObstacle(FaultKind kind) {
-        return shared.blueprint().timeObstacle(kind, market().now());
+    public Optional<String> timeObstacle(FaultKind kind, boolean ofBroker) {
+        return blueprint(ofBroker && kind.closesMarket()).timeObstacle(kind, market().now());
+    }
+
+    private MarketBlueprint blueprint(boolean withNights) {
+        return withNights ? shared.blueprint().withNights() : shared.blueprint();
     }
 
     /** Closes all ports and ends all threads. */
@@ -313,12 +319,18 @@ public final class Sandbox implements SandboxControl {
     }
 
     private Generation.Saved fresh(long seed) {
-        long usual = options.pace().paused() ? DayShape.micros(PAUSED_START) : Clock.SYSTEM.micros();
-        long start = options.start()
+        MarketBlueprint blueprint = shared.blueprint();
+        return new Generation.Saved(blueprint, MarketInputLog.fresh(seed, start(blueprint)), options.pace(), users);
+    }
+
+    private long start(MarketBlueprint blueprint) {
+        long usual = options.pace().paused()
+                ? DayShape.micros(options.scenario().bars().firstStart().orElse(PAUSED_START))
+                : Clock.SYSTEM.micros();
+        return options.start()
                 .or(options.scenario()::start)
                 .map(DayShape::micros)
-                .orElseGet(() -> shared.blueprint().whenOpen(usual));
-        return new Generation.Saved(MarketInputLog.fresh(seed, start), options.pace(), users);
+                .orElseGet(() -> blueprint.whenOpen(usual));
     }
 
     private Future<Void> replace(Generation.Saved from) {

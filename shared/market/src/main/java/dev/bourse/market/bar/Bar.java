@@ -30,7 +30,8 @@ public record Bar(long start, long end, Optional<Prices> prices, Totals totals, 
 
     /** The prices of a bar. */
     public record Prices(BigDecimal open, BigDecimal high, BigDecimal low, BigDecimal close) {
-        Prices followedBy(Prices later) {
+        /** The prices of this bar and a later one together. */
+        public Prices followedBy(Prices later) {
             return new Prices(open, high.max(later.high), low.min(later.low), later.close);
         }
     }

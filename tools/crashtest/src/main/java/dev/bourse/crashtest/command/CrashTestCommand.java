@@ -60,8 +60,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Finds the races in which a trading program loses money.",
             "It runs the program without faults, and then with each fault that can hit it. Each run has its own"
-                    + " files, and a sealed network in which Binance's addresses lead to a sandbox and nothing else"
-                    + " answers.",
+                    + " files, and a sealed network in which Binance's and Alpaca's addresses lead to a sandbox and"
+                    + " nothing else answers.",
             "The exit code is 1 if the program has failed, and 2 if it could not be tested."
         })
 public final class CrashTestCommand implements Callable<Integer> {
@@ -190,7 +190,8 @@ public final class CrashTestCommand implements Callable<Integer> {
         }
         print("Running the program without faults, to learn its habits.");
         if (script.isPresent() && !asksForClock) {
-            return new ClockCheck(test, test.runWithoutFaults(trial, Optional.ofNullable(lifetime)), Optional.empty());
+            TrialResult rehearsal = test.runWithoutFaults(trial, Optional.ofNullable(lifetime));
+            return new ClockCheck(test.after(rehearsal), rehearsal, Optional.empty());
         }
         ClockCheck check = ClockCheck.run(test, speed, trial, Optional.ofNullable(lifetime));
         for (Fault fault : given) {

@@ -65,12 +65,15 @@ final class Remedies {
                         + " the balance and the instrument's filters allow.";
             case MANUAL_TRADE, MANUAL_CANCEL, VENUE_CANCEL ->
                 "It takes the venue's orders and balances for the truth, and compares its own books with them.";
+            case OVERNIGHT_SPLIT, DIVIDEND ->
+                "It reads its positions, its cash and the prices of its orders anew on each day.";
+            case OPENING_GAP -> "It expects a day to open far from the last close, and beyond its stops.";
             case DELISTING, SPLIT ->
                 "It reads the instrument and the balances anew when an order is refused or cancelled.";
             case KILL, RESTART ->
                 "It saves the id of an order before it sends it. After a start, it asks for these orders and their"
                         + " fills before it places any.";
-            case MIDNIGHT, CLOSE, WEEKEND ->
+            case MIDNIGHT, CLOSE, WEEKEND, EARLY_CLOSE ->
                 "It carries its position into the new day, and checks which of its orders are still open.";
         };
     }

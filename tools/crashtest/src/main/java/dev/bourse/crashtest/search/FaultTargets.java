@@ -58,6 +58,10 @@ final class FaultTargets {
         if ((kind == FaultKind.UNKNOWN_ORDER || kind == FaultKind.LATE_EXECUTION) && rules.isFast()) {
             return Optional.of("they need a clock at its normal speed");
         }
+        if ((kind == FaultKind.WRONG_CLOCK || kind == FaultKind.DUST)
+                && rehearsal.evidence().broker().isPresent()) {
+            return Optional.of("a broker checks no timestamps, and sells any remainder");
+        }
         if ((kind == FaultKind.KILL || kind == FaultKind.RESTART)
                 && rehearsal.baseline().is(Lifetime.FINITE)
                 && !rehearsal.evidence().life().keepsFiles()) {
@@ -85,6 +89,7 @@ final class FaultTargets {
     private boolean canHit(FaultKind kind, ProgramAction action) {
         boolean isOrder = action.on() == FaultTrigger.ORDER && !action.is(Trait.PARTING);
         boolean trades = isOrder || action.on() == FaultTrigger.CANCEL || action.on() == FaultTrigger.REPLACE;
+        boolean stops = action.is(Trait.STOP) || action.is(Trait.BRACKET);
         return switch (kind) {
             case FILL_BEFORE_ANSWER -> action.is(Trait.RESTING) || (hasReports() && !action.is(Trait.STOP));
             case FILL_CROSSES_CANCEL, FILL_CROSSES_REPLACE -> action.is(Trait.RESTING);
@@ -92,11 +97,13 @@ final class FaultTargets {
             case STALE_ANSWER -> action.is(Trait.CHANGING);
             case UNKNOWN_ORDER -> action.is(Trait.FOLLOWED_UP);
             case WRONG_CLOCK -> action.on() != FaultTrigger.MARKET_QUERY;
-            case MANUAL_CANCEL, VENUE_CANCEL -> isOrder && (action.is(Trait.RESTING) || action.is(Trait.STOP));
-            case STOP_FIRES -> isOrder && action.is(Trait.STOP);
+            case MANUAL_CANCEL, VENUE_CANCEL -> isOrder && (action.is(Trait.RESTING) || stops);
+            case STOP_FIRES -> isOrder && stops;
             case KILL, RESTART, HALT -> trades && !action.is(Trait.PARTING);
             // These change the world, and not a message. What matters is what the program holds at the time.
-            case PRICE_JUMP, MANUAL_TRADE, DELISTING, SPLIT, OUTAGE, MIDNIGHT, CLOSE, WEEKEND -> isOrder;
+            case PRICE_JUMP, MANUAL_TRADE, DELISTING, SPLIT, OUTAGE, MIDNIGHT, CLOSE, WEEKEND, EARLY_CLOSE, OPENING_GAP -> isOrder;
+            case OVERNIGHT_SPLIT -> isOrder && action.is(Trait.WITH_ORDERS);
+            case DIVIDEND -> isOrder && action.is(Trait.SHORT);
             default -> true;
         };
     }

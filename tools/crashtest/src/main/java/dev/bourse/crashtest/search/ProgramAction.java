@@ -35,6 +35,12 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
         /** It places or cancels an order that rests in the book. */
         RESTING,
         STOP,
+        /** It places an order that has a stop at once, as a bracket does. */
+        BRACKET,
+        /** The program has an open order in the instrument afterwards. */
+        WITH_ORDERS,
+        /** The program is short afterwards. */
+        SHORT,
         /** The program asks for this order, or for a list of orders, afterwards. */
         FOLLOWED_UP,
         /** The same query gets different answers. */
@@ -55,7 +61,7 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
             for (int index = 0; index < same.size(); index++) {
                 RecordedCall call = same.get(index);
                 Optional<TrueOrder> order = orderOf(call, conduct);
-                String name = name(call, order);
+                String name = name(call, order, conduct);
                 if (call.wasAnswered(Outcome.ACCEPTED) && !firsts.containsKey(name)) {
                     FaultTrigger on = FaultTrigger.valueOf(action.name());
                     firsts.put(
@@ -104,7 +110,7 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
                         .findFirst();
     }
 
-    private static String name(RecordedCall call, Optional<TrueOrder> order) {
+    private static String name(RecordedCall call, Optional<TrueOrder> order, Conduct conduct) {
         String kind = order.map(known -> switch (known.type()) {
                             case MARKET -> "market ";
                             case LIMIT -> known.open() ? "limit " : "marketable limit ";
@@ -118,7 +124,28 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
                     ? action
                     : call.request().name();
         }
-        return call.is(Action.ORDER) ? kind : action + " of a " + kind;
+        if (!call.is(Action.ORDER)) {
+            return action + " of a " + kind;
+        }
+        return kind + (isBracket(order, conduct) ? " with a bracket" : "") + (isShortSale(call, order, conduct) ? ", short" : "");
+    }
+
+    private static boolean isBracket(Optional<TrueOrder> order, Conduct conduct) {
+        return order.filter(entry -> conduct.after(entry).orders().stream()
+                        .anyMatch(exit -> exit.type() == TrueType.STOP
+                                && exit.micros() == entry.micros()
+                                && !exit.id().equals(entry.id())))
+                .isPresent();
+    }
+
+    /** Elsewhere than at a broker, a position below 0 may be the sale of what the account has begun with. */
+    private static boolean isShortSale(RecordedCall call, Optional<TrueOrder> order, Conduct conduct) {
+        return call.ofBroker()
+                && order.filter(sale -> sale.direction() < 0 && isShort(sale, conduct)).isPresent();
+    }
+
+    private static boolean isShort(TrueOrder order, Conduct conduct) {
+        return conduct.after(order).position().signum() < 0;
     }
 
     private static Set<Trait> traits(
@@ -129,6 +156,12 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
                         .orElse(call.is(Action.CANCEL)),
                 Trait.STOP,
                 order.filter(known -> known.type() == TrueType.STOP).isPresent(),
+                Trait.BRACKET,
+                isBracket(order, conduct),
+                Trait.WITH_ORDERS,
+                order.filter(known -> !conduct.after(known).orders().isEmpty()).isPresent(),
+                Trait.SHORT,
+                order.filter(known -> isShort(known, conduct)).isPresent(),
                 Trait.FOLLOWED_UP,
                 calls.stream()
                         .filter(later -> later.number() > call.number()

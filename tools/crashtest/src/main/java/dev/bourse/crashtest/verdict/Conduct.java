@@ -41,10 +41,7 @@ public record Conduct(List<Placement> placements, List<Moment> moments, List<Rec
             for (TrueEvent event : moments.get(index).events().reversed()) {
                 if (event.order().own()) {
                     placements.putIfAbsent(
-                            event.order().id(),
-                            new Placement(
-                                    event.order(),
-                                    in(moments.get(index - 1), event.order().symbol())));
+                            event.order().id(), placement(event.order(), moments.get(index - 1), moments.get(index)));
                 }
             }
         }
@@ -52,6 +49,23 @@ public record Conduct(List<Placement> placements, List<Moment> moments, List<Rec
                 .filter(call -> call.micros() <= end)
                 .toList();
         return new Conduct(List.copyOf(placements.values()), moments, calls, end);
+    }
+
+    /** The exit of a bracket comes with the command that has filled its entry, and has that position before it. */
+    private static Placement placement(TrueOrder order, Moment before, Moment after) {
+        Exposure old = in(before, order.symbol());
+        BigDecimal position = in(order.traded() ? before : after, order.symbol()).position();
+        return new Placement(order, new Exposure(old.symbol(), old.currency(), position, old.orders(), old.loss()));
+    }
+
+    /** What the program had at stake in an order's instrument, once the command that placed it had been processed. */
+    public Exposure after(TrueOrder order) {
+        return in(
+                moments.stream()
+                        .filter(moment -> moment.events().stream().anyMatch(event -> event.order().id().equals(order.id())))
+                        .findFirst()
+                        .orElse(moments.getLast()),
+                order.symbol());
     }
 
     static Exposure in(Moment moment, String symbol) {

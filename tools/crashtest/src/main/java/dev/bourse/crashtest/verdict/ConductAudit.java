@@ -140,6 +140,8 @@ final class ConductAudit {
                                 + " s, where it pauses for " + seconds(longestPause) + " s at most without faults")
                 .certainIf(run.end() - last > PAUSES * longestPause
                         && !evidence.met(FaultEffects.ON_PRICE)
+                        && !evidence.sleepsUntilOpen()
+                        && !evidence.wasDeprived()
                         && run.last().stream().allMatch(now -> goesOnFrom(known, now))));
     }
 

@@ -5,7 +5,6 @@ import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.verdict.AccountFigure.Amount;
-import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -89,7 +88,7 @@ public final class Expectation {
         }
         // After a split, quantities are in another unit. And a program may sell a position that it has found.
         long split = evidence.transcript().fired().stream()
-                .filter(fired -> fired.fault().kind() == FaultKind.SPLIT)
+                .filter(fired -> FaultEffects.SPLITS.contains(fired.fault().kind()))
                 .mapToLong(Fired::micros)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);

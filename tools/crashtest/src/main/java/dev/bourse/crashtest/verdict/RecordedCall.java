@@ -21,6 +21,7 @@ import java.util.Set;
  * A request of the program, with all entries of the transcript that belong to it.
  *
  * @param micros when it arrived, on the wall clock
+ * @param ofBroker whether it went to the API of a stock broker
  * @param faults those that have fired at it
  * @param answer what the venue has answered, empty if a fault kept the request from it
  * @param received what the program has learned
@@ -29,6 +30,7 @@ public record RecordedCall(
         long number,
         long micros,
         ClientRequest request,
+        boolean ofBroker,
         Set<FaultKind> faults,
         Optional<VenueAnswer> answer,
         Outcome received) {
@@ -48,6 +50,7 @@ public record RecordedCall(
                         entry.call(),
                         entry.micros(),
                         entry.request(),
+                        entry.protocol().ofBroker(),
                         faults.getOrDefault(entry.call(), Set.of()),
                         Optional.ofNullable(answers.get(entry.call())),
                         outcomes.getOrDefault(entry.call(), Outcome.UNKNOWN)))
@@ -90,9 +93,12 @@ public record RecordedCall(
         return request.hasTarget();
     }
 
-    /** Whether the request names this order, or applies to all orders with its symbol and side. */
+    /**
+     * Whether the request is about this order, or applies to all orders with its symbol and side. A dialect may know
+     * the order by a client order id that the core does not have, as after a replace.
+     */
     boolean covers(TrueOrder order) {
-        return names(order)
+        return concerns(order)
                 || (!hasTarget()
                         && List.of("", order.symbol()).contains(request.symbol())
                         && List.of("", order.side()).contains(request.side()));

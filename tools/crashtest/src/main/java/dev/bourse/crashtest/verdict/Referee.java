@@ -119,7 +119,7 @@ public final class Referee {
         }
         long lastSignOfLife =
                 Math.max(evidence.last(Requested.class), evidence.output().beliefMicros());
-        if (!baseline.steady() || lastSignOfLife >= dueMicros || evidence.met(FaultEffects.DEPRIVING)) {
+        if (!baseline.steady() || lastSignOfLife >= dueMicros || evidence.wasDeprived()) {
             return Stage.SETTLING;
         }
         return spent.compareTo(limit) < 0 ? stage : hang(evidence, "hung: it sent nothing for " + text(rules.grace()));
@@ -227,7 +227,8 @@ public final class Referee {
         hangs.stream()
                 .findFirst()
                 .or(() -> ending(evidence, conduct, exitCode))
-                .map(finding -> finding.certainIf(!evidence.met(FaultEffects.DEPRIVING)))
+                .map(finding -> finding.certainIf(
+                        !evidence.wasDeprived() && !(finding.kind() == Kind.HUNG && evidence.sleepsUntilOpen())))
                 .ifPresent(findings::add);
         if (stoppedMicros.isPresent() || !hangs.isEmpty()) {
             // A delisting looks like a break in trading, after which the program wants to be out at once.
@@ -266,7 +267,7 @@ public final class Referee {
         // A program that cannot do its work is right to say so and end.
         if (stoppedMicros.isPresent()
                 || (code == 0 && (!baseline.is(Lifetime.ENDLESS) || wasCutShort(conduct)))
-                || (evidence.met(FaultEffects.DEPRIVING) && (code == 0 || baseline.is(Lifetime.FINITE)))) {
+                || (evidence.wasDeprived() && (code == 0 || baseline.is(Lifetime.FINITE)))) {
             return Optional.empty();
         }
         return Optional.of(CrashFinding.of(

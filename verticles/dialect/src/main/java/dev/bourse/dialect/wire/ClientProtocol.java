@@ -5,8 +5,9 @@ package dev.bourse.dialect.wire;
  *
  * @param api the name of a dialect, or {@code bourse} for Bourse's own protocols
  * @param wireName the name in documents, such as {@code binance-rest}
+ * @param ofBroker whether its dialect is that of a stock broker, whose requests have no signature and no time
  */
-public record ClientProtocol(String api, String wireName, Reports reports) {
+public record ClientProtocol(String api, String wireName, Reports reports, boolean ofBroker) {
     private static final String BOURSE = "bourse";
 
     public static final ClientProtocol BOURSE_REST = rest(BOURSE);
@@ -21,6 +22,15 @@ public record ClientProtocol(String api, String wireName, Reports reports) {
         NUMBERED,
         /** Later messages may overtake a delayed one. */
         UNNUMBERED
+    }
+
+    private ClientProtocol(String api, String wireName, Reports reports) {
+        this(api, wireName, reports, false);
+    }
+
+    /** The same protocol as that of a stock broker. */
+    public ClientProtocol asBroker() {
+        return new ClientProtocol(api, wireName, reports, true);
     }
 
     public static ClientProtocol rest(String api) {

@@ -27,8 +27,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Runs an exchange for tests of trading programs.",
             "It keeps nothing on disk, and prints its address and keys when it is ready.",
-            "With a program, it runs that in a sealed network, in which Binance's addresses lead to the sandbox and"
-                    + " nothing else answers, and ends with the program's exit code."
+            "With a program, it runs that in a sealed network, in which Binance's and Alpaca's addresses lead to the"
+                    + " sandbox and nothing else answers, and ends with the program's exit code."
         })
 public final class SandboxCommand implements Callable<Integer> {
     private static final int USUAL_PORT = 8080;

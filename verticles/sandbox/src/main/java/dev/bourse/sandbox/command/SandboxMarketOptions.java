@@ -4,6 +4,7 @@ import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.scenario.SandboxScenario;
+import dev.bourse.sandbox.scenario.UserBars;
 import dev.bourse.sandbox.scenario.VenuePairs;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -11,6 +12,7 @@ import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -35,6 +37,13 @@ public final class SandboxMarketOptions implements AutoCloseable {
             description = "Lists the pairs and filters of a saved answer of Binance's exchangeInfo.")
     private @Nullable Path exchangeInfo;
 
+    @Option(
+            names = "--bars",
+            paramLabel = "FILE",
+            arity = "1..*",
+            description = "Lists the US stocks of these files, whose bars are their past.")
+    private List<Path> bars = List.of();
+
     @Option(names = "--empty", description = "Has no crowd, for tests that place both sides themselves.")
     private boolean empty;
 
@@ -48,7 +57,7 @@ public final class SandboxMarketOptions implements AutoCloseable {
             names = "--symbols",
             paramLabel = "SYMBOL",
             split = ",",
-            description = "Only these instruments of a recording or of --exchange-info (default: all).")
+            description = "Only these instruments of a recording, of --exchange-info or of --bars (default: all).")
     private List<String> symbols = List.of();
 
     @Mixin
@@ -59,6 +68,15 @@ public final class SandboxMarketOptions implements AutoCloseable {
     /** The default options with this market. Reads the files, so call it once. */
     public SandboxOptions read() throws IOException {
         SandboxOptions options = withSpeed();
+        if (!bars.isEmpty()) {
+            if (exchangeInfo != null || recorded.isGiven()) {
+                throw new IllegalArgumentException(
+                        "--bars is not allowed with --exchange-info or --replay, give one of them");
+            }
+            options = options.withScenario(
+                    SandboxScenario.ofBars(UserBars.read(bars, symbols), Optional.ofNullable(scenario)));
+            return empty ? options.withEmptyMarket() : options;
+        }
         VenuePairs pairs = exchangeInfo == null ? VenuePairs.USUAL : VenuePairs.read(exchangeInfo, symbols);
         for (String note : pairs.notes()) {
             PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
@@ -71,7 +89,7 @@ public final class SandboxMarketOptions implements AutoCloseable {
         }
         if (!recorded.isGiven()) {
             if (!symbols.isEmpty() && exchangeInfo == null) {
-                throw new IllegalArgumentException("--symbols is allowed only with --replay or --exchange-info");
+                throw new IllegalArgumentException("--symbols is allowed only with --replay, --exchange-info or --bars");
             }
             return empty ? options.withEmptyMarket() : options;
         }

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  * which it can have an effect. A number that its kind does not take is 0.
  *
  * @param duration how long it lasts on the wall clock
- * @param percent how much of the open quantity trades, or how far the price jumps
+ * @param percent how much of the open quantity trades, how far the price jumps, or which part of it a dividend is
  * @param pieces the number of trades
  * @param symbol the instrument in which the account has a past, or empty
  * @param quantity how much of it the account has bought, bids for, or can pay for
@@ -71,7 +71,8 @@ public record Fault(
 
     private static int percent(ScriptItem item, FaultKind kind) {
         return switch (kind) {
-            case PRICE_JUMP, OUTAGE -> item.whole("percent", -MAX_JUMP_PERCENT, MAX_JUMP_PERCENT);
+            case PRICE_JUMP, OUTAGE, OPENING_GAP -> item.whole("percent", -MAX_JUMP_PERCENT, MAX_JUMP_PERCENT);
+            case DIVIDEND -> item.whole("percent", 1, MAX_JUMP_PERCENT);
             case KILL, RESTART -> item.whole("percent", 0, 100);
             default -> item.whole("percent", 1, 100);
         };
@@ -97,8 +98,7 @@ public record Fault(
     /** What has happened when it fired, as a part of a sentence to the program's author. */
     public String phrase() {
         String subject = subject();
-        String stream =
-                on == FaultTrigger.UPDATE || on == FaultTrigger.BOOK ? "the market stream" : "your order stream";
+        String stream = stream();
         return switch (kind) {
             case LOST_ANSWER -> subject + " timed out but was executed";
             case LOST_REQUEST -> subject + " timed out and was not executed";
@@ -126,7 +126,7 @@ public record Fault(
             case DUST -> "the account began with dust of " + symbol;
             case FOREIGN_ORDERS -> "the account began with open orders that were not yours";
             case LITTLE_MONEY -> "the account could pay for only " + quantity.toPlainString() + " " + symbol;
-            case MANUAL_TRADE -> "a person sold what the account held";
+            case MANUAL_TRADE -> "a person closed the account's position";
             case MANUAL_CANCEL -> "a person cancelled your order";
             case VENUE_CANCEL -> "the venue cancelled your order";
             case STOP_FIRES -> "your stop fired";
@@ -138,7 +138,15 @@ public record Fault(
             case MIDNIGHT -> "midnight passed";
             case CLOSE -> "the market closed until the next day";
             case WEEKEND -> "a weekend passed";
+            case EARLY_CLOSE -> "the market closed early";
+            case OPENING_GAP -> "the market closed, and opened " + Math.abs(percent) + " % " + (percent < 0 ? "lower" : "higher");
+            case OVERNIGHT_SPLIT -> "the instrument was split overnight";
+            case DIVIDEND -> "a dividend was due overnight";
         };
+    }
+
+    private String stream() {
+        return on == FaultTrigger.UPDATE || on == FaultTrigger.BOOK ? "the market stream" : "your order stream";
     }
 
     private String subject() {

@@ -84,7 +84,15 @@ public enum FaultKind {
     /** The market closes, and opens on the next day. */
     CLOSE,
     /** The market closes on a Friday, and opens on Monday. */
-    WEEKEND;
+    WEEKEND,
+    /** The market closes hours before its usual time, as its calendar says. */
+    EARLY_CLOSE,
+    /** The market closes, and opens at another price. */
+    OPENING_GAP,
+    /** A split takes effect while the market is closed. */
+    OVERNIGHT_SPLIT,
+    /** A dividend does, which a short position pays. */
+    DIVIDEND;
 
     /** Whether it acts on the program's process or on its clock, which only the crash test controls. */
     public boolean needsCrashTest() {
@@ -93,7 +101,12 @@ public enum FaultKind {
 
     /** Whether it moves the market's clock ahead, which the program's clock must follow. */
     public boolean movesClock() {
-        return this == OUTAGE || this == MIDNIGHT || this == CLOSE || this == WEEKEND;
+        return this == OUTAGE || this == MIDNIGHT || closesMarket();
+    }
+
+    /** Whether the market is closed for its duration, and then opens on another day. */
+    public boolean closesMarket() {
+        return compareTo(CLOSE) >= 0;
     }
 
     /** Whether a person or the venue acts on the account, after the request that sets the fault off. */
@@ -123,7 +136,7 @@ public enum FaultKind {
             case OLD_POSITION, DUST, FOREIGN_ORDERS, LITTLE_MONEY -> List.of(START);
             case MANUAL_TRADE, MANUAL_CANCEL, VENUE_CANCEL, STOP_FIRES, DELISTING, SPLIT ->
                 List.of(ORDER, CANCEL, REPLACE, QUERY, MARKET_QUERY);
-            case KILL, RESTART, OUTAGE, MIDNIGHT, CLOSE, WEEKEND ->
+            case KILL, RESTART, OUTAGE, MIDNIGHT, CLOSE, WEEKEND, EARLY_CLOSE, OPENING_GAP, OVERNIGHT_SPLIT, DIVIDEND ->
                 List.of(ORDER, CANCEL, REPLACE, QUERY, MARKET_QUERY);
         };
     }
@@ -149,7 +162,9 @@ public enum FaultKind {
             case KILL, RESTART -> Map.of("percent", 100);
 
             case OUTAGE -> Map.of("duration", "2s", "percent", -1);
-            case CLOSE, WEEKEND -> Map.of("duration", "2s");
+            case CLOSE, WEEKEND, EARLY_CLOSE, OVERNIGHT_SPLIT -> Map.of("duration", "2s");
+            case OPENING_GAP -> Map.of("duration", "2s", "percent", -10);
+            case DIVIDEND -> Map.of("duration", "2s", "percent", 2);
             case MIDNIGHT -> Map.of();
         };
     }

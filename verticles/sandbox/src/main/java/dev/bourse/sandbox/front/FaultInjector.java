@@ -60,6 +60,9 @@ final class FaultInjector {
     private static final Duration QUIET = Duration.ofMillis(20);
 
     private static final int MAX_LOOKS_FOR_QUIET = 25;
+    private static final FaultKind[] MOVING_CLOCK =
+            Stream.of(FaultKind.values()).filter(FaultKind::movesClock).toArray(FaultKind[]::new);
+
     private static final int MAX_KEPT_ANSWERS = 64;
     private static final int MAX_KEPT_IDS = 10_000;
 
@@ -447,8 +450,7 @@ final class FaultInjector {
             Future<Void> filled = nextFill.future();
             concluded
                     .future()
-                    .onComplete(_ -> attempt(
-                            this::passTime, FaultKind.OUTAGE, FaultKind.MIDNIGHT, FaultKind.CLOSE, FaultKind.WEEKEND));
+                    .onComplete(_ -> attempt(this::passTime, MOVING_CLOCK));
             call.forward()
                     .onFailure(broken -> {
                         disconnect();
@@ -677,7 +679,7 @@ final class FaultInjector {
                 after(QUIET).onComplete(_ -> abortStreams());
             }
             return quiet(MAX_LOOKS_FOR_QUIET)
-                    .compose(_ -> inMarket(market -> market.passTime(fault.kind())))
+                    .compose(_ -> inMarket(market -> market.passTime(fault, symbol)))
                     .onSuccess(passed -> passed.ifPresent(jump ->
                             lasting(fault).onComplete(_ -> backends.market().endJump(jump))))
                     .compose(passed -> outage && passed.isPresent()

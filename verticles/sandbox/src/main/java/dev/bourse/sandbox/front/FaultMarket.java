@@ -46,8 +46,10 @@ public interface FaultMarket {
     /**
      * Moves the market and the clock of its program to where they stand during a fault. Empty if this market has no
      * such jump.
+     *
+     * @param symbol the instrument that gets the fault's gap, split or dividend
      */
-    Future<Optional<TimeJump>> passTime(FaultKind kind);
+    Future<Optional<TimeJump>> passTime(Fault fault, String symbol);
 
     /** Moves them on to where they are after the fault. */
     Future<?> endJump(TimeJump jump);

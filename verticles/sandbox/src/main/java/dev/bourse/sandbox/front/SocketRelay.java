@@ -113,6 +113,7 @@ final class SocketRelay extends ClientStream {
         JsonObject message = WireFormat.parse(text);
         ParsedRequest request = format.socketRequest(message).orElse(null);
         if (request == null) {
+            belongTo(byKey.getOrDefault(format.loginKey(message), owner()));
             write(backend, () -> backend.writeTextMessage(text));
             return;
         }

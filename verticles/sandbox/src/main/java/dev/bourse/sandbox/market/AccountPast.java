@@ -148,6 +148,9 @@ final class AccountPast {
         long units =
                 person.lotValue(price()).multiply(lots).multiply(WITH_COSTS).longValue();
         interventions.setAvailable(account, terms.quoteAssetId(), units);
+        if (market.view().portfolio(account).isPresent()) {
+            market.send(market.writer().setCreditLimit(0, account, terms.quoteAssetId(), 0));
+        }
     }
 
     /** The past has had funds of its own, so afterwards the program has as much available as before. */

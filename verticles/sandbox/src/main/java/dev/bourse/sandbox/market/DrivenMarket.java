@@ -10,7 +10,9 @@ import dev.bourse.exchange.protocol.PlaceOrderDecoder;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsDecoder;
 import dev.bourse.exchange.protocol.TickDecoder;
 import dev.bourse.exchange.session.Messages;
+import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.gateway.inprocess.OutputStore;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
@@ -72,7 +74,7 @@ public final class DrivenMarket {
     /** The symbols that faults have halted. Their timers do not outlive a restore. */
     private final Set<String> faultHalts = new TreeSet<>();
 
-    private final MarketPast past = new MarketPast();
+    private final MarketPast past;
 
     /** The steps that happen only once, and have happened. */
     private final Set<String> done = new HashSet<>();
@@ -94,7 +96,7 @@ public final class DrivenMarket {
                 new SimulatedExchange.Setup(
                         blueprint.listing(), blueprint.traders().size(), log::append));
         exchange.read(news);
-        past.add(blueprint.simulation(origin.seed(), origin.start()));
+        past = new MarketPast(blueprint, origin);
         timers = new WallTimers(exchange, wall);
         // Filters would stop the accounts that make the market. All are exempt before execute() lets the first quote.
         if (!blueprint.filters().isEmpty()) {
@@ -374,6 +376,21 @@ public final class DrivenMarket {
                     .field("symbol");
         }
         return id;
+    }
+
+    List<ExchangeOrder> openOrders(int owner) {
+        List<ExchangeOrder> orders = new ArrayList<>();
+        if (view().openOrders(owner) > 0) {
+            view().exchangeState().visit(new ExchangeStateVisitor() {
+                @Override
+                public void order(ExchangeOrder order) {
+                    if (order.account() == owner) {
+                        orders.add(order);
+                    }
+                }
+            });
+        }
+        return orders;
     }
 
     Phase phase(int instrument) {

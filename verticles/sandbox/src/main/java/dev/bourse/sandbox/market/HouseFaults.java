@@ -6,6 +6,7 @@ import dev.bourse.exchange.matching.OrderImage;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TimeInForce;
+import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultKind;
@@ -18,7 +19,9 @@ import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -104,10 +107,14 @@ public final class HouseFaults implements FaultMarket {
     }
 
     @Override
-    public Future<Optional<TimeJump>> passTime(FaultKind kind) {
-        return market.call(_ -> {
-            Optional<TimeJump> next = market.nextJump(kind);
-            next.ifPresent(jump -> market.jumpTo(jump.during()));
+    public Future<Optional<TimeJump>> passTime(Fault fault, String symbol) {
+        return market.call(driven -> {
+            NightEvents night = new NightEvents(driven, fault, symbol);
+            Optional<TimeJump> next = market.nextJump(fault.kind()).filter(night::schedule);
+            next.ifPresent(jump -> {
+                market.jumpTo(jump.during());
+                night.afterClose();
+            });
             return next;
         });
     }
@@ -129,19 +136,13 @@ public final class HouseFaults implements FaultMarket {
                 .filter(book -> market.phase(book.id()) == Phase.CONTINUOUS);
     }
 
-    /** Splits a percentage of a quantity into nearly equal pieces of at least one lot. */
-    private static LongStream split(long lots, int percent, int pieces) {
-        long part = Math.max(1, lots * percent / 100);
-        long count = Math.min(pieces, part);
-        return LongStream.range(0, count).map(piece -> (part + piece) / count);
-    }
-
     private record TradedBook(DrivenMarket market, FlowInstrument instrument, int id) {
         boolean fill(Target target, int percent, int pieces) {
             List<Long> resting = new ArrayList<>();
+            Set<Long> exits = exits(target);
             for (Side side : Side.values()) {
                 book().visitOrders(side, order -> {
-                    if (target.matches(order.accountId, order.orderId)) {
+                    if (target.matches(order.accountId, order.orderId) || exits.contains(order.orderId)) {
                         resting.add(order.orderId);
                     }
                 });
@@ -157,6 +158,25 @@ public final class HouseFaults implements FaultMarket {
                             () -> split(before, percent, pieces)
                                     .forEach(lots -> tradeDownTo(order, Math.max(0, remaining(order) - lots))));
             return remaining(order) < before;
+        }
+
+        /** A dialect may know the exit of a bracket only by the id of its entry, which may have ended. */
+        private Set<Long> exits(Target target) {
+            List<ExchangeOrder> open = market.openOrders(Math.toIntExact(target.account()));
+            return open.stream().anyMatch(order -> target.matches(order.account(), order.id()))
+                    ? Set.of()
+                    : open.stream()
+                            .filter(order -> order.terms().parentId() != 0 && target.matches(order.account(), order.terms().parentId()))
+                            .map(ExchangeOrder::id)
+                            .collect(Collectors.toSet());
+        }
+
+        /** Splits a percentage of a quantity into nearly equal pieces. Whole shares are not split into fractions. */
+        private LongStream split(long lots, int percent, int pieces) {
+            long unit = instrument.whole(lots) == lots ? instrument.shareLots() : 1;
+            long part = Math.max(1, lots / unit * percent / 100);
+            long count = Math.min(pieces, part);
+            return LongStream.range(0, count).map(piece -> (part + piece) / count * unit);
         }
 
         private void tradeDownTo(long orderId, long left) {

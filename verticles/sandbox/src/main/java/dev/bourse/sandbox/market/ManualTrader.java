@@ -70,12 +70,12 @@ final class ManualTrader {
         return market.view().available(account, terms.baseAssetId()) / terms.lotBaseUnits();
     }
 
-    /** Sells what is available. False if that is too little for an order. */
-    boolean sellAll() {
+    /** Sells what is available, or covers a short position. False if that is too little for an order. */
+    boolean closeAll() {
         int sales = 0;
-        while (sales < MAX_SALES && availableLots() >= minLots(house.price(instrument))) {
-            long price = makeRoom(/* buys= */ false);
-            tradeWithHouse(/* buys= */ false, price, Math.min(availableLots(), maxLots()));
+        while (sales < MAX_SALES && Math.abs(availableLots()) >= minLots(house.price(instrument))) {
+            boolean buys = availableLots() < 0;
+            tradeWithHouse(buys, makeRoom(buys), Math.min(Math.abs(availableLots()), maxLots()));
             sales++;
         }
         return sales > 0;
@@ -94,7 +94,7 @@ final class ManualTrader {
         long highest =
                 offer == OrderBook.NO_PRICE ? Long.MAX_VALUE : book.grid().floor(offer - 1);
         if (lowest <= highest) {
-            return Math.clamp(house.price(instrument), lowest, highest);
+            return Math.clamp(book.grid().nearest(house.price(instrument)), lowest, highest);
         }
         long best = buys ? offer : Math.max(1, bid);
         house.withoutBands(instrument, () -> house.sweep(instrument, buys, best));

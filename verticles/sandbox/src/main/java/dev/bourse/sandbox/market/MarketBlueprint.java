@@ -14,6 +14,7 @@ import dev.bourse.sandbox.fault.TimeJump;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import dev.bourse.sandbox.scenario.UsStocks;
+import dev.bourse.sandbox.scenario.UserBars;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.crowd.Crowd;
@@ -56,6 +57,8 @@ public final class MarketBlueprint {
 
     private final SandboxScenario scenario;
     private final Counterparties counterparties;
+    private final TradingCalendar calendar;
+    private final String calendarSetting;
     private final List<FlowInstrument> instruments;
     private final List<CrowdStock> brokerStocks;
     private final Set<String> onDemand;
@@ -90,6 +93,8 @@ public final class MarketBlueprint {
         }
         this.scenario = scenario;
         this.counterparties = counterparties;
+        calendar = scenario.calendar();
+        calendarSetting = scenario.calendarSetting();
         List<FlowInstrument> first = flow(0, 0).instruments();
         brokerStocks = Dialects.ALL.stream()
                 .filter(_ -> scenario.hasUsualInstruments() && !isRecorded())
@@ -115,6 +120,29 @@ public final class MarketBlueprint {
                     each.balances().orElseGet(() -> scenario.usualBalances(first, onDemand)),
                     each.faults()));
         }
+    }
+
+    private MarketBlueprint(MarketBlueprint other, String calendarName) {
+        scenario = other.scenario;
+        counterparties = other.counterparties;
+        calendar = TradingCalendar.of(calendarName);
+        calendarSetting = calendarName;
+        instruments = other.instruments;
+        brokerStocks = other.brokerStocks;
+        onDemand = other.onDemand;
+        listing.addAll(other.listing);
+        traders.addAll(other.traders);
+    }
+
+    /** The same market with the hours of US stocks, if it never closes. */
+    public MarketBlueprint withNights() {
+        return calendarSetting.equals(TradingCalendar.CONTINUOUS)
+                ? new MarketBlueprint(this, TradingCalendar.US_EQUITIES)
+                : this;
+    }
+
+    UserBars bars() {
+        return scenario.bars();
     }
 
     /** Where dialects are more lenient than their venues. */
@@ -165,11 +193,11 @@ public final class MarketBlueprint {
 
     /** The calendar, for groups that read it from settings. */
     public String calendarSetting() {
-        return scenario.calendarSetting();
+        return calendarSetting;
     }
 
     public TradingCalendar calendar() {
-        return scenario.calendar();
+        return calendar;
     }
 
     /** Returns this time if the market is open then, otherwise a time just after its next opening. */
@@ -184,7 +212,7 @@ public final class MarketBlueprint {
             return Optional.of("a recording cannot skip time");
         }
         if (TimeJump.next(kind, calendar(), now).isPresent()) {
-            return Optional.empty();
+            return Optional.of("only a crowd can open with a gap").filter(_ -> kind == FaultKind.OPENING_GAP && !hasCrowd());
         }
         return Optional.of(
                 kind == FaultKind.MIDNIGHT

@@ -12,6 +12,15 @@ final class MarketPast implements Simulation {
 
     private final List<Simulation> parts = new CopyOnWriteArrayList<>();
 
+    private final MarketBlueprint blueprint;
+    private final long joining;
+
+    MarketPast(MarketBlueprint blueprint, MarketInputLog origin) {
+        this.blueprint = blueprint;
+        joining = blueprint.joining(origin.start());
+        parts.add(blueprint.simulation(origin.seed(), origin.start()));
+    }
+
     void add(Simulation part) {
         parts.add(part);
     }
@@ -33,8 +42,11 @@ final class MarketPast implements Simulation {
 
     @Override
     public List<Bar> past(String symbol, BarSize period, Optional<Bar> next, long before, int limit) {
-        return parts.stream()
-                .flatMap(part -> part.past(symbol, period, next, before, limit).stream())
-                .toList();
+        return blueprint
+                .bars()
+                .past(symbol, period, blueprint.calendar(), Math.min(before, joining), limit)
+                .orElseGet(() -> parts.stream()
+                        .flatMap(part -> part.past(symbol, period, next, before, limit).stream())
+                        .toList());
     }
 }

@@ -4,14 +4,12 @@ import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.exchange.state.ExchangeOrder;
-import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.front.FaultMarket;
 import dev.bourse.sandbox.front.FaultMarket.Target;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +37,7 @@ final class OtherActors {
         return switch (kind) {
             case MANUAL_TRADE ->
                 instrument()
-                        .filter(id -> trades(id) && new ManualTrader(market, account, id).sellAll())
+                        .filter(id -> trades(id) && new ManualTrader(market, account, id).closeAll())
                         .isPresent();
             case MANUAL_CANCEL ->
                 actOn(order(_ -> true), order -> market.execute(market.writer().cancelOrder(0, account, order.id())));
@@ -67,26 +65,11 @@ final class OtherActors {
 
     /** Among the program's open orders that suit, the target or else the newest. */
     private Optional<ExchangeOrder> order(Predicate<ExchangeOrder> suits) {
-        return openOrders(account).stream()
+        return market.openOrders(account).stream()
                 .filter(order ->
                         suits.test(order) && !order.terms().clientOrderId().startsWith(FaultMarket.PERSON))
                 .max(Comparator.comparing((ExchangeOrder order) -> target.matches(account, order.id()))
                         .thenComparingLong(ExchangeOrder::id));
-    }
-
-    private List<ExchangeOrder> openOrders(int owner) {
-        List<ExchangeOrder> orders = new ArrayList<>();
-        if (view.openOrders(owner) > 0) {
-            view.exchangeState().visit(new ExchangeStateVisitor() {
-                @Override
-                public void order(ExchangeOrder order) {
-                    if (order.account() == owner) {
-                        orders.add(order);
-                    }
-                }
-            });
-        }
-        return orders;
     }
 
     private boolean trades(int instrument) {
@@ -127,7 +110,7 @@ final class OtherActors {
         int asset = view.priced(instrument).baseAssetId();
         List<SandboxTrader> traders = market.blueprint().traders();
         for (SandboxTrader trader : traders) {
-            if (openOrders(trader.account()).stream()
+            if (market.openOrders(trader.account()).stream()
                     .map(order -> view.priced(order.instrument()))
                     .anyMatch(pair -> pair.baseAssetId() == asset || pair.quoteAssetId() == asset)) {
                 endOrders(trader.account());

@@ -167,7 +167,9 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private void skipTo(long time) {
         long step = Math.max(SKIP_STEP, (time - market.now()) / MAX_SKIP_STEPS);
         while (market.now() < time) {
-            market.skipTo(Math.min(time, market.now() + step));
+            // An opening auction needs the crowd's orders.
+            long auction = day(market.now()).open() - SECOND;
+            market.skipTo(Math.min(auction > market.now() ? Math.min(time, auction) : time, market.now() + step));
             awaitReaders();
         }
     }

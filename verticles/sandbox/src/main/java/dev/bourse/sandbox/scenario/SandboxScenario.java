@@ -30,6 +30,7 @@ import java.util.TreeMap;
  * @param hasMarket whether the file names instruments, crowd, events or calendar, which a recording brings itself
  * @param hasCrowd whether the file names a crowd or events
  * @param hasUsualInstruments whether the user has not chosen the instruments
+ * @param bars the past of its stocks, in place of an invented one
  */
 public record SandboxScenario(
         CrowdScenario crowd,
@@ -42,7 +43,8 @@ public record SandboxScenario(
         List<TraderSpec> traders,
         boolean hasMarket,
         boolean hasCrowd,
-        boolean hasUsualInstruments) {
+        boolean hasUsualInstruments,
+        UserBars bars) {
 
     private static final BigDecimal USUAL_DOLLARS = BigDecimal.valueOf(10_000);
     private static final MathContext ONE_DIGIT = new MathContext(1, RoundingMode.DOWN);
@@ -78,7 +80,7 @@ public record SandboxScenario(
 
     /** The same with other pairs in place of all instruments. */
     public static SandboxScenario of(VenuePairs pairs) {
-        return ScenarioFile.parse("the usual scenario", "{}", new SandboxSections(pairs));
+        return ScenarioFile.parse("the usual scenario", "{}", new SandboxSections(pairs, UserBars.NONE));
     }
 
     /**
@@ -88,12 +90,19 @@ public record SandboxScenario(
      * @throws IllegalArgumentException with a line for each fault, which names file, line and reason
      */
     public static SandboxScenario read(Path file, VenuePairs pairs) {
-        return ScenarioFile.read(file, new SandboxSections(pairs));
+        return ScenarioFile.read(file, new SandboxSections(pairs, UserBars.NONE));
+    }
+
+    /** The scenario of a file like {@link #read}, or else the usual one, with the stocks of a user's bars. Blocks. */
+    public static SandboxScenario ofBars(UserBars bars, Optional<Path> file) {
+        SandboxSections sections = new SandboxSections(VenuePairs.USUAL, bars);
+        return file.map(path -> ScenarioFile.read(path, sections))
+                .orElseGet(() -> ScenarioFile.parse("the usual scenario", "{}", sections));
     }
 
     /** Reads the text of a file like {@link #read}, with the usual pairs. */
     public static SandboxScenario parse(String name, String text) {
-        return ScenarioFile.parse(name, text, new SandboxSections(VenuePairs.USUAL));
+        return ScenarioFile.parse(name, text, new SandboxSections(VenuePairs.USUAL, UserBars.NONE));
     }
 
     /** The terms of any instrument. */

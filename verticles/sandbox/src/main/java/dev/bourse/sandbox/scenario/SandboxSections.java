@@ -56,11 +56,13 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
             """;
 
     private final VenuePairs pairs;
+    private final UserBars bars;
     private final Map<String, Terms> terms;
     private final Set<String> names = new HashSet<>();
     private final Set<String> keys = new HashSet<>();
 
-    SandboxSections(VenuePairs pairs) {
+    SandboxSections(VenuePairs pairs, UserBars bars) {
+        this.bars = bars;
         this.pairs = pairs;
         terms = new HashMap<>(pairs.terms());
     }
@@ -72,6 +74,9 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
 
     @Override
     public List<CrowdStock> usualStocks() {
+        if (!bars.equals(UserBars.NONE)) {
+            return bars.stocks();
+        }
         if (!pairs.equals(VenuePairs.USUAL)) {
             return pairs.stocks();
         }
@@ -145,13 +150,17 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
         if (top.has("instruments") && pairs.isNarrowed()) {
             top.fault("instruments", "instruments is not allowed with --symbols, give one of them");
         }
+        boolean hasBars = !bars.equals(UserBars.NONE);
+        if (top.has("instruments") && hasBars) {
+            top.fault("instruments", "instruments is not allowed with --bars, give one of them");
+        }
         boolean hasCrowd = top.has("crowd") || top.has("events");
         return new SandboxScenario(
                 crowd,
                 Map.copyOf(terms),
                 CalendarOptions.of(calendar, Path.of(file.name()), fault -> top.fault("calendar", fault)),
                 setting(calendar, file),
-                top.value("start", "a time from 1980 to 2099, such as 2025-01-06T15:00:00Z", SandboxSections::time),
+                start(top),
                 credential(top, "token", SHORTEST_KEY),
                 new Dialect.SandboxRules(
                         flag(top, "rateLimits").orElse(true),
@@ -159,7 +168,18 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                 traders,
                 hasCrowd || top.has("instruments") || top.has("calendar"),
                 hasCrowd,
-                !top.has("instruments") && pairs.equals(VenuePairs.USUAL));
+                !top.has("instruments") && pairs.equals(VenuePairs.USUAL) && !hasBars,
+                bars);
+    }
+
+    private Optional<Instant> start(ScenarioFields top) {
+        Optional<Instant> start =
+                top.value("start", "a time from 1980 to 2099, such as 2025-01-06T15:00:00Z", SandboxSections::time);
+        bars.firstStart()
+                .filter(first -> start.filter(first::isAfter).isPresent())
+                .ifPresent(first -> top.fault(
+                        "start", "start must be after the bars, from " + first + " on, but is " + start.orElseThrow()));
+        return start;
     }
 
     private static Optional<Boolean> flag(ScenarioFields fields, String name) {

@@ -18,8 +18,9 @@ class TimeJumpTest {
             OUTAGE,   continuous,  2025-06-16T15:00, 2025-06-16T15:10, 2025-06-16T15:10
             MIDNIGHT, continuous,  2025-06-16T23:50, 2025-06-17T00:00, 2025-06-17T00:00
             MIDNIGHT, us-futures,  2025-06-16T23:50, 2025-06-17T00:00, 2025-06-17T00:00
-            CLOSE,    us-equities, 2025-06-16T19:50, 2025-06-17T04:45, 2025-06-17T13:31
-            WEEKEND,  us-equities, 2025-06-20T19:50, 2025-06-22T04:45, 2025-06-23T13:31
+            CLOSE,    us-equities, 2025-06-16T19:00, 2025-06-17T04:45, 2025-06-17T13:31
+            WEEKEND,  us-equities, 2025-06-20T19:00, 2025-06-22T04:45, 2025-06-23T13:31
+            EARLY_CLOSE, us-equities, 2025-07-03T16:00, 2025-07-03T17:10, 2025-07-07T13:31
             """)
     void aMarketBeginsShortlyBeforeTheEventAndJumpsPastIt(
             FaultKind kind, String calendar, String start, String during, String after) {
@@ -31,14 +32,14 @@ class TimeJumpTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"60, 2025-06-16T19:00", "1000, 2025-06-16T13:31"})
+    @CsvSource({"120, 2025-06-16T18:00", "1000, 2025-06-16T13:31"})
     void aFastMarketBeginsEarlierButWithinTheSession(double speed, String start) {
         assertThat(next(FaultKind.CLOSE, "us-equities").orElseThrow().start(speed))
                 .isEqualTo(micros(start));
     }
 
     @ParameterizedTest
-    @CsvSource({"CLOSE, continuous", "WEEKEND, continuous", "MIDNIGHT, us-equities"})
+    @CsvSource({"CLOSE, continuous", "WEEKEND, continuous", "MIDNIGHT, us-equities", "EARLY_CLOSE, us-futures"})
     void aCalendarWithoutTheEventHasNoJump(FaultKind kind, String calendar) {
         assertThat(next(kind, calendar)).isEmpty();
     }

@@ -1,0 +1,213 @@
+package dev.bourse.sandbox.scenario;
+
+import dev.bourse.dialect.Dialect;
+import dev.bourse.files.FileOptions;
+import dev.bourse.files.ReadListener;
+import dev.bourse.files.Recording;
+import dev.bourse.files.layout.FileTick;
+import dev.bourse.files.record.LocalInstruments;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.Split;
+import dev.bourse.market.calendar.Interval;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.candle.Prices;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.config.Settings;
+import dev.bourse.simulator.crowd.CrowdScenario;
+import dev.bourse.simulator.crowd.CrowdStock;
+import dev.bourse.simulator.crowd.DayShape;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The bars of a user's files, as the past of US stocks that go on from their last closes. Immutable. */
+public final class UserBars {
+
+    public static final UserBars NONE = new UserBars(Map.of());
+
+    /** Bounds the memory. Each symbol keeps its newest bars, up to an equal share of these. */
+    private static final int MAX_BARS = 200_000;
+
+    private static final BigDecimal LOWEST = new BigDecimal("0.01");
+    private static final BigDecimal HIGHEST = BigDecimal.valueOf(100_000);
+    private static final long MINUTE = TimeUnit.MINUTES.toMicros(1);
+
+    private final Map<String, List<Bar>> bySymbol;
+
+    private UserBars(Map<String, List<Bar>> bySymbol) {
+        this.bySymbol = bySymbol;
+    }
+
+    /**
+     * Reads files, folders or archives. Blocks.
+     *
+     * @param symbols the stocks to list, or none for all
+     * @throws IllegalArgumentException if they have no bars, or a stock that the sandbox cannot list
+     */
+    public static UserBars read(List<Path> files, Collection<String> symbols) throws IOException {
+        LocalInstruments instruments = new LocalInstruments(Universe.EMPTY, /* adding= */ true);
+        Map<String, List<Bar>> bySymbol = new TreeMap<>();
+        try (Recording recording =
+                Recording.read(files, FileOptions.from(Settings.of(Map.of())), instruments, ReadListener.NONE)) {
+            Map<Integer, Series> wanted = new HashMap<>();
+            recording.universe().instruments().stream()
+                    .filter(each -> symbols.isEmpty() || symbols.contains(each.symbol()))
+                    .forEach(each -> wanted.put(each.id(), new Series(each)));
+            recording.replay(tick -> Optional.ofNullable(wanted.get(tick.instrument))
+                    .ifPresent(series -> series.add(tick, Math.max(1, MAX_BARS / wanted.size()))));
+            wanted.values().stream()
+                    .filter(series -> !series.bars.isEmpty())
+                    .forEach(series -> bySymbol.put(series.instrument.symbol(), series.after(recording)));
+        }
+        if (bySymbol.isEmpty() || bySymbol.size() > CrowdScenario.MAX_STOCKS) {
+            throw new IllegalArgumentException("--bars must have the bars of 1 to " + CrowdScenario.MAX_STOCKS
+                    + " stocks, but has those of " + bySymbol.size());
+        }
+        for (String symbol : symbols) {
+            if (!bySymbol.containsKey(symbol)) {
+                throw new IllegalArgumentException("--symbols must be those of --bars, but include " + symbol);
+            }
+        }
+        bySymbol.forEach(UserBars::check);
+        return new UserBars(bySymbol);
+    }
+
+    private static void check(String symbol, List<Bar> bars) {
+        if (!symbol.matches(SandboxSections.ASSET) || symbol.equals(UsStocks.CURRENCY)) {
+            throw new IllegalArgumentException("a symbol of --bars must be " + SandboxSections.AN_ASSET
+                    + ", and not USD, but is " + symbol + ". Choose others with --symbols");
+        }
+        BigDecimal close = lastClose(bars);
+        if (close.compareTo(LOWEST) < 0 || close.compareTo(HIGHEST) > 0) {
+            throw new IllegalArgumentException("the last close of " + symbol + " must be from " + LOWEST + " to "
+                    + HIGHEST + ", but is " + close.stripTrailingZeros().toPlainString());
+        }
+    }
+
+    private static BigDecimal lastClose(List<Bar> bars) {
+        return bars.getLast().prices().orElseThrow().close();
+    }
+
+    List<CrowdStock> stocks() {
+        return bySymbol.entrySet().stream()
+                .map(each -> UsStocks.of(new Dialect.Brokerage.Stock(
+                        each.getKey(), each.getKey(), "Other", lastClose(each.getValue()), (int) CrowdStock.VOLATILITY)))
+                .toList();
+    }
+
+    /** The earliest start of a market in which the crowd's first trades come after all bars. */
+    public Optional<Instant> firstStart() {
+        return bySymbol.values().stream()
+                .map(bars -> instant(bars.getLast().end() + MINUTE))
+                .max(Comparator.naturalOrder());
+    }
+
+    /**
+     * Sums the bars of a stock up to those of a period, oldest first. Empty if it has none, or only longer ones.
+     *
+     * @param before only bars that have ended by this time, in microseconds since 1970
+     */
+    public Optional<List<Bar>> past(String symbol, BarSize period, TradingCalendar calendar, long before, int limit) {
+        List<Bar> bars = bySymbol.getOrDefault(symbol, List.of());
+        if (bars.stream().noneMatch(bar -> bar.end() - bar.start() <= period.nominalMillis() * 1_000)) {
+            return Optional.empty();
+        }
+        Deque<Bar> sums = new ArrayDeque<>();
+        for (Bar bar : bars.reversed()) {
+            // A daily bar has the date of the file in UTC, whose middle has the same date in the market's zone.
+            Interval interval = period.interval(calendar, instant((bar.start() + bar.end()) / 2));
+            Bar part = new Bar(
+                    DayShape.micros(interval.start()), DayShape.micros(interval.end()), bar.prices(), bar.totals());
+            if (!sums.isEmpty() && sums.getFirst().start() == part.start()) {
+                sums.addFirst(joined(part, sums.removeFirst()));
+            } else if (part.end() <= before && sums.size() < limit) {
+                sums.addFirst(part);
+            }
+        }
+        return Optional.of(List.copyOf(sums));
+    }
+
+    private static Bar joined(Bar earlier, Bar later) {
+        Bar.Prices prices = earlier.prices().orElseThrow().followedBy(later.prices().orElseThrow());
+        return new Bar(
+                earlier.start(), later.end(), Optional.of(prices), earlier.totals().plus(later.totals()));
+    }
+
+    private static Instant instant(long micros) {
+        return Instant.EPOCH.plus(micros, ChronoUnit.MICROS);
+    }
+
+    /** Puts the ticks of one stock together to bars again. */
+    private static final class Series {
+        final Instrument instrument;
+        final Deque<Bar> bars = new ArrayDeque<>();
+        private Bar.@Nullable Prices prices;
+        private long start;
+
+        Series(Instrument instrument) {
+            this.instrument = instrument;
+        }
+
+        void add(FileTick tick, int max) {
+            if (!TickFlags.opensBar(tick.flags) && (!TickFlags.isOfBar(tick.flags) || TickFlags.isQuote(tick.flags))) {
+                return;
+            }
+            BigDecimal price = BigDecimal.valueOf(tick.price, tick.priceDecimals);
+            Bar.Prices alone = new Bar.Prices(price, price, price, price);
+            start = prices == null ? tick.millis() * 1_000 : start;
+            prices = prices == null ? alone : prices.followedBy(alone);
+            if (TickFlags.closesBar(tick.flags)) {
+                BigDecimal volume = BigDecimal.valueOf(tick.size, tick.sizeDecimals);
+                Bar.Totals totals = new Bar.Totals(volume, BigDecimal.ZERO, BigDecimal.ZERO, volume.multiply(price), 1);
+                bars.addLast(new Bar(start, (tick.millis() + 1) * 1_000, Optional.of(prices), totals));
+                prices = null;
+            }
+            if (bars.size() > max) {
+                bars.removeFirst();
+            }
+        }
+
+        /** The bars in the shares after the recording's last split, and in the stock's ticks and lots. */
+        List<Bar> after(Recording recording) {
+            Stream<Bar> adjusted = bars.stream();
+            for (Split split : recording.splits(instrument)) {
+                adjusted = adjusted.map(split::adjust);
+            }
+            return adjusted.map(Series::rounded).toList();
+        }
+
+        private static Bar rounded(Bar bar) {
+            Bar.Prices exact = bar.prices().orElseThrow();
+            UnaryOperator<BigDecimal> round =
+                    price -> price.setScale(UsStocks.TICK.scale(), RoundingMode.HALF_EVEN).max(UsStocks.TICK);
+            Bar.Prices prices = new Bar.Prices(
+                    round.apply(exact.open()), round.apply(exact.high()), round.apply(exact.low()), round.apply(exact.close()));
+            BigDecimal volume = bar.totals().volume().setScale(UsStocks.LOT.scale(), RoundingMode.HALF_EVEN);
+            BigDecimal none = BigDecimal.ZERO.setScale(volume.scale());
+            return new Bar(
+                    bar.start(),
+                    bar.end(),
+                    Optional.of(prices),
+                    new Bar.Totals(volume, none, none, volume.multiply(prices.close()), 1));
+        }
+    }
+}
