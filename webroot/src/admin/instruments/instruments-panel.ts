@@ -163,8 +163,8 @@ async function details(selected: Listing): Promise<unknown> {
   const path = `/v1/instruments/${encodeURIComponent(symbol)}` as const;
   const [rules, { members }] = await Promise.all([get(`${path}/rules`), get('/v1/market/circuitBreaker')]);
   const weight = members.find((member) => member.symbol === symbol)?.weight ?? 0;
-  // The forms edit numbers, and leave the one flag as it is.
-  const numbers = { ...rules, bounds: { ...rules.bounds, exemptMarketOrders: null } };
+  // The forms edit numbers, and leave the flags as they are.
+  const numbers = { ...rules, bounds: { ...rules.bounds, exemptMarketOrders: null, queueOrders: null } };
   const saves: Record<keyof typeof RULES, (edited: Limits) => Promise<unknown>> = {
     limits: (edited) => change('PUT', `${path}/limits`, edited),
     bounds: (edited) => change('PUT', `${path}/bounds`, edited),

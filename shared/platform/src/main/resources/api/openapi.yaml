@@ -6514,11 +6514,12 @@ components:
         maxOcoOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 1000000 or null: open one-cancels-other orders of an account'}
         maxIcebergOrders: {$ref: '#/components/schemas/WholeLimit', description: 'a whole number from 1 to 1000000 or null: open iceberg orders of an account'}
         exemptMarketOrders: {type: boolean, description: 'true or false: whether market orders may be worth less than minOrderValue'}
+        queueOrders: {type: boolean, description: 'true or false: whether orders wait for the next auction while the instrument is closed or halted'}
       examples: [{minOrderValue: '5', maxIcebergParts: 20}]
     BoundsSet:
       type: object
       required: [minOrderValue, maxIcebergParts, maxTrailingStops, maxTrades, maxRoundOrders,
-        maxOpenOrders, maxStopOrders, maxOcoOrders, maxIcebergOrders, exemptMarketOrders]
+        maxOpenOrders, maxStopOrders, maxOcoOrders, maxIcebergOrders, exemptMarketOrders, queueOrders]
       properties:
         minOrderValue: {$ref: '#/components/schemas/LimitText', description: 'Smallest value of an order and of the peak of an iceberg order, in the quote asset'}
         maxIcebergParts: {type: integer, format: int64, description: An iceberg order displays at least its quantity divided by this number}
@@ -6530,6 +6531,7 @@ components:
         maxOcoOrders: {$ref: '#/components/schemas/LimitText', description: 'Maximum number of open one-cancels-other orders of an account'}
         maxIcebergOrders: {$ref: '#/components/schemas/LimitText', description: 'Maximum number of open iceberg orders of an account'}
         exemptMarketOrders: {type: boolean, description: Whether market orders may be worth less than minOrderValue}
+        queueOrders: {type: boolean, description: Whether orders wait for the next auction while the instrument is closed or halted}
     BoundsChanged:
       type: object
       required: [symbol, before, after, sequence]
@@ -6539,9 +6541,9 @@ components:
         after: {$ref: '#/components/schemas/BoundsSet'}
         sequence: {type: integer, format: int64, description: Sequence of the last change that the call has caused}
       examples: [{symbol: ACME, before: {minOrderValue: null, maxIcebergParts: 100, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100,
-            maxOpenOrders: null, maxStopOrders: null, maxOcoOrders: null, maxIcebergOrders: null, exemptMarketOrders: false},
+            maxOpenOrders: null, maxStopOrders: null, maxOcoOrders: null, maxIcebergOrders: null, exemptMarketOrders: false, queueOrders: false},
           after: {minOrderValue: '5.000', maxIcebergParts: 20, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100,
-            maxOpenOrders: null, maxStopOrders: null, maxOcoOrders: null, maxIcebergOrders: null, exemptMarketOrders: false}, sequence: 16}]
+            maxOpenOrders: null, maxStopOrders: null, maxOcoOrders: null, maxIcebergOrders: null, exemptMarketOrders: false, queueOrders: false}, sequence: 16}]
     Fees:
       type: object
       additionalProperties: false
@@ -6770,7 +6772,7 @@ components:
       examples: [{symbol: ACME, limits: {maxOrderQuantity: null, maxOrderValue: '500.000', maxPosition: '0.0', maxDayVolume: null}, fees: {makerFeeBps: 10,
             takerFeeBps: 20}, priceBand: {bandBps: 2000, collarBps: 1000, referencePrice: null},
           bounds: {minOrderValue: null, maxIcebergParts: 100, maxTrailingStops: 20, maxTrades: 1000, maxRoundOrders: 100,
-            maxOpenOrders: null, maxStopOrders: null, maxOcoOrders: null, maxIcebergOrders: null, exemptMarketOrders: false}, sequence: 25}]
+            maxOpenOrders: null, maxStopOrders: null, maxOcoOrders: null, maxIcebergOrders: null, exemptMarketOrders: false, queueOrders: false}, sequence: 25}]
     InstrumentCancelled:
       type: object
       required: [symbol, cancelledOrders, sequence]

@@ -85,9 +85,9 @@
             <validValue name="PRE_OPEN" description="Orders are collected and not matched">0</validValue>
             <validValue name="OPENING_AUCTION" description="Orders are collected, with an indicative price">1</validValue>
             <validValue name="CONTINUOUS" description="Orders are matched on arrival">2</validValue>
-            <validValue name="HALTED" description="New orders are rejected. Orders can still be cancelled and reduced">3</validValue>
+            <validValue name="HALTED" description="New orders are rejected, except with queueOrders. Orders can still be cancelled and reduced">3</validValue>
             <validValue name="CLOSING_AUCTION" description="Orders are collected, with an indicative price">4</validValue>
-            <validValue name="CLOSED" description="New orders are rejected, and DAY orders have been cancelled. Other orders can still be cancelled and reduced">5</validValue>
+            <validValue name="CLOSED" description="New orders are rejected, except with queueOrders, and DAY orders have been cancelled. Other orders can still be cancelled and reduced">5</validValue>
             <validValue name="VOLATILITY_AUCTION" description="Orders are collected for a while, because a trade would have been outside the price band">6</validValue>
             <validValue name="REOPENING_AUCTION" description="Orders are collected for a while after a halt">7</validValue>
         </enum>
@@ -461,6 +461,7 @@
         <field name="maxOcoOrders" id="11" type="int32" sinceVersion="3" description="Maximum number of open one-cancels-other orders of an account. 0 keeps it, and -1 removes it"/>
         <field name="maxIcebergOrders" id="12" type="int32" sinceVersion="3" description="Maximum number of open iceberg orders of an account. 0 keeps it, and -1 removes it"/>
         <field name="exemptMarketOrders" id="13" type="int32" sinceVersion="3" description="1: minOrderValue does not apply to market orders. -1: it does. 0 keeps the rule"/>
+        <field name="queueOrders" id="14" type="int32" sinceVersion="3" description="1: the instrument takes orders while it is closed or halted. -1: it does not. 0 keeps the rule"/>
     </sbe:message>
     <sbe:message name="SetTicks" id="221" sinceVersion="3" description="Sets the tick table of an instrument, and can make its ticks finer. Open orders with a price that the table does not allow are cancelled">
         <field name="correlationId" id="1" type="int64" description="Id that the sender chooses. Every output of the command contains it"/>
@@ -1030,6 +1031,8 @@
         <field name="oldMaxOcoOrders" id="24" type="int32" sinceVersion="3" description="Value before the command"/>
         <field name="oldMaxIcebergOrders" id="25" type="int32" sinceVersion="3" description="Value before the command"/>
         <field name="oldExemptMarketOrders" id="26" type="int32" sinceVersion="3" description="Value before the command"/>
+        <field name="queueOrders" id="27" type="int32" sinceVersion="3" description="1 if the instrument takes orders while it is closed or halted, otherwise 0"/>
+        <field name="oldQueueOrders" id="28" type="int32" sinceVersion="3" description="Value before the command"/>
     </sbe:message>
     <sbe:message name="TicksSet" id="222" sinceVersion="3" bourse:topics="Listing Book Order Trade" description="The tick table of an instrument was set. The cancellations of its orders came before">
         <field name="outputNumber" id="1" type="int64" description="Number of the output. Outputs are numbered from 1 without gaps"/>

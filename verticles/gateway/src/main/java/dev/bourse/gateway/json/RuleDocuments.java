@@ -143,7 +143,8 @@ public final class RuleDocuments {
                 .maxStopOrders(limit(bounds.maxStopOrders(), Long::toString))
                 .maxOcoOrders(limit(bounds.maxOcoOrders(), Long::toString))
                 .maxIcebergOrders(limit(bounds.maxIcebergOrders(), Long::toString))
-                .exemptMarketOrders(bounds.exemptMarketOrders() != 0);
+                .exemptMarketOrders(bounds.exemptMarketOrders() != 0)
+                .queueOrders(bounds.queueOrders() != 0);
     }
 
     /** The tick sizes that the exchange has set. */

@@ -197,6 +197,7 @@ final class CoreState extends CoreTables {
             accounts,
             accountLimits,
             instruments,
+            markets,
             orders,
             contingent,
             keyRisk,

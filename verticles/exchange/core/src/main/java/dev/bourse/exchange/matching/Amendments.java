@@ -236,7 +236,7 @@ final class Amendments {
     }
 
     private RejectReason takesOrders() {
-        return state.phase == Phase.CONTINUOUS || state.phase.collects() ? RejectReason.NONE : RejectReason.PHASE;
+        return state.takes(/* market= */ false) ? RejectReason.NONE : RejectReason.PHASE;
     }
 
     /** Cancels the open quantity of an order that is in a price level. */
@@ -258,7 +258,7 @@ final class Amendments {
         if (limitPrice(flags, price) != RejectReason.NONE) {
             return RejectReason.INVALID_PRICE;
         }
-        if (takesOrders() != RejectReason.NONE) {
+        if (!state.takes(/* market= */ (flags & OrderFlags.NO_LIMIT) != 0)) {
             return RejectReason.PHASE;
         }
         return checks.violatesPostOnly(flags, price) ? RejectReason.WOULD_TRADE : RejectReason.NONE;

@@ -136,7 +136,8 @@ final class Auction {
      */
     boolean needsExtension() {
         price(clearing);
-        boolean mayInterrupt = state.phase.collects() && state.phase != Phase.VOLATILITY_AUCTION;
+        boolean mayInterrupt =
+                state.phase == Phase.CLOSED || (state.phase.collects() && state.phase != Phase.VOLATILITY_AUCTION);
         long market = Math.max(state.marketQuantity(Side.BUY.code()), state.marketQuantity(Side.SELL.code()));
         boolean far = state.phase == Phase.VOLATILITY_AUCTION
                 ? state.guard.isVeryFar(clearing.price)

@@ -168,6 +168,9 @@ final class AuctionOrders {
 
     private void leave(int order, Phase to) {
         int flags = store.flags(order);
+        if (isForNextDay(order)) {
+            return;
+        }
         state.mayHaveAuctionOrders |= (flags & STOP_LOSS) != 0;
         if (OrderFlags.timeInForce(flags) == TimeInForce.GFA && to != Phase.CLOSED) {
             long quantity = takeOut(order);
@@ -202,12 +205,17 @@ final class AuctionOrders {
         select(state.parked[Side.SELL.code()], PARKED);
         for (int i = 0; i < selected.size(); i++) {
             int order = selected.getInt(i);
-            if (OrderFlags.timeInForce(store.flags(order)) == TimeInForce.OPG ? opening : others) {
+            boolean ends = OrderFlags.timeInForce(store.flags(order)) == TimeInForce.OPG ? opening : others;
+            if (ends && !isForNextDay(order)) {
                 cancel(order, reason);
                 cancelled++;
             }
         }
         return cancelled;
+    }
+
+    private boolean isForNextDay(int order) {
+        return state.isForNextDay(store.records[order + OrderStore.ID]);
     }
 
     /** Sets a limit chosen by the exchange on an order that is in no queue, and lets it rest. */

@@ -8,6 +8,9 @@ public final class BookImage {
     public Phase phase = Phase.CONTINUOUS;
     /** The opening or closing auction that is being prolonged by a halt or another auction, otherwise CONTINUOUS. */
     public Phase prolonged = Phase.CONTINUOUS;
+    /** The id of the first order that belongs to the next trading day, or 0 if none does. */
+    public long firstOfNextDay;
+
     /** Decides which of the orders at one price trade. */
     public MatchingPolicy policy = MatchingPolicy.PRICE_TIME;
     /** The book's time in microseconds, or {@link Long#MIN_VALUE} before the first {@link OrderBook#advanceTo}. */
@@ -48,6 +51,7 @@ public final class BookImage {
         grid = snapshot.since(3) ? snapshot.value("tick table", grid) : TickTable.EVERY_TICK;
         if (snapshot.since(3)) {
             prolonged = Phase.of(snapshot.integer("prolonged auction", prolonged.code(), 0, Phase.values().length - 1));
+            firstOfNextDay = snapshot.number("first order of the next day", firstOfNextDay);
         }
     }
 }

@@ -158,6 +158,7 @@ final class BookSnapshots {
     void read(BookImage image) {
         image.phase = state.phase;
         image.prolonged = state.prolonged;
+        image.firstOfNextDay = state.firstOfNextDay;
         image.policy = state.policy;
         image.grid = state.grid;
         image.now = state.now;
@@ -174,6 +175,7 @@ final class BookSnapshots {
     void restore(BookImage image) {
         state.phase = image.phase;
         state.prolonged = image.prolonged;
+        state.firstOfNextDay = image.firstOfNextDay;
         state.policy = image.policy;
         state.grid = image.grid;
         state.now = image.now;

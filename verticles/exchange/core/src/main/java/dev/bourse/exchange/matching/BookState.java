@@ -38,6 +38,12 @@ final class BookState {
     Phase prolonged = Phase.CONTINUOUS;
 
     Phase phase = Phase.CONTINUOUS;
+
+    /** Whether the book collects orders also while it is closed or halted. */
+    boolean queuesOrders;
+
+    /** The id of the first order that belongs to the next trading day, or 0 if none does. */
+    long firstOfNextDay;
     /** Whether the present call has begun a phase that collects orders. Always false between two calls. */
     boolean beganToCollect;
 
@@ -115,6 +121,20 @@ final class BookState {
     /** Returns how many of the oldest orders at a price an incoming order meets at once. */
     int roundOrders() {
         return policy == MatchingPolicy.PRICE_TIME ? 1 : budget.maxRoundOrders;
+    }
+
+    /** Returns whether new orders enter the book without being matched. */
+    boolean collects() {
+        return phase != Phase.CONTINUOUS && (queuesOrders || phase.collects());
+    }
+
+    /** Returns whether the book takes new orders. A halt takes no market order, since nobody knows the next price. */
+    boolean takes(boolean market) {
+        return phase == Phase.CONTINUOUS || (collects() && !(market && phase == Phase.HALTED));
+    }
+
+    boolean isForNextDay(long orderId) {
+        return firstOfNextDay != 0 && orderId >= firstOfNextDay;
     }
 
     boolean isInThisBook(int flags) {

@@ -74,7 +74,9 @@ final class MassCancel {
         return switch (selection) {
             case ALL -> true;
             case ACCOUNT -> state.store.records[order + OrderStore.ACCOUNT] == accountId;
-            case DAY -> OrderFlags.timeInForce(state.store.flags(order)) == TimeInForce.DAY;
+            case DAY ->
+                OrderFlags.timeInForce(state.store.flags(order)) == TimeInForce.DAY
+                        && !state.isForNextDay(state.store.records[order + OrderStore.ID]);
         };
     }
 }

@@ -177,6 +177,9 @@ public final class OrderBook {
         if (from == to) {
             return;
         }
+        if (to != Phase.CLOSED && to != Phase.HALTED) {
+            state.firstOfNextDay = 0;
+        }
         uncrossFor(to);
         if (to == Phase.CONTINUOUS || to == Phase.CLOSED) {
             entry.auctions.end(to);
@@ -258,6 +261,39 @@ public final class OrderBook {
     /** Returns the trading phase. */
     public Phase phase() {
         return state.phase;
+    }
+
+    /** Returns whether new orders wait for an auction: in one, or while a book that queues them is closed or halted. */
+    public boolean collects() {
+        return state.collects();
+    }
+
+    /** Returns whether the phase allows a new market order, or one of another type. */
+    public boolean takes(boolean market) {
+        return state.takes(market);
+    }
+
+    /** Sets whether the book takes orders while it is closed or halted. This is not part of a {@link BookImage}. */
+    public void setQueuesOrders(boolean queues) {
+        state.queuesOrders = queues;
+    }
+
+    /** Returns the id of the first order that belongs to the next trading day, or 0 if none does. */
+    public long firstOfNextDay() {
+        return state.firstOfNextDay;
+    }
+
+    /**
+     * Lets the orders from this id on belong to the next trading day, or none with 0. Neither a close nor the end of a
+     * day cancels them, until the book enters a phase other than closed or halted.
+     */
+    public void setFirstOfNextDay(long orderId) {
+        state.firstOfNextDay = orderId;
+    }
+
+    /** Returns whether an order belongs to the next trading day. */
+    public boolean isForNextDay(long orderId) {
+        return state.isForNextDay(orderId);
     }
 
     /** Returns the policy for orders at the same price. */
@@ -419,11 +455,15 @@ public final class OrderBook {
             violation = violation == null ? state.stops[side].violation() : violation;
             violation = violation == null ? state.markets[side].violation() : violation;
             violation = violation == null ? state.parked[side].violation() : violation;
-            if (state.markets[side].best() != 0 && !state.phase.collects() && state.phase != Phase.HALTED) {
+            if (state.markets[side].best() != 0 && isAfterAuction()) {
                 violation = "a market order has outlived its auction";
             }
         }
         return violation;
+    }
+
+    private boolean isAfterAuction() {
+        return state.phase == Phase.CONTINUOUS || (state.phase == Phase.CLOSED && state.firstOfNextDay == 0);
     }
 
     private boolean isCrossed() {

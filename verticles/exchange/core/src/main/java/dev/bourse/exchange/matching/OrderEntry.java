@@ -234,7 +234,7 @@ final class OrderEntry {
 
     /** A triggered stop with IOC takes part in the auction that it has started, and ends with it. */
     private boolean takesTriggeredStops() {
-        return state.phase.collects() && store.version() >= 3;
+        return state.collects() && store.version() >= 3;
     }
 
     /**

@@ -13,11 +13,11 @@ public enum Phase {
     OPENING_AUCTION(true),
     /** Orders are matched on arrival. */
     CONTINUOUS(false),
-    /** New orders are rejected, and nothing is matched. */
+    /** Nothing is matched. New orders are rejected, unless the book queues them. */
     HALTED(false),
     /** Orders are collected, with an indicative closing price. */
     CLOSING_AUCTION(true),
-    /** New orders are rejected. DAY orders have been cancelled. */
+    /** DAY orders have been cancelled. New orders are rejected, unless the book queues them. */
     CLOSED(false),
     /** Orders are collected, because the next trade would have been outside the price band. */
     VOLATILITY_AUCTION(true),

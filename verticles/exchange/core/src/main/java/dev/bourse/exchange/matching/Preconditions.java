@@ -103,9 +103,7 @@ final class Preconditions {
         boolean canWait = isStop(request)
                 || ((time.rests() || time.isForAuction() || (market && time == TimeInForce.IOC))
                         && request.minimumQuantity == 0);
-        return canWait && (state.phase.collects() || state.phase == Phase.CONTINUOUS)
-                ? RejectReason.NONE
-                : RejectReason.PHASE;
+        return canWait && state.takes(market) ? RejectReason.NONE : RejectReason.PHASE;
     }
 
     private RejectReason checkTrades(OrderRequest request) {

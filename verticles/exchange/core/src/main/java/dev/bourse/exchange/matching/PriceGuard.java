@@ -209,7 +209,7 @@ public final class PriceGuard {
         PriceLevels buys = state.sides[Side.BUY.code()];
         PriceLevels sells = state.sides[Side.SELL.code()];
         if (state.phase != Phase.CONTINUOUS) {
-            return state.phase.collects() && state.store.version() >= 3 ? OrderBook.NO_PRICE : market;
+            return state.collects() && state.store.version() >= 3 ? OrderBook.NO_PRICE : market;
         }
         if (market == OrderBook.NO_PRICE) {
             PriceLevels other = side == Side.BUY ? sells : buys;

@@ -224,7 +224,8 @@ public final class CommandWriter extends CommandEncoders {
                 .maxStopOrders(bounds.maxStopOrders())
                 .maxOcoOrders(bounds.maxOcoOrders())
                 .maxIcebergOrders(bounds.maxIcebergOrders())
-                .exemptMarketOrders(bounds.exemptMarketOrders()));
+                .exemptMarketOrders(bounds.exemptMarketOrders())
+                .queueOrders(bounds.queueOrders()));
     }
 
     /** Sets the fees of an instrument in millionths of the value. {@link #KEEP_INT} keeps a fee. */

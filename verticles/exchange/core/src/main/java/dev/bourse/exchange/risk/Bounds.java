@@ -19,6 +19,7 @@ import dev.bourse.market.snapshot.Since;
  * @param maxOcoOrders the same for one-cancels-other orders
  * @param maxIcebergOrders the same for iceberg orders
  * @param exemptMarketOrders 1 if market orders have no smallest value, otherwise 0
+ * @param queueOrders 1 if the instrument takes orders for its next auction while it is closed or halted, otherwise 0
  */
 public record Bounds(
         long minOrderValue,
@@ -30,8 +31,9 @@ public record Bounds(
         @Since(3) int maxStopOrders,
         @Since(3) int maxOcoOrders,
         @Since(3) int maxIcebergOrders,
-        @Since(3) int exemptMarketOrders) {
-    /** In a change, switches one of the last five bounds off. For them, 0 keeps the value. */
+        @Since(3) int exemptMarketOrders,
+        @Since(3) int queueOrders) {
+    /** In a change, switches one of the last six bounds off. For them, 0 keeps the value. */
     public static final int OFF = -1;
 
     /**
@@ -45,11 +47,11 @@ public record Bounds(
 
     /** The highest valid value of each bound. */
     public static final Bounds HIGHEST =
-            new Bounds(Money.MAX, 1_000, 1_000, 100_000, 10_000, 1_000_000, 1_000_000, 1_000_000, 1_000_000, 1);
+            new Bounds(Money.MAX, 1_000, 1_000, 100_000, 10_000, 1_000_000, 1_000_000, 1_000_000, 1_000_000, 1, 1);
 
     /** Creates bounds that do not count the orders of an account. */
     public Bounds(long minOrderValue, int maxIcebergParts, int maxTrailingStops, int maxTrades, int maxRoundOrders) {
-        this(minOrderValue, maxIcebergParts, maxTrailingStops, maxTrades, maxRoundOrders, 0, 0, 0, 0, 0);
+        this(minOrderValue, maxIcebergParts, maxTrailingStops, maxTrades, maxRoundOrders, 0, 0, 0, 0, 0, 0);
     }
 
     /** Returns the bounds after a change. */
@@ -64,7 +66,8 @@ public record Bounds(
                 set.maxStopOrders(),
                 set.maxOcoOrders(),
                 set.maxIcebergOrders(),
-                set.exemptMarketOrders());
+                set.exemptMarketOrders(),
+                set.queueOrders());
     }
 
     /** Returns the bounds before a change. */
@@ -79,7 +82,8 @@ public record Bounds(
                 set.oldMaxStopOrders(),
                 set.oldMaxOcoOrders(),
                 set.oldMaxIcebergOrders(),
-                set.oldExemptMarketOrders());
+                set.oldExemptMarketOrders(),
+                set.oldQueueOrders());
     }
 
     /** Returns whether each bound is within its range. */
@@ -111,6 +115,7 @@ public record Bounds(
                 && maxStopOrders <= other.maxStopOrders
                 && maxOcoOrders <= other.maxOcoOrders
                 && maxIcebergOrders <= other.maxIcebergOrders
-                && exemptMarketOrders <= other.exemptMarketOrders;
+                && exemptMarketOrders <= other.exemptMarketOrders
+                && queueOrders <= other.queueOrders;
     }
 }

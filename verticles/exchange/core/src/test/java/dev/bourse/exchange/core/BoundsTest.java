@@ -70,7 +70,7 @@ class BoundsTest {
     @Test
     void bothLegsOfAnOcoCountUntilItTriggersAndItsStopUntilItEndsAlsoAfterARestart() {
         trade(100);
-        exchange.send(w -> w.setBounds(1, ACME_USD, new Bounds(0, 100, 20, 1_000, 100, 4, 2, 1, 0, 0)));
+        exchange.send(w -> w.setBounds(1, ACME_USD, new Bounds(0, 100, 20, 1_000, 100, 4, 2, 1, 0, 0, 0)));
         exchange.placeWith(ALICE, SELL, 1, 110, order -> order.ocoStopPrice(99).ocoLimitPrice(99));
         assertThat(reason(exchange.placeWith(ALICE, SELL, 1, 110, order -> order.ocoStopPrice(95))))
                 .isEqualTo("MAX_OCO_ORDERS");

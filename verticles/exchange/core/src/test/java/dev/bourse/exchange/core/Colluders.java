@@ -119,6 +119,7 @@ final class Colluders {
                 .takerFeeBps(random.nextInt(20))));
         exchange.setReference(stock, stock.firstPrice);
         phase(stock, Phase.CONTINUOUS);
+        exchange.send(w -> w.lengthOf(w.setBounds(0).instrumentId(stock.id).queueOrders(random.nextInt(2))));
         if (random.nextInt(4) != 0) {
             exchange.send(w -> MarginMessages.setRates(w, stock.id, (int) oneOf(2_000, 5_000)));
         }
@@ -359,9 +360,12 @@ final class Colluders {
         phase(stock, Phase.CLOSING_AUCTION);
         trade(stock);
         phase(stock, Phase.CLOSED);
+        trade(stock);
         exchange.send(w -> w.endDay(0));
         exchange.pass(16 * 60 * MINUTE);
-        phase(stock, Phase.OPENING_AUCTION);
+        if (random.nextInt(4) != 0) {
+            phase(stock, Phase.OPENING_AUCTION);
+        }
         trade(stock);
         phase(stock, Phase.CONTINUOUS);
     }

@@ -62,7 +62,7 @@ final class RandomCommands {
         return this;
     }
 
-    /** Adds the orders that only the API of another spot market sends, and bounds that count an account's orders. */
+    /** Adds the orders that only the API of another spot market sends, and bounds that count or queue orders. */
     RandomCommands withSpotOrders() {
         hasSpotOrders = true;
         return this;
@@ -353,7 +353,8 @@ final class RandomCommands {
                 .maxOpenOrders(some(12))
                 .maxStopOrders(some(3))
                 .maxOcoOrders(some(2))
-                .maxIcebergOrders(some(2)));
+                .maxIcebergOrders(some(2))
+                .queueOrders(correlationId % 4 == 0 ? Bounds.OFF : 1));
     }
 
     /** Writes a damaged or truncated command. */

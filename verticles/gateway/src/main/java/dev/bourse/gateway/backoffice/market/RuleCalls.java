@@ -125,8 +125,13 @@ final class RuleCalls {
                 count(body, "maxStopOrders", high.maxStopOrders()),
                 count(body, "maxOcoOrders", high.maxOcoOrders()),
                 count(body, "maxIcebergOrders", high.maxIcebergOrders()),
-                body.flag("exemptMarketOrders") ? 1 : body.has("exemptMarketOrders") ? Bounds.OFF : 0);
+                flag(body, "exemptMarketOrders"),
+                flag(body, "queueOrders"));
         return commands.setBounds(instrument.id(), change);
+    }
+
+    private static int flag(Fields body, String name) {
+        return body.flag(name) ? 1 : body.has(name) ? Bounds.OFF : 0;
     }
 
     /** A bound that counts orders. {@code null} removes it. */

@@ -160,7 +160,7 @@ public final class OrderAdmission {
                 + exposures.readAhead(order.accountId, instrument.holding);
         // This check comes first. A repeated order is then reported as a duplicate, even if its account can no longer
         // trade.
-        order.inAuction = instrument.book.phase().collects() || order.timeInForce.isForAuction();
+        order.inAuction = instrument.book.collects() || order.timeInForce.isForAuction();
         RejectReason reason = checkId(clientOrderId, order.lenient);
         if (reason == RejectReason.NULL_VAL) {
             reason = accounts.checkTrading(account, order.accountId);
@@ -230,11 +230,10 @@ public final class OrderAdmission {
     }
 
     private RejectReason checkPhase(CoreInstrument instrument, OrderIntent order) {
-        Phase phase = instrument.book.phase();
-        if (!order.inAuction && phase == Phase.CONTINUOUS) {
+        if (!order.inAuction && instrument.book.phase() == Phase.CONTINUOUS) {
             return RejectReason.NULL_VAL;
         }
-        if (phase != Phase.CONTINUOUS && !phase.collects()) {
+        if (instrument.delisted || !instrument.book.takes(order.isMarket())) {
             return instrument.delisted ? RejectReason.INSTRUMENT_DELISTED : RejectReason.PHASE_REFUSES_ORDERS;
         }
         boolean market = order.isMarket() && version.since(3);

@@ -13,10 +13,12 @@ import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.IncomingOrder;
 import dev.bourse.exchange.core.table.Instruments;
+import dev.bourse.exchange.core.table.Markets;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderTerms;
+import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.TimeInForce;
 import dev.bourse.exchange.order.OrderIntent;
 import dev.bourse.exchange.protocol.CancelOrderDecoder;
@@ -40,6 +42,7 @@ public final class OrderCommands {
     private final Accounts accounts;
     private final AccountLimits accountLimits;
     private final Instruments instruments;
+    private final Markets markets;
     private final OrderRecords orders;
     private final ContingentOrders contingent;
     private final KeyRisk keyRisk;
@@ -69,6 +72,7 @@ public final class OrderCommands {
             Accounts accounts,
             AccountLimits accountLimits,
             Instruments instruments,
+            Markets markets,
             OrderRecords orders,
             ContingentOrders contingent,
             KeyRisk keyRisk,
@@ -85,6 +89,7 @@ public final class OrderCommands {
         this.accounts = accounts;
         this.accountLimits = accountLimits;
         this.instruments = instruments;
+        this.markets = markets;
         this.orders = orders;
         this.contingent = contingent;
         this.keyRisk = keyRisk;
@@ -183,7 +188,18 @@ public final class OrderCommands {
                 .incoming()
                 .place(intent, subject.clientId, admission.held(), admission.account(), admission.exposure());
         subject.matched = true;
-        return ProtocolReasons.of(book.place(request));
+        RejectReason reason = ProtocolReasons.of(book.place(request));
+        if (intent.inAuction && reason == RejectReason.NULL_VAL && book.firstOfNextDay() == 0 && isDayOver(instrument)) {
+            book.setFirstOfNextDay(request.orderId);
+        }
+        return reason;
+    }
+
+    /** An instrument that an operator has halted stays so when its market closes. */
+    private boolean isDayOver(CoreInstrument instrument) {
+        Phase phase = instrument.book.phase();
+        return phase == Phase.CLOSED
+                || (phase == Phase.HALTED && markets.at(instrument.marketId).isClosedByCalendar());
     }
 
     /** The book takes the order as a suspended one, which cannot trade before it is cancelled. */

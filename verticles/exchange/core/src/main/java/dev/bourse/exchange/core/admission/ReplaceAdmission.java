@@ -325,7 +325,7 @@ public final class ReplaceAdmission {
         if (value < 0 || required < 0 || instrument.baseUnits(lots) < 0) {
             return RejectReason.VALUE_OVERFLOW;
         }
-        boolean sellsInAuction = !buy && (parked || instrument.book.phase().collects());
+        boolean sellsInAuction = !buy && (parked || instrument.book.collects());
         long atRisk = sellsInAuction && version.since(3) ? instrument.valueOfSellInAuction(quantity, value) : value;
         RejectReason reason = rules.checkSize(account, instrument.limits, quantity, atRisk);
         if (reason == RejectReason.NULL_VAL) {

@@ -225,7 +225,8 @@ public final class MarketCommands {
                 OptionalLimits.afterChange(command.maxStopOrders(), before.maxStopOrders()),
                 OptionalLimits.afterChange(command.maxOcoOrders(), before.maxOcoOrders()),
                 OptionalLimits.afterChange(command.maxIcebergOrders(), before.maxIcebergOrders()),
-                OptionalLimits.afterChange(command.exemptMarketOrders(), before.exemptMarketOrders()));
+                OptionalLimits.afterChange(command.exemptMarketOrders(), before.exemptMarketOrders()),
+                OptionalLimits.afterChange(command.queueOrders(), before.queueOrders()));
         if (!after.isValid()) {
             return RejectReason.INVALID_BOUND;
         }

@@ -195,9 +195,7 @@ public final class MassCancels {
         long ended = 0;
         for (int order = 0; order < orders.end(); order++) {
             store.step();
-            if (orders.isOpen(order)
-                    && orders.hasFlag(order, OrderRecords.DAY)
-                    && instruments.get(orders.instrumentId(order)).marketId == marketId) {
+            if (orders.isOpen(order) && orders.hasFlag(order, OrderRecords.DAY) && endsToday(order, marketId)) {
                 cancel(order, CancelReason.END_OF_DAY);
                 ended++;
             }
@@ -211,6 +209,11 @@ public final class MassCancels {
             }
         }
         return ended;
+    }
+
+    private boolean endsToday(int order, int marketId) {
+        CoreInstrument instrument = instruments.get(orders.instrumentId(order));
+        return instrument.marketId == marketId && !instrument.book.isForNextDay(orders.orderId(order));
     }
 
     /** The search stops once no matching order is left, so a repeated command costs nothing. */

@@ -309,7 +309,7 @@ public final class Settlement implements MatchListener {
         if (!accounts.isBorrower(account)) {
             return price;
         }
-        long lowest = instrument.book.phase().collects()
+        long lowest = instrument.book.phase() != Phase.CONTINUOUS
                 ? lowestInAuction(account, number)
                 : credit.worstPrice(
                         account, instrument, /* buy= */ false, number, order.remaining(), Math.max(1, price));

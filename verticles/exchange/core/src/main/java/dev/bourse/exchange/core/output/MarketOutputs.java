@@ -99,6 +99,8 @@ public final class MarketOutputs {
                 .oldMaxOcoOrders(before.maxOcoOrders())
                 .oldMaxIcebergOrders(before.maxIcebergOrders())
                 .oldExemptMarketOrders(before.exemptMarketOrders())
+                .queueOrders(after.queueOrders())
+                .oldQueueOrders(before.queueOrders())
                 .instrumentId(instrumentId));
     }
 

@@ -81,7 +81,7 @@ public final class TradingDays {
         actions.beginDate(market.id, market.date);
         outputs.transitioned(market, 0);
         schedule.remove(0);
-        enter(market, phase, due);
+        enter(market, phase, due, ends);
         if (ends) {
             endDay(market);
         }
@@ -106,6 +106,7 @@ public final class TradingDays {
                 instrument.trades.endDay(settlement.lastMatch());
                 instrument.mark.endDay();
                 marginOutputs.marked(instrument);
+                beginDayIfOpen(market, instrument);
             }
 
             if (instrument.marketId == market.id && instrument.book.phase() != Phase.CLOSED) {
@@ -116,12 +117,30 @@ public final class TradingDays {
 
     /** Moves a market and its instruments to a phase. The time is passed to {@link Phases#schedule}. */
     public void enter(Market market, Phase phase, long due) {
+        enter(market, phase, due, /* endsDay= */ false);
+    }
+
+    /** A day can end at the moment at which the next one opens. The orders for that one must outlast this end. */
+    private void enter(Market market, Phase phase, long due, boolean endsDay) {
         market.phase = phase;
         for (int i = 0; i < instruments.count(); i++) {
             CoreInstrument instrument = instruments.at(i);
             if (instrument.marketId == market.id) {
+                long firstOfNextDay = instrument.book.firstOfNextDay();
                 phases.schedule(instrument, phase, due);
+                if (endsDay) {
+                    instrument.book.setFirstOfNextDay(firstOfNextDay);
+                } else {
+                    beginDayIfOpen(market, instrument);
+                }
             }
+        }
+    }
+
+    /** The day for which orders were queued has come, also for an instrument that stays halted. */
+    private static void beginDayIfOpen(Market market, CoreInstrument instrument) {
+        if (market.phase != Phase.CLOSED && instrument.book.phase() != Phase.CLOSED) {
+            instrument.book.setFirstOfNextDay(0);
         }
     }
 }

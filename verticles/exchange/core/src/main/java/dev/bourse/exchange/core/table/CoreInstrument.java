@@ -199,10 +199,11 @@ public final class CoreInstrument implements PricedInstrument {
         return bounds;
     }
 
-    /** Sets the bounds, and with them the budget of the book. */
+    /** Sets the bounds, and with them the budget of the book and whether it queues orders. */
     public void setBounds(Bounds newBounds) {
         bounds = newBounds;
         book.budget().set(bounds.maxTrades(), bounds.maxRoundOrders());
+        book.setQueuesOrders(bounds.queueOrders() != 0);
     }
 
     public Listing listing() {

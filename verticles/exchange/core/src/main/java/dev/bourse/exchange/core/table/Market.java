@@ -32,6 +32,11 @@ public final class Market {
         return schedule.size() == 0 ? date : schedule.date(0);
     }
 
+    /** Returns whether the market follows a calendar, and is closed now. */
+    public boolean isClosedByCalendar() {
+        return phase == Phase.CLOSED && schedule.size() > 0;
+    }
+
     void transfer(Snapshot snapshot) {
         calendarId = snapshot.number("calendar id", calendarId);
         calendar = snapshot.text("calendar", calendar);
