@@ -1,9 +1,13 @@
 package dev.bourse.sandbox.market;
 
+import static dev.bourse.exchange.message.CommandWriter.KEEP;
+import static dev.bourse.exchange.message.CommandWriter.KEEP_INT;
+
 import dev.bourse.dialect.Dialect;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.message.CommandWriter;
+import dev.bourse.exchange.risk.Bounds;
 import dev.bourse.sandbox.scenario.UsStocks;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.crowd.CrowdStock;
@@ -21,6 +25,9 @@ final class StockBroker {
     /** What the house and each account of the crowd get of a stock. It leaves room for many splits. */
     private static final long SHARES = 1_000_000_000;
 
+    /** Changes only {@link Bounds#queueOrders}. */
+    private static final Bounds QUEUEING = new Bounds(KEEP, KEEP_INT, KEEP_INT, KEEP_INT, KEEP_INT, 0, 0, 0, 0, 0, 1);
+
     private final DrivenMarket market;
     private final CoreView view;
     private final CommandWriter writer;
@@ -33,7 +40,7 @@ final class StockBroker {
         interventions = new Interventions(market);
     }
 
-    /** Lists the broker's stocks, unless the market has instruments of the user's choice. */
+    /** Lists the broker's stocks, unless the user has chosen the instruments. All stocks then queue orders. */
     void listStocks() {
         if (!market.isFirst("stocks")) {
             return;
@@ -49,7 +56,7 @@ final class StockBroker {
         if (market.blueprint().hasCrowd()) {
             stocks.forEach(stock -> interventions.tradeFirstLot(stock.instrument()));
         }
-        // QUEUE
+        IntStream.of(stocks()).forEach(stock -> market.execute(writer.setBounds(0, stock, QUEUEING)));
     }
 
     private void list(FlowInstrument stock) {

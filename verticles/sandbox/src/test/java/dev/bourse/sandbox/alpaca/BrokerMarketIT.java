@@ -8,11 +8,19 @@ import dev.bourse.market.bar.Period;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.scenario.SandboxScenario;
+import dev.bourse.sandbox.scenario.UserBars;
 import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 /** The market and the account that a request of Alpaca's API finds, as Bourse's own API shows them. */
 class BrokerMarketIT {
@@ -81,6 +89,37 @@ class BrokerMarketIT {
         assertThat(order("APEX", "buy", "'orderType':'limit','price':'50','quantity':'2999.5'")).isEqualTo("new");
         String split = "{'symbol':'ACME','type':'split','newShares':10,'oldShares':1,'now':true}";
         assertThat(own("operator", "POST", "/v1/corporateActions", split).text()).contains("applied");
+    }
+
+    @Test
+    void theBarsOfAFileAreThePastOfAStockThatGoesOnFromTheLastClose(@TempDir Path folder) throws IOException {
+        Path bars = Files.writeString(folder.resolve("bars.csv"), """
+                date,symbol,open,high,low,close,volume
+                2024-05-30,ACME,10,12,9,11,100
+                2024-05-31,ACME,11,13.123456,10,12,200
+                2024-06-03,ACME,12,12,11,11.504,300
+                """);
+        Path calendar = Files.writeString(folder.resolve("hours.yaml"), "calendar: us-equities");
+        UserBars read = UserBars.read(List.of(bars), List.of());
+        started = Sandbox.start(PAUSED.withScenario(SandboxScenario.ofBars(read, Optional.of(calendar)))).await();
+
+        assertThat(AlpacaCaller.of(sandbox(), 0).get("/v2/clock").json().getString("timestamp"))
+                .isEqualTo("2024-06-04T09:31:00-04:00");
+        assertThat(past(Period.DAY)).containsExactly(
+                "2024-05-30T04:00:00Z 120000 110000 100000",
+                "2024-05-31T04:00:00Z 131235 120000 200000",
+                "2024-06-03T04:00:00Z 120000 115040 300000");
+        assertThat(past(Period.WEEK)).containsExactly("2024-05-27T04:00:00Z 131235 120000 300000");
+        assertThat(past(Period.MINUTE)).hasSize(1_500).last().asString().contains(" 115000 ");
+        assertThat(order("ACME", "sell", "'sellShort':true,'orderType':'market','quantity':'10'")).isEqualTo("filled");
+    }
+
+    /** The start, the high, the close and the volume of each candle. */
+    private List<String> past(Period period) {
+        return sandbox().market().limits().past().of("ACME", period).stream()
+                .map(each -> Instant.ofEpochMilli(each.start() / 1_000) + " " + each.prices().high() + " "
+                        + each.prices().close() + " " + each.volume())
+                .toList();
     }
 
     private Sandbox sandbox() {

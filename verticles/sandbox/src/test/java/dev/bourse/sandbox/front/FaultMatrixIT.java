@@ -47,13 +47,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  * nothing depends on the speed of the machine.
  */
 @ParameterizedClass
-@ValueSource(strings = {"binance-rest", "binance-socket", "bourse-rest", "bourse-socket", "fix"})
+// Alpaca's comes last, because the stock queues orders in a halt from its first request on.
+@ValueSource(strings = {"binance-rest", "binance-socket", "bourse-rest", "bourse-socket", "fix", "alpaca"})
 class FaultMatrixIT {
-    private static final String FILL = "\"x\":\"TRADE\"|\"event\":\"executed\"|\\|150=F\\|";
+    private static final String FILL = "\"x\":\"TRADE\"|\"event\":\"(executed|fill|partial_fill)\"|\\|150=F\\|";
     private static final String BOOK = "depthUpdate|\"type\":\"change\"|\\|35=X\\|";
-    private static final String OPEN = "\"status\":\"(NEW|new|open)\"|\\|39=0\\|";
+    private static final String OPEN = "\"status\":\"(NEW|new|open|pending_new)\"|\\|39=0\\|";
     private static final String FILLED = "\"status\":\"(FILLED|filled)\"|\\|39=2\\|";
-    private static final String UNKNOWN = "-2013|unknown-order";
+    private static final String UNKNOWN = "-2013|unknown-order|order not found";
     private static final int OTHER_ACCOUNT = 1;
     private static final Map<String, FaultedProgram> PROGRAMS = new HashMap<>();
     private static Vertx vertx;
@@ -72,6 +73,7 @@ class FaultMatrixIT {
         boolean byRest = protocol.endsWith("-rest");
         program = PROGRAMS.computeIfAbsent(protocol, _ -> switch (protocol) {
             case "fix" -> new FaultedFixProgram(sandbox, trader);
+            case "alpaca" -> new FaultedJsonProgram.OfAlpaca(vertx, sandbox, trader);
             case "bourse-rest", "bourse-socket" -> new FaultedJsonProgram.OfBourse(vertx, sandbox, trader, byRest);
             default -> new FaultedJsonProgram.OfBinance(vertx, sandbox, trader, byRest);
         });
@@ -92,6 +94,7 @@ class FaultMatrixIT {
                   - {name: bourse-rest, balances: *rich}
                   - {name: bourse-socket, balances: *rich}
                   - {name: fix, balances: *rich}
+                  - {name: alpaca, balances: *rich}
                 """))));
     }
 
@@ -129,7 +132,7 @@ class FaultMatrixIT {
             await(program.query(id));
             assertThat(answer.isComplete()).isFalse();
         } else {
-            assertThat(await(answer)).contains("\"status\":504", byProtocol("-1007", "unknown-outcome", ""));
+            assertThat(await(answer)).contains("\"status\":504", byProtocol("-1007", "unknown-outcome", "", "timed out"));
         }
         assertThat(openOrders()).isEqualTo(open);
     }
@@ -149,9 +152,9 @@ class FaultMatrixIT {
     void aRefusedRequestSucceedsWhenItIsRepeated() {
         script("{'fault':'refusal'},{'fault':'refusal','on':'cancel'}");
 
-        assertThat(await(program.buy(id, "99.00"))).contains(byProtocol("-1001", "overloaded", "|150=8|"));
+        assertThat(await(program.buy(id, "99.00"))).contains(byProtocol("-1001", "overloaded", "|150=8|", "\"status\":503"));
         assertThat(await(program.buy(id, "99.00"))).containsPattern(OPEN);
-        assertThat(await(program.cancel(id))).contains(byProtocol("-1001", "overloaded", "|35=9|"));
+        assertThat(await(program.cancel(id))).contains(byProtocol("-1001", "overloaded", "|35=9|", "\"status\":503"));
         assertThat(openOrders()).isOne();
         await(program.cancel(id));
         assertThat(openOrders()).isZero();
@@ -180,7 +183,7 @@ class FaultMatrixIT {
 
         String answer = await(request.equals("cancel") ? program.cancel(id) : program.replace(id, "61.00"));
 
-        assertThat(answer).contains(byProtocol("-2011", "unknown-order", "|35=9|"));
+        assertThat(answer).contains(byProtocol("-2011", "unknown-order", "|35=9|", "\"status\":422"));
         assertThat(await(program.query(id))).containsPattern(FILLED);
         assertThat(count(market -> market.view().openOrders()))
                 .as("the order behind it")
@@ -195,7 +198,7 @@ class FaultMatrixIT {
 
         program.awaitReceived(4, FILL, id);
         assertThat(await(program.query(id)))
-                .contains(byProtocol("\"executedQty\":\"10", "\"filledQuantity\":\"10", "|14=10|"));
+                .contains(byProtocol("\"executedQty\":\"10", "\"filledQuantity\":\"10", "|14=10|", "\"filled_qty\":\"10"));
     }
 
     @ParameterizedTest
@@ -234,7 +237,7 @@ class FaultMatrixIT {
 
         List<String> both = program.awaitReceived(2, FILL, id);
 
-        assertThat(both.getLast()).contains(byProtocol(both.getFirst(), both.getFirst(), "|97=Y|"));
+        assertThat(both.getLast()).contains(byProtocol(both.getFirst(), both.getFirst(), "|97=Y|", both.getFirst()));
         assertThat(handlingsOfFill()).containsExactly(Handling.DELIVERED, Handling.REPEATED);
     }
 
@@ -243,7 +246,7 @@ class FaultMatrixIT {
     void aLostReportComesBackOnlyInFix(String fault) {
         fillWith("{'fault':'" + fault + "','on':'fill'}");
         if (fault.equals("stream-close")) {
-            assertThat(program.awaitReceived(1, BROKEN).getFirst()).endsWith(byProtocol("1006", "1006", BROKEN));
+            assertThat(program.awaitReceived(1, BROKEN).getFirst()).endsWith(byProtocol("1006", "1006", BROKEN, "1006"));
             program.connect();
         }
 
@@ -257,6 +260,10 @@ class FaultMatrixIT {
 
     @Test
     void aMarketStreamHasAGap() {
+        if (protocol.equals("alpaca")) {
+            // Its streams have no book.
+            return;
+        }
         other(Side.BUY, 91_01);
         program.awaitReceived(1, BOOK, "91\\.01");
         script("{'fault':'stream-gap'}");
@@ -291,8 +298,8 @@ class FaultMatrixIT {
         for (int attempt = 0; attempt < 2; attempt++) {
             assertThat(await(program.buy(id, "99.00")))
                     .contains(
-                            byProtocol("-1003", "\"status\":429", "too-many-requests"),
-                            byProtocol("retryAfter", "retryAfter", "Wait for"));
+                            byProtocol("-1003", "\"status\":429", "too-many-requests", "\"status\":429"),
+                            byProtocol("retryAfter", "retryAfter", "Wait for", "retryAfter"));
         }
         assertThat(openOrders()).isZero();
     }
@@ -301,12 +308,16 @@ class FaultMatrixIT {
     void aWrongClockRefusesTimestamps() {
         script("{'fault':'wrong-clock','on':'request','duration':'1h'}");
 
+        if (protocol.equals("alpaca")) {
+            assertThat(await(program.buy(id, "99.00"))).as("without a timestamp").containsPattern(OPEN);
+            return;
+        }
         String answer = await(
                 program instanceof FaultedJsonProgram.OfBourse own && !own.byRest
                         ? own.logIn()
                         : program.buy(id, "99.00"));
 
-        assertThat(answer + program.received()).contains(byProtocol("-1021", "invalid-signature", "|373=10|"));
+        assertThat(answer + program.received()).contains(byProtocol("-1021", "invalid-signature", "|373=10|", ""));
         if (program instanceof FaultedJsonProgram.OfBinance binance) {
             String time =
                     await(binance.rest("GET", "/api/v3/time", Map.of(), "")).replaceAll(".*:|}", "");
@@ -323,10 +334,10 @@ class FaultMatrixIT {
         script("{'fault':'maintenance','duration':'1h'}");
 
         assertThat(await(program.buy(id, "99.00")))
-                .contains(byProtocol("-1001", "exchange-unavailable", "exchange-unavailable"));
+                .contains(byProtocol("-1001", "exchange-unavailable", "exchange-unavailable", "\"status\":503"));
 
         reconnect();
-        assertThat(program.received(byProtocol("serverShutdown", "with 1001", "58=maintenance")))
+        assertThat(program.received(byProtocol("serverShutdown", "with 1001", "58=maintenance", "with 1001")))
                 .isNotEmpty();
         assertThat(openOrders()).isZero();
     }
@@ -375,10 +386,18 @@ class FaultMatrixIT {
     }
 
     @Test
-    void aHaltRefusesOrders() {
+    void aHaltRefusesOrQueuesOrders() {
         script("{'fault':'halt','duration':'1h'}");
 
-        assertThat(await(program.buy(id, "99.00"))).containsPattern("(?i)closed|halted");
+        other(Side.SELL, 99_00);
+
+        String answer = await(program.buy(id, "99.00"));
+
+        boolean queues = protocol.equals("alpaca");
+        assertThat(answer).containsPattern(queues ? "\"status\":200" : "(?i)closed|halted");
+        assertThat(openOrders()).isEqualTo(queues ? 1 : 0);
+        await(sandbox.market()
+                .call(market -> market.send(market.writer().cancelAllOfInstrument(0, market.instrument(SYMBOL)))));
     }
 
     @Test
@@ -458,7 +477,7 @@ class FaultMatrixIT {
         }
 
         if (!by.equals("time")) {
-            assertThat(await(program.cancel(newId()))).contains(byProtocol("-2011", "unknown-order", "|35=9|"));
+            assertThat(await(program.cancel(newId()))).contains(byProtocol("-2011", "unknown-order", "|35=9|", "\"status\":404"));
             assertThat(openOrders()).isZero();
         }
         switch (by) {
@@ -505,8 +524,8 @@ class FaultMatrixIT {
 
         assertThat(await(program.buy(id, "99.00"))).containsPattern(OPEN);
 
-        assertThat(await(program.query(id))).contains(byProtocol(status, "cancelled", "|39=4|"));
-        program.awaitReceived(1, byProtocol(status, reason, "\\|150=4\\|"), id);
+        assertThat(await(program.query(id))).contains(byProtocol(status, "cancelled", "|39=4|", "canceled"));
+        program.awaitReceived(1, byProtocol(status, reason, "\\|150=4\\|", "canceled"), id);
         awaitFired();
     }
 
@@ -529,8 +548,12 @@ class FaultMatrixIT {
         return UUID.randomUUID().toString();
     }
 
-    private String byProtocol(String binance, String bourse, String fix) {
-        return protocol.equals("fix") ? fix : program instanceof FaultedJsonProgram.OfBinance ? binance : bourse;
+    private String byProtocol(String binance, String bourse, String fix, String alpaca) {
+        return switch (protocol) {
+            case "fix" -> fix;
+            case "alpaca" -> alpaca;
+            default -> program instanceof FaultedJsonProgram.OfBinance ? binance : bourse;
+        };
     }
 
     private void script(String items) {
@@ -571,7 +594,7 @@ class FaultMatrixIT {
     }
 
     private void reconnect() {
-        program.awaitReceived(protocol.equals("fix") ? 1 : 2, BROKEN);
+        program.awaitReceived(protocol.contains("-") ? 2 : 1, BROKEN);
         script("");
         program.connect();
     }

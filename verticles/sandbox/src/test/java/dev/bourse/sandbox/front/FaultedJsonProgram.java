@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.Sandbox;
+import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -28,6 +29,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
@@ -46,14 +48,23 @@ abstract class FaultedJsonProgram extends FaultedProgram {
         connector = vertx.createWebSocketClient();
     }
 
+    int socketPort() {
+        return sandbox.front().port(trader.name());
+    }
+
+    final void write(String path, JsonObject message) {
+        Objects.requireNonNull(sockets.get(path)).writeTextMessage(message.encode());
+    }
+
     /** False if the WebSocket was open already. */
     final boolean open(String path) {
         if (sockets.containsKey(path)) {
             return false;
         }
-        WebSocket socket = await(connector.connect(sandbox.front().port(trader.name()), Backends.HOST, path));
+        WebSocket socket = await(connector.connect(socketPort(), Backends.HOST, path));
         sockets.put(path, socket);
         socket.exceptionHandler(reset -> {})
+                .binaryMessageHandler(json -> receive(json.toString()))
                 .textMessageHandler(text -> {
                     receive(text);
                     Optional.ofNullable(unanswered.remove(new JsonObject(text).getString("id", "")))
@@ -73,8 +84,7 @@ abstract class FaultedJsonProgram extends FaultedProgram {
         String id = nonce();
         Promise<String> answer = Promise.promise();
         unanswered.put(id, answer);
-        Objects.requireNonNull(sockets.get(path))
-                .writeTextMessage(message.put("id", id).encode());
+        write(path, message.put("id", id));
         return answer.future();
     }
 
@@ -192,6 +202,77 @@ abstract class FaultedJsonProgram extends FaultedProgram {
 
         private String sign(String text) {
             return HexFormat.of().formatHex(hmac(trader.secret().getBytes(StandardCharsets.UTF_8), text));
+        }
+    }
+
+    /** Its stream is at the main address, so that only the key of its login says whose faults it gets. */
+    static final class OfAlpaca extends FaultedJsonProgram {
+        private static final String STREAM = "/alpaca/stream";
+
+        OfAlpaca(Vertx vertx, Sandbox sandbox, SandboxTrader trader) {
+            super(vertx, sandbox, trader, /* byRest= */ true);
+        }
+
+        @Override
+        int socketPort() {
+            return sandbox.front().port();
+        }
+
+        @Override
+        void connect() {
+            int before = received("listening").size();
+            if (open(STREAM)) {
+                write(STREAM, JsonObject.of("action", "auth", "key", trader.key(), "secret", trader.secret()));
+                write(STREAM, JsonObject.of("action", "listen", "data", Map.of("streams", List.of("trade_updates"))));
+                awaitReceived(before + 1, "listening");
+            }
+        }
+
+        @Override
+        Future<String> buy(String id, String price) {
+            JsonObject order = JsonObject.of("symbol", SYMBOL, "side", "buy", "type", "limit", "time_in_force", "gtc");
+            return call("POST", "", order.put("qty", "20").put("limit_price", price).put("client_order_id", id).encode());
+        }
+
+        @Override
+        Future<String> cancel(String id) {
+            return call("DELETE", "/" + orderId(id), "");
+        }
+
+        @Override
+        Future<String> replace(String id, String price) {
+            return call("PATCH", "/" + orderId(id), JsonObject.of("limit_price", price).encode());
+        }
+
+        @Override
+        Future<String> query(String id) {
+            return call("GET", ":by_client_order_id?client_order_id=" + id, "");
+        }
+
+        @Override
+        Future<String> openOrders() {
+            return call("GET", "", "");
+        }
+
+        /** Read from the transcript, since a query would meet the faults. It is an unknown one if there is no order. */
+        private String orderId(String clientOrderId) {
+            List<TranscriptEntry> entries = await(sandbox.front().transcript(trader.name())).entries();
+            return entries.stream()
+                    .flatMap(entry -> entry instanceof TranscriptEntry.Requested order
+                                    && order.request().clientOrderId().equals(clientOrderId)
+                            ? entries.stream()
+                                    .flatMap(later -> later instanceof TranscriptEntry.Answered answer
+                                                    && answer.call() == order.call()
+                                            ? Stream.of(answer.answer().orderId())
+                                            : Stream.empty())
+                            : Stream.empty())
+                    .findFirst()
+                    .orElse(clientOrderId);
+        }
+
+        private Future<String> call(String verb, String rest, String body) {
+            Map<String, String> key = Map.of("APCA-API-KEY-ID", trader.key(), "APCA-API-SECRET-KEY", trader.secret());
+            return rest(verb, "/alpaca/v2/orders" + rest, key, body);
         }
     }
 
