@@ -74,6 +74,9 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private static final long SKIP_STEP = TimeUnit.SECONDS.toMicros(20);
     private static final int MAX_SKIP_STEPS = 100;
 
+    /** Each step moves all books, while the program's orders wait. */
+    private static final long LONG_SKIP_STEP = TimeUnit.MINUTES.toMicros(15);
+
     private static final long SECOND = TimeUnit.SECONDS.toMicros(1);
     private static final long LONGEST_AUCTION = TimeUnit.MINUTES.toMicros(15);
 
@@ -165,7 +168,8 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
 
     /** The crowd trades now and then on the way, so that there are candles. */
     private void skipTo(long time) {
-        long step = Math.max(SKIP_STEP, (time - market.now()) / MAX_SKIP_STEPS);
+        long span = time - market.now();
+        long step = span <= MAX_SKIP_STEPS * SKIP_STEP ? SKIP_STEP : Math.max(LONG_SKIP_STEP, span / MAX_SKIP_STEPS);
         while (market.now() < time) {
             // An opening auction needs the crowd's orders.
             long auction = day(market.now()).open() - SECOND;
