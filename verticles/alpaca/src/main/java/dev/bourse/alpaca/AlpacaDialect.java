@@ -1,5 +1,6 @@
 package dev.bourse.alpaca;
 
+import dev.bourse.alpaca.market.MarketDataCalls;
 import dev.bourse.alpaca.protocol.AlpacaIds;
 import dev.bourse.alpaca.protocol.CallTable;
 import dev.bourse.alpaca.trading.TradingCalls;
@@ -72,9 +73,7 @@ public final class AlpacaDialect implements Dialect {
     private static Router router(TradingVenue venue, SocketServer.Limits sockets, SandboxRules rules) {
         CallTable calls = new CallTable();
         TradingCalls.addTo(calls, venue);
-
-        // MARKET DATA
-
+        new MarketDataCalls(venue).addTo(calls);
         return new AlpacaRoutes(venue, calls, DialectSocket.clients(NAME, sockets, venue), rules).router();
     }
 }

@@ -26,6 +26,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.Json;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.Objects;
 
 /** Admits each request by its key and the rate limits, and hands it to its call. */
 final class AlpacaRoutes {
@@ -56,7 +57,7 @@ final class AlpacaRoutes {
         router.route()
                 .handler(this::route)
                 .failureHandler(context -> fail(
-                        context.response(),
+                        context,
                         context.failure() instanceof AlpacaError error
                                 ? error
                                 : Responses.problem(context.failure(), context.statusCode())));
@@ -80,7 +81,7 @@ final class AlpacaRoutes {
                     context,
                     body -> Future.succeededFuture()
                             .compose(_ -> answer(context, authenticate(context, anonymous), body))
-                            .onFailure(failure -> fail(context.response(), failure)));
+                            .onFailure(failure -> fail(context, failure)));
         }
     }
 
@@ -132,10 +133,12 @@ final class AlpacaRoutes {
         }
     }
 
-    private void fail(HttpServerResponse response, Throwable failure) {
+    /** The Market Data API has the status 400 where the Trading API has 422. */
+    private void fail(RoutingContext context, Throwable failure) {
         AlpacaError error = AlpacaError.from(failure);
         refused.increment();
-        DialectHttp.end(response.setStatusCode(error.status()), error.body().encode());
+        boolean badParameter = error.status() == 422 && CallTable.isMarketData(Objects.toString(context.request().path(), ""));
+        DialectHttp.end(context.response().setStatusCode(badParameter ? 400 : error.status()), error.body().encode());
     }
 
     private Counter count(String outcome) {

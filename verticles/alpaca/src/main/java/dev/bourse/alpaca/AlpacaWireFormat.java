@@ -37,6 +37,8 @@ final class AlpacaWireFormat implements WireFormat {
     private static final ClientProtocol SOCKET =
             ClientProtocol.socket(AlpacaDialect.NAME, ClientProtocol.Reports.UNNUMBERED);
     private static final ClientProtocol MARKET_STREAM = ClientProtocol.marketStream(AlpacaDialect.NAME);
+    /** A message of a market stream is a list, whose items begin with their type. */
+    private static final Pattern CONTROL_MESSAGE = Pattern.compile("\\[\\{\"T\":\"(success|error|subscription)\"");
     private static final Pattern PATHS = Pattern.compile("/(alpaca|v2|v3|v[12]beta\\d)(/.*)?");
     private static final Pattern ORDER = Pattern.compile("/v2/orders/([^/]+)");
     private static final Pattern POSITION = Pattern.compile("/v2/positions/([^/]+)");
@@ -149,8 +151,8 @@ final class AlpacaWireFormat implements WireFormat {
 
     @Override
     public StreamMessage pushed(ClientProtocol protocol, JsonObject message, String text) {
-        if (protocol.equals(MARKET_STREAM)) {
-            return StreamMessage.other(text);
+        if (protocol.equals(MARKET_STREAM) && !CONTROL_MESSAGE.matcher(text).lookingAt()) {
+            return StreamMessage.ofMarket(text, /* changesBook= */ false);
         }
         JsonObject data = object(message, "data");
         JsonObject order = object(data, "order");

@@ -6,8 +6,11 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
 import io.vertx.core.Future;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -51,13 +54,10 @@ public final class DialectGroup implements Group {
     @Override
     public Future<?> deploy(Node node, Settings settings) {
         Future<?> ready = ownGateway ? gateway.deploy(node, settings) : Future.succeededFuture();
-        for (Dialect dialect : Dialects.ALL) {
-            Dialect.Api api = api(dialect, settings);
-            if (api.enabled()) {
-                ready = ready.compose(before -> open(node, dialect.name(), api, VenueFacts.of(settings)));
-            }
-        }
-        return ready;
+        Map<String, Dialect.Api> apis = new TreeMap<>();
+        Dialects.ALL.forEach(dialect -> apis.put(dialect.name(), api(dialect, settings)));
+        apis.values().removeIf(api -> !api.enabled());
+        return apis.isEmpty() ? ready : ready.compose(before -> open(node, apis, VenueFacts.of(settings)));
     }
 
     @Override
@@ -81,12 +81,12 @@ public final class DialectGroup implements Group {
         return api;
     }
 
-    private Future<Integer> open(Node node, String name, Dialect.Api api, VenueFacts facts) {
-        DialectServer server = DialectServer.start(
-                name, api, gateway.services(), node.clock(), facts, node.telemetry());
+    private Future<?> open(Node node, Map<String, Dialect.Api> apis, VenueFacts facts) {
+        DialectServer server = DialectServer.start(apis, gateway.services(), node.clock(), facts, node.telemetry());
         servers.add(server);
-        return server.port()
-                .onSuccess(port -> LOG.info(
-                        "listening for clients of {} at {}", name, api.address().withPort(port)));
+        List<Future<?>> opened = new ArrayList<>(List.of(node.news().follow(server.news()::changed)));
+        apis.forEach((name, api) -> opened.add(server.port(name)
+                .onSuccess(port -> LOG.info("listening for clients of {} at {}", name, api.address().withPort(port)))));
+        return Future.all(opened);
     }
 }

@@ -1,38 +1,48 @@
 package dev.bourse.dialect;
 
+import dev.bourse.dialect.market.MarketNews;
 import dev.bourse.dialect.market.PublicMarketHost;
 import dev.bourse.gateway.GatewayServices;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.http.HttpServer;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
-/** Serves one dialect on a running gateway, with the gateway's users, rights and limits. Thread-safe. */
+/**
+ * Serves dialects on a running gateway, with the gateway's users, rights and limits. They share one model of the market
+ * data. Thread-safe.
+ */
 public final class DialectServer {
     private final TradingVenue venue;
-    private final Future<HttpServer> server;
+    private final Map<String, Future<HttpServer>> servers = new TreeMap<>();
 
-    private DialectServer(TradingVenue venue, Future<HttpServer> server) {
+    private DialectServer(TradingVenue venue) {
         this.venue = venue;
-        this.server = server;
     }
 
     /**
      * Starts to listen.
      *
+     * @param apis by the names of their dialects
      * @param clock the wall clock, for signatures and rate limits
      */
     public static DialectServer start(
-            String name,
-            Dialect.Api api,
+            Map<String, Dialect.Api> apis,
             GatewayServices gateway,
             Clock clock,
             VenueFacts facts,
             Telemetry telemetry) {
-        TradingVenue venue = new TradingVenue(
-                gateway, new PublicMarketHost(name, gateway, facts.past(), clock), facts, clock, telemetry, api.sandbox());
-        return new DialectServer(venue, gateway.call(() -> venue.listen(name, api)));
+        PublicMarketHost market = new PublicMarketHost(gateway, facts.calendar(), facts.past(), clock);
+        boolean sandbox = apis.values().stream().allMatch(Dialect.Api::sandbox);
+        TradingVenue venue = new TradingVenue(gateway, market, facts, clock, telemetry, sandbox);
+        DialectServer server = new DialectServer(venue);
+        market.start();
+        apis.forEach((name, api) -> server.servers.put(name, gateway.call(() -> venue.listen(name, api))));
+        return server;
     }
 
     /**
@@ -48,13 +58,21 @@ public final class DialectServer {
         });
     }
 
-    /** Completes when it listens. */
-    public Future<Integer> port() {
-        return server.map(HttpServer::actualPort);
+    /** Takes the news that the dialects show. */
+    public MarketNews news() {
+        return venue.news();
     }
 
-    /** Closes the port and its connections, also after a failed start. Call it before the gateway stops. */
+    /** Completes when a dialect listens. */
+    public Future<Integer> port(String name) {
+        return Objects.requireNonNull(servers.get(name), name).map(HttpServer::actualPort);
+    }
+
+    /** Closes the ports and their connections, also after a failed start. Call it before the gateway stops. */
     public Future<Void> stop() {
-        return venue.gateway.call(() -> server.compose(HttpServer::close).transform(closed -> venue.close()));
+        return venue.gateway.call(() -> Future.join(servers.values().stream()
+                        .map(server -> server.compose(HttpServer::close))
+                        .toList())
+                .transform(closed -> venue.close()));
     }
 }

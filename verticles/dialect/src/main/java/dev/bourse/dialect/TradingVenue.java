@@ -1,6 +1,7 @@
 package dev.bourse.dialect;
 
 import dev.bourse.dialect.market.MarketBroadcast;
+import dev.bourse.dialect.market.MarketNews;
 import dev.bourse.dialect.market.PublicMarket;
 import dev.bourse.dialect.market.PublicMarketHost;
 import dev.bourse.dialect.market.StreamDefinition;
@@ -49,6 +50,7 @@ public final class TradingVenue {
     private final Telemetry telemetry;
     private final boolean sandbox;
     private final VenueFacts facts;
+    private final MarketNews news = new MarketNews();
     private final List<Long> timers = new ArrayList<>();
     private Future<Void> synchronising = Future.succeededFuture();
     private boolean synchronisingWaits;
@@ -173,6 +175,11 @@ public final class TradingVenue {
         return model().actions().before(Long.MAX_VALUE);
     }
 
+    /** The news of the market. */
+    public MarketNews news() {
+        return news;
+    }
+
     /** The fees that an account pays in an instrument. */
     public FeeSchedule fees(Account account, ListedInstrument instrument) {
         return model().feeSchedule(account.id())
@@ -209,7 +216,6 @@ public final class TradingVenue {
     }
 
     Future<HttpServer> listen(String name, Dialect.Api served) {
-        market.start();
         return api.listeners()
                 .apply(name, served.address())
                 .start(served.routes().apply(this));

@@ -4,6 +4,7 @@ import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.DialectServer;
 import dev.bourse.dialect.Dialects;
 import dev.bourse.dialect.VenueFacts;
+import dev.bourse.dialect.market.MarketNews;
 import dev.bourse.fix.FixGroup;
 import dev.bourse.gateway.EmbeddedGateway;
 import dev.bourse.gateway.GatewayOptions;
@@ -42,7 +43,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -153,7 +156,7 @@ final class Generation implements Backends {
                 })
                 .compose(deployed -> {
                     ports.put(Backend.MARKETDATA, marketData().port());
-                    return Future.all(Dialects.ALL.stream().map(this::open).toList());
+                    return openDialects();
                 })
                 .compose(deployed -> gateway().services().call(this::followProfits))
                 .compose(following -> market.begin(from.pace(), marketData()::publish));
@@ -182,22 +185,28 @@ final class Generation implements Backends {
     }
 
     /** A dialect does not wait for a first client, because its candles need all outputs. */
-    private Future<Integer> open(Dialect dialect) {
+    private Future<?> openDialects() {
+        Map<String, Dialect.Api> apis = new TreeMap<>();
+        for (Dialect dialect : Dialects.ALL) {
+            apis.put(dialect.name(), dialect.sandboxApi(shared.blueprint().dialectRules()));
+            dialect.brokerage().ifPresent(brokerage -> brokerages.put(new Backend(dialect.name()), brokerage));
+        }
         DialectServer server = DialectServer.start(
-                dialect.name(),
-                dialect.sandboxApi(shared.blueprint().dialectRules()),
+                apis,
                 gateway().services(),
                 shared.clock(),
                 new VenueFacts(
                         shared.blueprint().calendar(), market.limits().past(), shared.blueprint().filters()),
                 telemetry);
         stops.push(server::stop);
-        dialect.brokerage().ifPresent(brokerage -> brokerages.put(new Backend(dialect.name()), brokerage));
-        return server.onDemand(market::activate).compose(_ -> server.port()).andThen((port, failure) -> {
-            if (failure == null) {
-                ports.put(new Backend(dialect.name()), port);
-            }
-        });
+        AtomicLong stories = new AtomicLong();
+        Future<Void> news = market.onNews(headline -> server.news()
+                .add(new MarketNews.Story(
+                        stories.incrementAndGet(), headline.time(), "simulation", headline.symbols(), headline.text(), "", "")));
+        return news.compose(_ -> server.onDemand(market::activate))
+                .compose(_ -> Future.all(apis.keySet().stream()
+                        .map(name -> server.port(name).map(port -> ports.put(new Backend(name), port)))
+                        .toList()));
     }
 
     SandboxMarket drivenMarket() {

@@ -1,8 +1,9 @@
 package dev.bourse.platform.config;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 
 /**
  * Decides what the configuration in Redis may contain. Being able to change it must not give access to the machines, so
@@ -34,7 +35,19 @@ public final class SharedSettings {
                 : Optional.empty();
     }
 
+    /** The entries of {@code data.feed}. Names of feeds are in lower case, so {@code a:X,Y} is the same as {@code a:X+Y}. */
+    public static List<String> feeds(String value) {
+        List<String> feeds = new ArrayList<>();
+        for (String entry : value.strip().split("\\s*,\\s*", -1)) {
+            boolean symbol = entry.matches("[A-Z0-9][A-Z0-9./_+-]*") && !feeds.isEmpty() && feeds.getLast().contains(":");
+            if (!entry.isEmpty()) {
+                feeds.add(symbol ? feeds.removeLast() + "+" + entry : entry);
+            }
+        }
+        return feeds;
+    }
+
     private static boolean namesFeeds(String value) {
-        return value.isBlank() || Stream.of(value.split(",")).map(String::strip).allMatch(FEED.asMatchPredicate());
+        return value.isBlank() || feeds(value).stream().allMatch(FEED.asMatchPredicate());
     }
 }

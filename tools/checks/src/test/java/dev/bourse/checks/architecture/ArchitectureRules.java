@@ -103,6 +103,7 @@ final class ArchitectureRules {
         "exchange.order.OrderChange",
         "exchange.order.OrderIds",
         "exchange.protocol.ActionKind",
+        "exchange.protocol.ActionState",
         "exchange.protocol.CancelReason",
         "exchange.protocol.FeeAsset",
         "exchange.protocol.Liquidity",
@@ -123,6 +124,7 @@ final class ArchitectureRules {
         "gateway.model.Position",
         "gateway.model.Step",
         "gateway.model.Valuation",
+        "marketdata.trade.AmendedTrade",
         "marketdata.trade.Trade"
     };
 

@@ -35,7 +35,7 @@ class SettingsDocumentTest {
     private static final int PROCESSES = 11;
     /** Each feed reads its settings only if it is used. */
     private static final List<String> ALL_FEEDS =
-            List.of("--data.feed=exchange,file,generator,http,poll,tcp,binance:A,coinbase:A,kraken:A");
+            List.of("--data.feed=exchange,file,generator,http,poll,tcp,alpaca:A,binance:A,coinbase:A,kraken:A");
 
     private static final Pattern GUARDS =
             Pattern.compile("^(market|payments|identity|management|sessions|node|redis)\\."

@@ -2,6 +2,7 @@ package dev.bourse.alpaca.protocol;
 
 import dev.bourse.platform.http.socket.FrameCodec;
 import io.vertx.core.buffer.Buffer;
+import io.vertx.core.http.HttpHeaders;
 import io.vertx.core.http.HttpServerRequest;
 import java.util.Optional;
 
@@ -12,7 +13,11 @@ public enum AlpacaFrames implements FrameCodec {
 
     /** The frames that a handshake asks for. */
     public static FrameCodec of(HttpServerRequest handshake) {
-        return CallTable.isTradingStream(handshake.path()) ? BINARY_JSON : FrameCodec.TEXT;
+        if (CallTable.isTradingStream(handshake.path())) {
+            return BINARY_JSON;
+        }
+        boolean packed = "application/msgpack".equalsIgnoreCase(handshake.getHeader(HttpHeaders.CONTENT_TYPE));
+        return packed ? MessagePackFrames.INSTANCE : FrameCodec.TEXT;
     }
 
     @Override

@@ -59,8 +59,7 @@ public final class Feeds {
 
     /** The symbols in entries such as {@code coinbase:BTC-USD+ETH-USD}. An entry without any gives an empty symbol. */
     static List<String> markets(Settings settings, String venue) {
-        return Stream.of(settings.text(SETTING, DEFAULT).split(","))
-                .map(String::strip)
+        return SharedSettings.feeds(settings.text(SETTING, DEFAULT)).stream()
                 .filter(entry -> venueOf(entry).equals(Optional.of(venue)))
                 .flatMap(entry -> Stream.of(entry.replaceFirst(venue + ":?", "").split("\\+", -1)))
                 .map(symbol -> symbol.toUpperCase(Locale.ROOT))
@@ -69,8 +68,7 @@ public final class Feeds {
     }
 
     private static Optional<String> venueOf(String entry) {
-        return Venue.ALL.stream()
-                .map(venue -> venue.profile().name())
+        return Stream.concat(Venue.ALL.stream().map(venue -> venue.profile().name()), Stream.of(AlpacaFeed.NAME))
                 .filter(name -> entry.equals(name) || entry.startsWith(name + ":"))
                 .findFirst();
     }
@@ -88,7 +86,7 @@ public final class Feeds {
     private static List<String> names(Settings settings, String otherwise) {
         return file(settings, otherwise).isPresent()
                 ? List.of(FileFeed.NAME)
-                : settings.list(SETTING, List.of(otherwise));
+                : SharedSettings.feeds(String.join(",", settings.list(SETTING, List.of(otherwise))));
     }
 
     private static boolean isPath(String value) {

@@ -21,6 +21,7 @@ import io.vertx.core.http.WebSocketConnectOptions;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -42,6 +43,7 @@ final class VenueClient {
 
     private final Node node;
     private final Options options;
+    private final Map<String, String> credentials;
     private final HttpClient http;
     private final WebSocketClient sockets;
     private final TokenBucket requests;
@@ -71,7 +73,9 @@ final class VenueClient {
         }
     }
 
-    VenueClient(Node node, Options options) {
+    /** @param credentials headers of each request and each handshake */
+    VenueClient(Node node, Options options, Map<String, String> credentials) {
+        this.credentials = Map.copyOf(credentials);
         this.node = node;
         this.options = options;
         this.requests = new TokenBucket(
@@ -101,6 +105,7 @@ final class VenueClient {
                 .setAbsoluteURI(options.rest() + request.path())
                 .putHeader("user-agent", AGENT)
                 .setTimeout(TIMEOUT_MILLIS);
+        credentials.forEach(get::putHeader);
         return turn().compose(due -> http.request(get))
                 .compose(open -> open.send()
                         .compose(this::body)
@@ -115,6 +120,7 @@ final class VenueClient {
         connect.setAbsoluteURI(options.socket() + path)
                 .putHeader("user-agent", AGENT)
                 .setTimeout(TIMEOUT_MILLIS);
+        credentials.forEach(connect::putHeader);
         return turn().compose(due -> {
             ClientWebSocket socket = sockets.webSocket();
             handlers.accept(socket);

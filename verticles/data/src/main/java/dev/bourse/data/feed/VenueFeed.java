@@ -88,7 +88,7 @@ final class VenueFeed implements Feed {
      */
     @Override
     public Future<Void> start(FeedContext context) {
-        VenueClient client = new VenueClient(context.node(), Objects.requireNonNull(options));
+        VenueClient client = new VenueClient(context.node(), Objects.requireNonNull(options), Map.of());
         counters = new RecordCounters(context.rejections());
         shared = new VenueSession.Shared(context.node(), venue, client, new LiveIntake(context), counters);
         Future<?> lookups = Future.join(

@@ -57,10 +57,8 @@ final class VenueSession implements VenueConnection.Listener {
     private final QuoteSequence quotes;
     private final Repair tradeRepair;
     private final Repair bookRepair;
-    private final Counter reconnects;
+    private final VenueMetrics metrics;
     private final Counter bookResets;
-    private final Counter recovered;
-    private final Counter missed;
     private final Promise<Void> firstBook = Promise.promise();
 
     /** Null while the session stands by. */
@@ -81,13 +79,9 @@ final class VenueSession implements VenueConnection.Listener {
         this.instrument = instrument;
         name = venue + " " + listing.symbol();
         vertx = feed.node().vertx();
-        reconnects =
-                telemetry.counter("venue.reconnects", "Connections to a venue that failed or ended", "venue", venue);
+        metrics = VenueMetrics.of(telemetry, venue);
         bookResets = telemetry.counter(
                 "venue.book.resets", "Books that needed a new snapshot after a check", "venue", venue);
-        recovered = telemetry.counter(
-                "venue.trades.recovered", "Missing trades that were fetched from a venue", "venue", venue);
-        missed = telemetry.counter("venue.trades.missed", "Missing trades that could not be fetched", "venue", venue);
         trades = new TradeSequence(0, 0, this::missed);
         Counter quoteGaps = telemetry.counter(
                 "venue.quote.gaps",
@@ -182,7 +176,7 @@ final class VenueSession implements VenueConnection.Listener {
     @Override
     public void lost(String reason, long pauseMillis) {
         LOG.warn("{}: {}, connecting again in {} ms", name, reason, pauseMillis);
-        reconnects.increment();
+        metrics.reconnects().increment();
         market.disconnected();
         firstBook.tryComplete();
     }
@@ -233,7 +227,7 @@ final class VenueSession implements VenueConnection.Listener {
                 .onFailure(failure -> trades.fillFailed())
                 .map(page -> {
                     // Ignores a page that an earlier term requested, because it would look like a gap in the history.
-                    recovered.add(isOwner() && asked == term ? trades.fill(page) : 0);
+                    metrics.recovered().add(isOwner() && asked == term ? trades.fill(page) : 0);
                     return !trades.hasGap();
                 });
     }
@@ -249,7 +243,7 @@ final class VenueSession implements VenueConnection.Listener {
 
     private void missed(long first, long last) {
         LOG.warn("{}: trades {} to {} cannot be fetched, continuing without them", name, first, last);
-        missed.add(last - first + 1);
+        metrics.missed().add(last - first + 1);
     }
 
     private String mark(String part) {

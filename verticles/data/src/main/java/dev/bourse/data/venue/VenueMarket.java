@@ -7,11 +7,8 @@ import dev.bourse.data.venue.VenueEvent.Levels;
 import dev.bourse.data.venue.VenueEvent.Trade;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
-import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
-import java.math.BigDecimal;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -29,7 +26,7 @@ public final class VenueMarket {
     private final TradeSequence trades;
     private final QuoteSequence quotes;
     private final RecordCounters counters;
-    private final LongSupplier latest;
+    private final VenueTicks ticks;
     private final VenueBook book = new VenueBook();
     private List<Level> quotedBid = List.of();
     private List<Level> quotedAsk = List.of();
@@ -43,7 +40,7 @@ public final class VenueMarket {
             QuoteSequence quotes,
             RecordCounters counters,
             LongSupplier latest) {
-        this.latest = latest;
+        ticks = new VenueTicks(instrument, counters, latest);
         this.instrument = instrument;
         this.trades = trades;
         this.quotes = quotes;
@@ -60,12 +57,12 @@ public final class VenueMarket {
             case Trade trade -> {
                 streamed = OptionalLong.of(trade.id());
                 if (!trades.add(trade)) {
-                    count(RecordVerdict.REPEATED, "");
+                    ticks.count(RecordVerdict.REPEATED, "");
                 }
             }
             case Heartbeat heartbeat -> trades.exists(heartbeat.lastTrade());
             case Levels levels -> {
-                count(RecordVerdict.BOOK, "");
+                ticks.count(RecordVerdict.BOOK, "");
                 Optional<String> fault = book.apply(levels);
                 if (book.isValid() && !book.isCrossed() && book.time() > 0) {
                     quote();
@@ -99,13 +96,13 @@ public final class VenueMarket {
             if (!drainQuotes(trade, target)) {
                 return;
             }
-            LiveTick tick = tick(
+            LiveTick tick = ticks.tick(
                     trade.time(), new Level(trade.price(), trade.size()), trade.buy() ? TickFlags.BUY : TickFlags.SELL);
             if (tick != null) {
                 if (!target.test(tick)) {
                     return;
                 }
-                count(RecordVerdict.ACCEPTED, "");
+                ticks.count(RecordVerdict.ACCEPTED, "");
                 counters.ticks(1);
             }
             trades.advance(trade);
@@ -147,59 +144,11 @@ public final class VenueMarket {
         if (bestBid.equals(quotedBid) && bestAsk.equals(quotedAsk)) {
             return;
         }
-        LiveTick bid = side(bestBid, TickFlags.BID | TickFlags.NO_LAST);
-        LiveTick ask = side(bestAsk, TickFlags.ASK | TickFlags.NO_LAST);
-        if (bid != null && ask != null) {
-            quotes.add(bid.withAsk(ask), streamed);
+        LiveTick quote = ticks.quote(book.time(), bestBid, bestAsk);
+        if (quote != null) {
+            quotes.add(quote, streamed);
             quotedBid = bestBid;
             quotedAsk = bestAsk;
         }
-    }
-
-    private @Nullable LiveTick side(List<Level> best, int flags) {
-        return best.isEmpty()
-                ? new LiveTick(instrument.id(), book.time(), 0, 0, flags | TickFlags.EMPTY)
-                : tick(book.time(), best.getFirst(), flags);
-    }
-
-    /** Null if a number is out of range, which counts as a rejection. */
-    private @Nullable LiveTick tick(long time, Level level, int flags) {
-        if (time > latest.getAsLong()) {
-            // A tick from the future would make all further ticks late.
-            count(RecordVerdict.TIME_RANGE, instrument.symbol() + " at the time " + time);
-            return null;
-        }
-        BigDecimal price = scaled(level.price(), instrument.priceDecimals());
-        BigDecimal size = scaled(level.size(), instrument.sizeDecimals());
-        boolean priceFits = fits(price.abs(), Instrument.MAX_PRICE);
-        if (!priceFits || !fits(size, Instrument.MAX_SIZE)) {
-            count(
-                    priceFits ? RecordVerdict.SIZE_RANGE : RecordVerdict.PRICE_RANGE,
-                    instrument.symbol() + " " + size + " at " + price);
-            return null;
-        }
-        int extra = TickFlags.extraDecimals(
-                price.scale() - instrument.priceDecimals(), size.scale() - instrument.sizeDecimals());
-        return new LiveTick(
-                instrument.id(),
-                time,
-                price.unscaledValue().longValue(),
-                size.unscaledValue().longValue(),
-                flags | extra);
-    }
-
-    private static BigDecimal scaled(BigDecimal number, int minDecimals) {
-        return number.setScale(Math.max(minDecimals, Listing.decimalsOf(number)));
-    }
-
-    private static boolean fits(BigDecimal number, long maxUnits) {
-        return number.signum() >= 0
-                && number.scale() <= Decimals.MAX_DECIMALS
-                && number.compareTo(BigDecimal.valueOf(maxUnits, number.scale())) <= 0;
-    }
-
-    private void count(RecordVerdict verdict, String text) {
-        byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
-        counters.count(verdict, bytes, 0, bytes.length);
     }
 }

@@ -1,6 +1,7 @@
 package dev.bourse.dialect.market;
 
 import dev.bourse.marketdata.candle.Candles;
+import dev.bourse.marketdata.market.InstrumentMarket;
 import dev.bourse.marketdata.market.MarketModel;
 import java.util.ArrayList;
 import java.util.List;
@@ -14,8 +15,17 @@ public final class PublicMarket {
     private final MarketModel model;
     private final Map<Integer, Candles> takerBuys;
     private final Map<Integer, List<BookChanges>> watchers;
+    private final Map<Integer, StockHistory> stocks;
 
-    PublicMarket(MarketModel model, Map<Integer, Candles> takerBuys, Map<Integer, List<BookChanges>> watchers) {
+    /** An instrument that is quoted in {@link StockHistory#CURRENCY}. Valid until the market changes. */
+    public record StockData(SymbolData data, StockHistory history) {}
+
+    PublicMarket(
+            MarketModel model,
+            Map<Integer, Candles> takerBuys,
+            Map<Integer, List<BookChanges>> watchers,
+            Map<Integer, StockHistory> stocks) {
+        this.stocks = stocks;
         this.model = model;
         this.takerBuys = takerBuys;
         this.watchers = watchers;
@@ -34,6 +44,21 @@ public final class PublicMarket {
     public SymbolData symbol(int id) {
         return new SymbolData(
                 Objects.requireNonNull(model.instrument(id)), Optional.ofNullable(takerBuys.get(id)), model.since());
+    }
+
+    /** The stock with a current or former symbol. */
+    public Optional<StockData> stock(String symbol) {
+        return model.instrument(symbol).flatMap(this::stock);
+    }
+
+    /** The stocks that have changed after an output. */
+    public Stream<StockData> stocksChangedAfter(long output) {
+        return model.instruments().stream().filter(each -> each.number() > output).flatMap(each -> stock(each).stream());
+    }
+
+    private Optional<StockData> stock(InstrumentMarket instrument) {
+        int id = instrument.definition().id();
+        return Optional.ofNullable(stocks.get(id)).map(history -> new StockData(symbol(id), history));
     }
 
     /** The instruments that have changed after an output. */

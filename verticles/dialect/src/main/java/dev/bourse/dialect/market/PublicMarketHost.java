@@ -4,6 +4,7 @@ import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -17,6 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /**
  * Keeps the public market on a thread of its own. A query waits until it has all outputs that the gateway has, so that
@@ -33,11 +35,11 @@ public final class PublicMarketHost {
 
     private record WaitingQuery(long output, Consumer<PublicMarket> query) {}
 
-    /** @param name of its thread and its snapshots */
-    public PublicMarketHost(String name, GatewayServices gateway, CandleBackfill past, Clock clock) {
+    /** @param calendar that of the candles of stocks */
+    public PublicMarketHost(GatewayServices gateway, TradingCalendar calendar, CandleBackfill past, Clock clock) {
         context = gateway.context();
         exchange = gateway.exchange();
-        host = new Host(name, gateway, past, clock);
+        host = new Host(gateway, () -> new PublicMarketModel(calendar, past), clock);
     }
 
     /** Starts the thread. */
@@ -79,13 +81,8 @@ public final class PublicMarketHost {
     private static final class Host extends ModelHost<PublicMarketModel> {
         private final Queue<WaitingQuery> waiting = new ArrayDeque<>();
 
-        Host(String name, GatewayServices gateway, CandleBackfill past, Clock clock) {
-            super(
-                    gateway.outputs(),
-                    new ModelSnapshots(name, gateway.snapshots()),
-                    () -> new PublicMarketModel(past),
-                    clock,
-                    MAX_QUERIES);
+        Host(GatewayServices gateway, Supplier<PublicMarketModel> models, Clock clock) {
+            super(gateway.outputs(), new ModelSnapshots("dialects", gateway.snapshots()), models, clock, MAX_QUERIES);
         }
 
         @Override

@@ -128,7 +128,7 @@ public final class CandleRing {
         change(position, candle -> candle.with(prices));
     }
 
-    private void change(int position, UnaryOperator<Candle> change) {
+    void change(int position, UnaryOperator<Candle> change) {
         builder.moveTo(at(started - 1 - position)).set(change.apply(newest(position)));
     }
 

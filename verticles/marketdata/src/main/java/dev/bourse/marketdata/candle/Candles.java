@@ -74,6 +74,15 @@ public final class Candles {
         }
     }
 
+    /** Converts only the candles that have not ended by a time. The earlier ones stay in their own shares. */
+    public void splitUnfinished(Adjustment split, long timeMicros) {
+        for (CandleRing ring : rings) {
+            if (ring.isInProgress() && !ring.isDue(timeMicros)) {
+                ring.change(0, split::candle);
+            }
+        }
+    }
+
     /** Applies the amendment of a trade that these candles include. The trade ring must already have applied it. */
     public void amend(AmendedTrade amended, TradeRing trades) {
         for (CandleRing ring : rings) {

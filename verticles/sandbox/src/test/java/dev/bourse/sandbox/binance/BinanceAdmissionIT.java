@@ -301,8 +301,8 @@ class BinanceAdmissionIT {
 
     private String serve(Dialect.Api api) {
         servers.add(DialectServer.start(
-                "binance", api, sandbox.gateway(), clock, VenueFacts.of(Settings.of(Map.of())), new PrometheusTelemetry()));
-        return "http://127.0.0.1:" + servers.getLast().port().await();
+                Map.of("binance", api), sandbox.gateway(), clock, VenueFacts.of(Settings.of(Map.of())), new PrometheusTelemetry()));
+        return "http://127.0.0.1:" + servers.getLast().port("binance").await();
     }
 
     private BinanceCaller caller(SandboxTrader trader) {

@@ -607,8 +607,8 @@ type=market&quantity=1 | -1116
         Clock clock = () -> wallMillis.get() * 1_000_000;
         Dialect.Api api = new BinanceDialect().api(settings);
         servers.add(DialectServer.start(
-                "binance", api, sandbox.gateway(), clock, VenueFacts.of(Settings.of(Map.of())), new PrometheusTelemetry()));
-        return alice.at(servers.getLast().port().await(), clock);
+                Map.of("binance", api), sandbox.gateway(), clock, VenueFacts.of(Settings.of(Map.of())), new PrometheusTelemetry()));
+        return alice.at(servers.getLast().port("binance").await(), clock);
     }
 
     private String replace(String mode, int quantity) {
