@@ -9,7 +9,9 @@ import dev.bourse.crashtest.verdict.ScriptedRun;
 import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.FaultScript;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
 import org.junit.jupiter.api.Test;
 
 class SearchPlanTest {
@@ -65,7 +67,29 @@ class SearchPlanTest {
         }
     }
 
+    @Test
+    void aSplitIsTriedWhereAnOrderStaysOpenAndADividendWhereTheProgramIsShort() {
+        SearchPlan ofStocks = SearchPlan.of(
+                new ScriptedRun()
+                        .atBroker()
+                        .buys("")
+                        .sells(TrueType.MARKET)
+                        .sells(TrueType.MARKET)
+                        .buys("")
+                        .buys("99")
+                        .ends(0),
+                RunRules.DEFAULTS.withClock(OptionalDouble.of(1), Map.of()));
+
+        assertThat(actions(ofStocks, FaultKind.OVERNIGHT_SPLIT)).containsExactly("limit buy 5");
+        assertThat(actions(ofStocks, FaultKind.DIVIDEND)).containsExactly("market sell, short 3");
+        assertThat(ofStocks.leftOut()).containsKeys(FaultKind.WRONG_CLOCK, FaultKind.DUST);
+    }
+
     private List<String> actions(FaultKind kind) {
+        return actions(plan, kind);
+    }
+
+    private static List<String> actions(SearchPlan plan, FaultKind kind) {
         return plan.singles().stream()
                 .filter(single -> single.fault().kind() == kind)
                 .map(single -> single.action().name() + " " + single.fault().nth())

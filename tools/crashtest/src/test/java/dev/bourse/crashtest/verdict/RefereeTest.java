@@ -44,6 +44,24 @@ class RefereeTest {
     }
 
     @Test
+    void aProgramThatSleepsAfterItHasLearnedOfACloseIsOnlySuspectedOfHanging() {
+        for (boolean asks : List.of(true, false)) {
+            ScriptedRun run = new ScriptedRun().buys("").meets(ScriptedRun.fault("close", "order"));
+            (asks ? run.asksForTheTime() : run).sleeps(60);
+            Referee referee = new Referee(
+                    RunRules.DEFAULTS, Baseline.unknown(Optional.of(Lifetime.FINITE)), new Trial(1, List.of(), false));
+            referee.advance(Duration.ZERO, run.evidence());
+            referee.advance(Duration.ofHours(1), run.evidence());
+
+            TrialResult result = run.before(referee, OptionalInt.empty());
+
+            assertThat(asks ? result.suspicions() : result.findings())
+                    .extracting(CrashFinding::kind)
+                    .containsExactly(CrashFinding.Kind.HUNG);
+        }
+    }
+
+    @Test
     void theLastBeliefCountsAndMayHaveTheErrorOfFloatingPoint() {
         run.holds("0.3").asks("account").prints("BELIEF position 0");
         assertThat(phrases(run.ends(0))).containsExactly("you believe that you hold 0 but hold 0.3 ACME");

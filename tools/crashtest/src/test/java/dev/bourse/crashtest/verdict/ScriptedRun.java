@@ -37,7 +37,7 @@ import java.util.stream.Stream;
 
 /** The evidence of a run, written by hand. Each step takes a second, and each order buys 10 ACME. */
 public final class ScriptedRun {
-    private static final ClientProtocol SOCKET = ClientProtocol.socket("binance", ClientProtocol.Reports.UNNUMBERED);
+    private ClientProtocol protocol = ClientProtocol.socket("binance", ClientProtocol.Reports.UNNUMBERED);
 
     private final Transcript.Recorder transcript = new Transcript.Recorder();
     private final List<Moment> moments = new ArrayList<>(List.of(new Moment(0, List.of(), List.of())));
@@ -52,6 +52,21 @@ public final class ScriptedRun {
         return FaultScript.read(List.of(Map.of("fault", kind, "on", on)))
                 .faults()
                 .getFirst();
+    }
+
+    /** The further requests go to a stock broker. */
+    public ScriptedRun atBroker() {
+        protocol = protocol.asBroker();
+        return this;
+    }
+
+    ScriptedRun asksForTheTime() {
+        return call(new ClientRequest(Action.TIME, "clock", "", "", "", "", "", "", ""), "");
+    }
+
+    ScriptedRun sleeps(int seconds) {
+        now += 1_000_000L * seconds;
+        return this;
     }
 
     public ScriptedRun buys(String price, String... faults) {
@@ -75,7 +90,7 @@ public final class ScriptedRun {
         TrueOrder order = new TrueOrder(
                 now,
                 "core" + id,
-                Map.of(SOCKET.api(), id),
+                Map.of(protocol.api(), id),
                 name,
                 "ACME",
                 side,
@@ -138,7 +153,7 @@ public final class ScriptedRun {
         transcript.add(new Requested(
                 now,
                 ++calls,
-                SOCKET,
+                protocol,
                 new ClientRequest(Action.ORDER, "order.place", "ACME", "sell", "10", "", "", "", "")));
         transcript.add(new Answered(now, calls, new VenueAnswer(Outcome.REFUSED, "", "insufficient balance")));
         transcript.add(new Received(now, calls, Outcome.REFUSED, "insufficient balance"));
@@ -167,7 +182,7 @@ public final class ScriptedRun {
     }
 
     ScriptedRun cancelsDuringAnOutage(String id) {
-        transcript.add(new Requested(tick(), ++calls, SOCKET, cancel(id)));
+        transcript.add(new Requested(tick(), ++calls, protocol, cancel(id)));
         transcript.add(new Received(now, calls, Outcome.REFUSED, ""));
         return this;
     }
@@ -191,7 +206,7 @@ public final class ScriptedRun {
     private ScriptedRun call(ClientRequest request, String orderId, String... faults) {
         long call = ++calls;
         tick();
-        transcript.add(new Requested(now, call, SOCKET, request));
+        transcript.add(new Requested(now, call, protocol, request));
         List<String> kinds = List.of(faults);
         kinds.forEach(kind -> transcript.add(
                 new Fired(now, call, fault(kind, request.action().name().toLowerCase(Locale.ROOT)))));
@@ -204,7 +219,7 @@ public final class ScriptedRun {
     }
 
     ScriptedRun hearsOfAFill(String id) {
-        transcript.add(new Reported(tick(), SOCKET, new StreamReport("TRADE", id, "", "10", "99"), Handling.DELIVERED));
+        transcript.add(new Reported(tick(), protocol, new StreamReport("TRADE", id, "", "10", "99"), Handling.DELIVERED));
         return this;
     }
 
