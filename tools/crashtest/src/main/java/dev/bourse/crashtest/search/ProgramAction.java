@@ -125,7 +125,8 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
                     : call.request().name();
         }
         if (!call.is(Action.ORDER)) {
-            return action + " of a " + kind;
+            // A dialect may know the legs only by the id of their entry.
+            return action + " of a " + (isBracket(order, conduct) ? "bracket" : kind);
         }
         return kind + (isBracket(order, conduct) ? " with a bracket" : "") + (isShortSale(call, order, conduct) ? ", short" : "");
     }
@@ -152,8 +153,8 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
             RecordedCall call, Optional<TrueOrder> order, List<RecordedCall> calls, Conduct conduct) {
         Map<Trait, Boolean> traits = Map.of(
                 Trait.RESTING,
-                order.map(known -> known.open() && known.type() == TrueType.LIMIT)
-                        .orElse(call.is(Action.CANCEL)),
+                order.map(known -> known.open() && known.type() == TrueType.LIMIT).orElse(call.is(Action.CANCEL))
+                        || (!call.is(Action.ORDER) && isBracket(order, conduct)),
                 Trait.STOP,
                 order.filter(known -> known.type() == TrueType.STOP).isPresent(),
                 Trait.BRACKET,

@@ -38,6 +38,9 @@ final class Blotter {
     private boolean loaded;
     private boolean updateWaits;
 
+    /** Whether a command has timed out. It may still be executed, so the next request must wait for it. */
+    private boolean inDoubt;
+
     /** A stream of the account's updates. */
     interface Listener {
         void send(JsonObject update);
@@ -64,8 +67,12 @@ final class Blotter {
             return Future.failedFuture(AlpacaError.tooManyRequests().because(MAX_WAITING + " requests are not answered yet"));
         }
         waiting++;
-        Future<T> result = turns.transform(_ -> catchUp()).compose(_ -> task.get());
-        turns = result.andThen(_ -> waiting--);
+        Future<T> result = turns.transform(_ -> inDoubt ? synchronise().onSuccess(_ -> inDoubt = false) : catchUp())
+                .compose(_ -> task.get());
+        turns = result.andThen(ended -> {
+            waiting--;
+            inDoubt |= ended.cause() instanceof Problem problem && problem.code() == ErrorCode.UNKNOWN_OUTCOME;
+        });
         return result;
     }
 

@@ -87,7 +87,7 @@ final class FaultInjector {
     private FaultSchedule schedule = new FaultSchedule(FaultScript.NONE);
     private Promise<Void> nextFill = Promise.promise();
     private Optional<ProgramControl> program = Optional.empty();
-    /** Completes when others have finished acting on the account. Requests wait for it. */
+    /** Completes when others have finished acting on the account, and the clock has jumped. Requests wait for it. */
     private Future<Void> othersDone = Future.succeededFuture();
 
     private String lastSymbol = "";
@@ -679,12 +679,21 @@ final class FaultInjector {
                 after(QUIET).onComplete(_ -> abortStreams());
             }
             return quiet(MAX_LOOKS_FOR_QUIET)
-                    .compose(_ -> inMarket(market -> market.passTime(fault, symbol)))
+                    .compose(_ -> jumping(outage, market -> market.passTime(fault, symbol)))
                     .onSuccess(passed -> passed.ifPresent(jump ->
-                            lasting(fault).onComplete(_ -> backends.market().endJump(jump))))
+                            lasting(fault).onComplete(_ -> jumping(outage, market -> market.endJump(jump)))))
                     .compose(passed -> outage && passed.isPresent()
                             ? jump(fault).otherwise(true)
                             : Future.succeededFuture(passed.isPresent()));
+        }
+
+        /** Requests wait for a jump, since they would time out on a slow machine. Those of an outage are refused. */
+        private <T> Future<T> jumping(boolean outage, Function<FaultMarket, Future<T>> jump) {
+            Future<T> done = inMarket(jump);
+            if (!outage) {
+                othersDone = othersDone.compose(_ -> done.otherwiseEmpty().mapEmpty());
+            }
+            return done;
         }
 
         private Future<Boolean> halt(Fault fault) {

@@ -8,11 +8,14 @@ import static org.awaitility.Awaitility.await;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.fault.TranscriptEntry;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The stock market's own days as faults, in the usual market, which has no nights otherwise. */
@@ -88,6 +91,28 @@ class StockDaysIT {
         alice.send("POST", "/v2/orders", BUY.replace("buy", "sell") + "'time_in_force':'day'}").json();
 
         assertThat(alice.get("/v2/positions").list()).isEmpty();
+    }
+
+    /** It waits until the gateway has given the first request up. */
+    @Tag("long")
+    @Test
+    void anOrderThatIsRepeatedWhileTheExchangeStandsStillIsPlacedOnce() {
+        sandbox.reset(1).await();
+        alice.get("/v2/assets/AAPL").json();
+        CompletableFuture<Boolean> goOn = new CompletableFuture<>();
+        var _ = sandbox.market().call(_ -> goOn.join());
+        String order = BUY + "'time_in_force':'day','client_order_id':'once'}";
+        assertThat(alice.send("POST", "/v2/orders", order).status()).isEqualTo(504);
+
+        CompletableFuture<?> again = CompletableFuture.supplyAsync(() -> alice.send("POST", "/v2/orders", order));
+        await().until(() -> sandbox.front().transcript("alice").await().entries().stream()
+                        .filter(TranscriptEntry.Requested.class::isInstance)
+                        .count()
+                == 3);
+        goOn.complete(true);
+        again.join();
+
+        assertThat(each(alice.get("/v2/positions").list(), "qty")).containsExactly("10");
     }
 
     private static String bracket() {
