@@ -71,7 +71,8 @@ final class Blotter {
                 .compose(_ -> task.get());
         turns = result.andThen(ended -> {
             waiting--;
-            inDoubt |= ended.cause() instanceof Problem problem && problem.code() == ErrorCode.UNKNOWN_OUTCOME;
+            inDoubt |= (ended.cause() instanceof Problem problem && problem.code() == ErrorCode.UNKNOWN_OUTCOME)
+                    || (ended.cause() instanceof AlpacaError error && error.status() == 504);
         });
         return result;
     }
