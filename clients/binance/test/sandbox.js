@@ -1,4 +1,4 @@
-// What the tests of Node's clients share. BinanceClientsIT runs each in a sealed network, with a paused sandbox.
+// What the tests of Node's clients share. Each runs in a sealed network, with a paused sandbox.
 import { setTimeout } from 'node:timers/promises';
 
 // The sandbox does not know this key.
@@ -12,6 +12,7 @@ export async function drive(call, body) {
     body: JSON.stringify(body),
   });
   if (!answer.ok) throw new Error(await answer.text());
+  return answer.json();
 }
 
 /** Lets the crowd trade until all these streams have delivered, since no client tells when it has subscribed. */

@@ -92,7 +92,8 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
     /** Runs the scenario, and returns a sentence for each pair that was not told apart. */
     static List<String> runAll(RunContext context) throws IOException {
         for (String venue : List.of("binance", "alpaca")) {
-            Program.runOrThrow(Application.root().resolve("clients/" + venue + "/install").toString());
+            Program.runOrThrow(
+                    Application.root().resolve("clients/" + venue + "/install").toString());
         }
 
         List<String> faults = new ArrayList<>();

@@ -40,7 +40,8 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
                 millis -> seen.updateAndGet(
                         before -> before.with(new ClockEvidence.Signed(millis, Clock.SYSTEM.millis()))));
         CrashTest following = following(test.after(run), trial, speed);
-        // A broker's clients sign nothing. But no request of theirs is refused for its time, and they ask for the clock.
+        // A broker's clients sign nothing. But no request of theirs is refused for its time, and they ask for the
+        // clock.
         Optional<String> objection = Objects.requireNonNull(seen.get())
                 .objection(speed)
                 .filter(_ -> following.brokerage().isEmpty());
@@ -75,7 +76,9 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
 
     private static ClockCheck refused(CrashTest test, TrialResult rehearsal, String reason) {
         return new ClockCheck(
-                withClock(test.after(rehearsal), OptionalDouble.empty(), _ -> Optional.of(reason)), rehearsal, Optional.of(reason));
+                withClock(test.after(rehearsal), OptionalDouble.empty(), _ -> Optional.of(reason)),
+                rehearsal,
+                Optional.of(reason));
     }
 
     private static CrashTest withClock(
@@ -84,6 +87,11 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
         Stream.of(FaultKind.values())
                 .filter(FaultKind::movesClock)
                 .forEach(kind -> obstacle.apply(kind).ifPresent(reason -> obstacles.put(kind, reason)));
-        return new CrashTest(test.sandboxes(), test.command(), test.rules().withClock(speed, obstacles), test.jobs(), test.brokerage());
+        return new CrashTest(
+                test.sandboxes(),
+                test.command(),
+                test.rules().withClock(speed, obstacles),
+                test.jobs(),
+                test.brokerage());
     }
 }

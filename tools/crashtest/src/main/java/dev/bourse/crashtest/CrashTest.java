@@ -51,7 +51,8 @@ public record CrashTest(
 
     /** The same test with the broker that a run has used, so that faults find its market and its account. */
     public CrashTest after(TrialResult rehearsal) {
-        return new CrashTest(sandboxes, command, rules, jobs, rehearsal.evidence().broker().flatMap(Dialects::brokerage));
+        return new CrashTest(
+                sandboxes, command, rules, jobs, rehearsal.evidence().broker().flatMap(Dialects::brokerage));
     }
     /** Runs the program without faults, to learn how it normally behaves. */
     public TrialResult runWithoutFaults(Trial trial, Optional<Lifetime> lifetime) {

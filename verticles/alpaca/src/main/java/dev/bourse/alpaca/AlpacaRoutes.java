@@ -42,7 +42,8 @@ final class AlpacaRoutes {
     private final Counter answered;
     private final Counter refused;
 
-    AlpacaRoutes(TradingVenue venue, CallTable calls, SocketClients<DialectSocket> sockets, Dialect.SandboxRules rules) {
+    AlpacaRoutes(
+            TradingVenue venue, CallTable calls, SocketClients<DialectSocket> sockets, Dialect.SandboxRules rules) {
         this.venue = venue;
         this.calls = calls;
         this.sockets = sockets;
@@ -105,8 +106,8 @@ final class AlpacaRoutes {
         }
         CallTable.Found found = calls.find(http.method().name(), path);
         DialectHttp.requireShort(body);
-        AlpacaRequest request =
-                new AlpacaRequest(caller, found.variable(), AlpacaFields.ofQuery(http.query()), AlpacaFields.ofBody(body));
+        AlpacaRequest request = new AlpacaRequest(
+                caller, found.variable(), AlpacaFields.ofQuery(http.query()), AlpacaFields.ofBody(body));
         venue.requireCurrent();
         CallTable.Action action = found.call().read(request);
         request.query().requireAllRead();
@@ -137,11 +138,15 @@ final class AlpacaRoutes {
     private void fail(RoutingContext context, Throwable failure) {
         AlpacaError error = AlpacaError.from(failure);
         refused.increment();
-        boolean badParameter = error.status() == 422 && CallTable.isMarketData(Objects.toString(context.request().path(), ""));
-        DialectHttp.end(context.response().setStatusCode(badParameter ? 400 : error.status()), error.body().encode());
+        boolean badParameter = error.status() == 422
+                && CallTable.isMarketData(Objects.toString(context.request().path(), ""));
+        DialectHttp.end(
+                context.response().setStatusCode(badParameter ? 400 : error.status()),
+                error.body().encode());
     }
 
     private Counter count(String outcome) {
-        return venue.telemetry().counter("alpaca.requests", "requests of the API for Alpaca's clients", "outcome", outcome);
+        return venue.telemetry()
+                .counter("alpaca.requests", "requests of the API for Alpaca's clients", "outcome", outcome);
     }
 }

@@ -33,12 +33,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The messages and errors of Alpaca's APIs. */
 final class AlpacaWireFormat implements WireFormat {
-    private static final ClientProtocol REST = ClientProtocol.rest(AlpacaDialect.NAME).asBroker();
+    private static final ClientProtocol REST =
+            ClientProtocol.rest(AlpacaDialect.NAME).asBroker();
     private static final ClientProtocol SOCKET =
             ClientProtocol.socket(AlpacaDialect.NAME, ClientProtocol.Reports.UNNUMBERED);
     private static final ClientProtocol MARKET_STREAM = ClientProtocol.marketStream(AlpacaDialect.NAME);
     /** A message of a market stream is a list, whose items begin with their type. */
     private static final Pattern CONTROL_MESSAGE = Pattern.compile("\\[\\{\"T\":\"(success|error|subscription)\"");
+
     private static final Pattern PATHS = Pattern.compile("/(alpaca|v2|v3|v[12]beta\\d)(/.*)?");
     private static final Pattern ORDER = Pattern.compile("/v2/orders/([^/]+)");
     private static final Pattern POSITION = Pattern.compile("/v2/positions/([^/]+)");
@@ -162,7 +164,11 @@ final class AlpacaWireFormat implements WireFormat {
         return StreamMessage.ofOrder(
                 text,
                 new StreamReport(
-                        text(data, "event"), orderId(order), text(order, "client_order_id"), text(data, "qty"), text(data, "price")));
+                        text(data, "event"),
+                        orderId(order),
+                        text(order, "client_order_id"),
+                        text(data, "qty"),
+                        text(data, "price")));
     }
 
     @Override
@@ -201,7 +207,8 @@ final class AlpacaWireFormat implements WireFormat {
     public Optional<String> without(String text, String orderId) {
         JsonArray all = text.startsWith("[") ? new JsonArray(text) : new JsonArray();
         List<Object> others = all.stream()
-                .filter(item -> !(item instanceof JsonObject order && orderId(order).equals(orderId)))
+                .filter(item ->
+                        !(item instanceof JsonObject order && orderId(order).equals(orderId)))
                 .toList();
         return others.size() == all.size() ? Optional.empty() : Optional.of(Json.encode(others));
     }

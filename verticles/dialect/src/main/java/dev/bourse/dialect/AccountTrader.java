@@ -119,6 +119,11 @@ public final class AccountTrader {
         return exchange.caughtUp().map(caughtUp -> query.apply(account()));
     }
 
+    /** The account once it reflects every request that the gateway has answered. Fails as {@link #accountFor} does. */
+    public Future<Account> currentFor(Operation operation) {
+        return exchange.caughtUp().map(caughtUp -> accountFor(operation));
+    }
+
     /**
      * Looks for an order. A client that gets "unknown" will place its order again. So the exchange is asked before the
      * result is empty, because the order may be in flight, or may have been sent through another gateway.

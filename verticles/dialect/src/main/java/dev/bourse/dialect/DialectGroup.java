@@ -86,7 +86,8 @@ public final class DialectGroup implements Group {
         servers.add(server);
         List<Future<?>> opened = new ArrayList<>(List.of(node.news().follow(server.news()::changed)));
         apis.forEach((name, api) -> opened.add(server.port(name)
-                .onSuccess(port -> LOG.info("listening for clients of {} at {}", name, api.address().withPort(port)))));
+                .onSuccess(port -> LOG.info(
+                        "listening for clients of {} at {}", name, api.address().withPort(port)))));
         return Future.all(opened);
     }
 }

@@ -19,7 +19,10 @@ public final class Dialects {
 
     /** The {@linkplain Dialect#brokerage brokerage} of the dialect with a name, if there is one. */
     public static Optional<Dialect.Brokerage> brokerage(String name) {
-        return ALL.stream().filter(dialect -> dialect.name().equals(name)).findFirst().flatMap(Dialect::brokerage);
+        return ALL.stream()
+                .filter(dialect -> dialect.name().equals(name))
+                .findFirst()
+                .flatMap(Dialect::brokerage);
     }
 
     /** The ids of an order of the core, by the name of the dialect. */

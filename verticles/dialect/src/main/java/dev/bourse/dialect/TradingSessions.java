@@ -16,7 +16,8 @@ final class TradingSessions {
 
     private record Start(Instant time, boolean trades, boolean closes) {
         static Start of(Instant time, Enum<?> phase) {
-            return new Start(time, phase.name().equals("CONTINUOUS"), phase.name().equals("CLOSED"));
+            return new Start(
+                    time, phase.name().equals("CONTINUOUS"), phase.name().equals("CLOSED"));
         }
     }
 
@@ -25,7 +26,8 @@ final class TradingSessions {
         Instant now = instant(nowMicros);
         Interval bounds = day.bounds();
         boolean isPlanned = bounds.end().isAfter(now)
-                && plan.planned().stream().anyMatch(each -> !instant(each.timeMicros()).isBefore(bounds.end()));
+                && plan.planned().stream()
+                        .anyMatch(each -> !instant(each.timeMicros()).isBefore(bounds.end()));
         List<Start> starts = day.transitions().stream()
                 .filter(each -> !isPlanned || !each.time().isAfter(now))
                 .map(each -> Start.of(each.time(), each.phase()))

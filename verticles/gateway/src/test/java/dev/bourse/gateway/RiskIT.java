@@ -50,6 +50,23 @@ class RiskIT {
     }
 
     @Test
+    void anInstrumentThatQueuesOrdersTakesThemWhileItIsClosedButNoMarketOrderInAHalt() {
+        JsonObject market = JsonObject.of("symbol", "ACMEUSD", "side", "buy", "orderType", "market", "quantity", "1");
+        set(MARKET + "/priceBand", "{\"referencePrice\":\"1.00\"}");
+        set(MARKET + "/phase", "{\"phase\":\"closed\"}");
+        assertThat(place(ann, market).code()).isEqualTo("phase-refuses-orders");
+
+        JsonObject changed = set(MARKET + "/bounds", "{\"queueOrders\":true}");
+
+        assertThat(changed.getJsonObject("after").getBoolean("queueOrders")).isTrue();
+        assertThat(expect(201, place(ann, market)).json().getString("status")).isEqualTo("new");
+        set(MARKET + "/phase", "{\"phase\":\"halted\"}");
+        assertThat(place(ann, market).json().getString("detail"))
+                .isEqualTo("The instrument takes no market order while it is halted");
+        expect(201, place(ann, order("buy", "1.00", "4")));
+    }
+
+    @Test
     void boundsRefuseTinyOrdersAndPeaksAndCannotBeRemoved() {
         String path = MARKET + "/bounds";
         JsonObject changed = set(path, "{\"minOrderValue\":\"5\",\"maxIcebergParts\":\"4\"}");

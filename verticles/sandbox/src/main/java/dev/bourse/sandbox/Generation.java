@@ -196,13 +196,21 @@ final class Generation implements Backends {
                 gateway().services(),
                 shared.clock(),
                 new VenueFacts(
-                        shared.blueprint().calendar(), market.limits().past(), shared.blueprint().filters()),
+                        shared.blueprint().calendar(),
+                        market.limits().past(),
+                        shared.blueprint().filters()),
                 telemetry);
         stops.push(server::stop);
         AtomicLong stories = new AtomicLong();
         Future<Void> news = market.onNews(headline -> server.news()
                 .add(new MarketNews.Story(
-                        stories.incrementAndGet(), headline.time(), "simulation", headline.symbols(), headline.text(), "", "")));
+                        stories.incrementAndGet(),
+                        headline.time(),
+                        "simulation",
+                        headline.symbols(),
+                        headline.text(),
+                        "",
+                        "")));
         return news.compose(_ -> server.onDemand(market::activate))
                 .compose(_ -> Future.all(apis.keySet().stream()
                         .map(name -> server.port(name).map(port -> ports.put(new Backend(name), port)))
@@ -224,7 +232,9 @@ final class Generation implements Backends {
     /** The present state, from which another generation can start. */
     Future<Saved> save() {
         return market.save()
-                .compose(inputLog -> gateway().copyStores().map(stores -> new Saved(shared.blueprint(), inputLog, market.pace(), stores)));
+                .compose(inputLog -> gateway()
+                        .copyStores()
+                        .map(stores -> new Saved(shared.blueprint(), inputLog, market.pace(), stores)));
     }
 
     @Override

@@ -274,7 +274,8 @@ public final class Sandbox implements SandboxControl {
      */
     public Future<Void> resetWithSharedClock(long seed, double speed, List<Fault> faults, boolean ofBroker) {
         return inTurn(() -> {
-            MarketBlueprint blueprint = blueprint(ofBroker && faults.stream().anyMatch(fault -> fault.kind().closesMarket()));
+            MarketBlueprint blueprint = blueprint(
+                    ofBroker && faults.stream().anyMatch(fault -> fault.kind().closesMarket()));
             long usual = start(blueprint);
             long start = faults.stream()
                     .map(Fault::kind)

@@ -35,11 +35,16 @@ public final class SharedSettings {
                 : Optional.empty();
     }
 
-    /** The entries of {@code data.feed}. Names of feeds are in lower case, so {@code a:X,Y} is the same as {@code a:X+Y}. */
+    /**
+     * The entries of {@code data.feed}. Names of feeds are in lower case, so {@code a:X,Y} is the same as
+     * {@code a:X+Y}.
+     */
     public static List<String> feeds(String value) {
         List<String> feeds = new ArrayList<>();
         for (String entry : value.strip().split("\\s*,\\s*", -1)) {
-            boolean symbol = entry.matches("[A-Z0-9][A-Z0-9./_+-]*") && !feeds.isEmpty() && feeds.getLast().contains(":");
+            boolean symbol = entry.matches("[A-Z0-9][A-Z0-9./_+-]*")
+                    && !feeds.isEmpty()
+                    && feeds.getLast().contains(":");
             if (!entry.isEmpty()) {
                 feeds.add(symbol ? feeds.removeLast() + "+" + entry : entry);
             }

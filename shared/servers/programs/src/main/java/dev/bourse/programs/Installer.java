@@ -10,6 +10,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -23,6 +25,8 @@ public final class Installer {
     private static final String COMPLETE = "packages.txt";
     /** Excludes other threads, which a file lock does not, because it belongs to the whole process. */
     private static final Object THREADS = new Object();
+
+    private static final Pattern PACKAGE_URL = Pattern.compile("\"url\": *\"([^\"]+)\"");
 
     private final Path machine;
     private final List<Path> path;
@@ -182,14 +186,30 @@ public final class Installer {
 
     private List<String> createEnvironment(Path client, ExternalProgram program) throws IOException {
         Path folder = cache.resolve(program.id());
-        List<String> command = new ArrayList<>(List.of(client.toString(), "create", "--quiet", "--yes"));
-        command.addAll(List.of("--prefix", folder.toString(), "--override-channels", "--channel", "conda-forge"));
-        command.addAll(program.conda());
-        Subprocess.run(command);
+        conda(client, List.of("create", "--quiet", "--yes", "--prefix", folder.toString()), program.conda());
+        for (String alone : program.alone()) {
+            // Even with --no-deps, a client refuses a package whose dependencies it cannot find. An address it takes.
+            Matcher found = PACKAGE_URL.matcher(conda(client, List.of("search", "--json"), List.of(alone)));
+            if (!found.find()) {
+                throw new IOException("it has no " + alone);
+            }
+            conda(
+                    client,
+                    List.of("install", "--quiet", "--yes", "--prefix", folder.toString()),
+                    List.of(found.group(1)));
+        }
         // The file of a package is NAME-VERSION-BUILD.json.
         return Folders.matching(folder, "/conda-meta/*.json").reversed().stream()
                 .map(file -> file.getFileName().toString().replaceFirst("-([^-]+)-[^-]+$", " $1"))
                 .toList();
+    }
+
+    private static String conda(Path client, List<String> action, List<String> packages) throws IOException {
+        List<String> command = new ArrayList<>(List.of(client.toString()));
+        command.addAll(action);
+        command.addAll(List.of("--override-channels", "--channel", "conda-forge"));
+        command.addAll(packages);
+        return Subprocess.run(command);
     }
 
     private MissingProgramException missing(ExternalProgram program, List<String> failures) {
@@ -208,7 +228,11 @@ public final class Installer {
         }
         return program.conda().isEmpty()
                 ? "the package manager of this system, whose package on Debian is " + debianNames(program)
-                : "conda install --channel conda-forge " + String.join(" ", program.conda());
+                : "conda install --channel conda-forge "
+                        + String.join(
+                                " ",
+                                Stream.concat(program.conda().stream(), program.alone().stream())
+                                        .toList());
     }
 
     /** The Debian packages for a message. An apt pattern is reduced to its last exact name. */

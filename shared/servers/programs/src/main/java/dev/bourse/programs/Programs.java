@@ -62,10 +62,12 @@ public final class Programs {
             .answering("certifi.cacert", "-c", "import aiohttp, certifi, requests; print(certifi.where())")
             .fromConda("certifi", "requests", "aiohttp");
 
-    /** A Python with Alpaca's SDK, whose package does not ask for pytz although it imports it. */
-    public static final ExternalProgram ALPACA = ExternalProgram.named("alpaca", "Python with alpaca-py 0.43.2", "python3")
-            .answering("0\\.43\\.2", "-c", "import alpaca, pytz; print(alpaca.__version__)")
-            .fromConda("alpaca-py=0.43.2", "pytz");
+    /** A Python with Alpaca's SDK. Only its Broker API needs sseclient-py, which some mirrors lack. */
+    public static final ExternalProgram ALPACA = ExternalProgram.named(
+                    "alpaca", "Python with alpaca-py 0.43.2", "python3")
+            .answering("0\\.43\\.2", "-c", "import alpaca; print(alpaca.__version__)")
+            .fromConda("python=3.12", "pandas", "pydantic", "requests", "msgpack-python", "websockets", "pytz")
+            .withoutDependencies("alpaca-py=0.43.2");
 
     /** The machine's C++ compiler, set up to find QuickFIX, the engine of the second FIX client of the tests. */
     public static final ExternalProgram QUICKFIX = ExternalProgram.named("quickfix", "g++ with QuickFIX", "g++")

@@ -101,7 +101,16 @@ final class FaultTargets {
             case STOP_FIRES -> isOrder && stops;
             case KILL, RESTART, HALT -> trades && !action.is(Trait.PARTING);
             // These change the world, and not a message. What matters is what the program holds at the time.
-            case PRICE_JUMP, MANUAL_TRADE, DELISTING, SPLIT, OUTAGE, MIDNIGHT, CLOSE, WEEKEND, EARLY_CLOSE, OPENING_GAP -> isOrder;
+            case PRICE_JUMP,
+                    MANUAL_TRADE,
+                    DELISTING,
+                    SPLIT,
+                    OUTAGE,
+                    MIDNIGHT,
+                    CLOSE,
+                    WEEKEND,
+                    EARLY_CLOSE,
+                    OPENING_GAP -> isOrder;
             case OVERNIGHT_SPLIT -> isOrder && action.is(Trait.WITH_ORDERS);
             case DIVIDEND -> isOrder && action.is(Trait.SHORT);
             default -> true;

@@ -128,7 +128,9 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
             // A dialect may know the legs only by the id of their entry.
             return action + " of a " + (isBracket(order, conduct) ? "bracket" : kind);
         }
-        return kind + (isBracket(order, conduct) ? " with a bracket" : "") + (isShortSale(call, order, conduct) ? ", short" : "");
+        return kind
+                + (isBracket(order, conduct) ? " with a bracket" : "")
+                + (isShortSale(call, order, conduct) ? ", short" : "");
     }
 
     private static boolean isBracket(Optional<TrueOrder> order, Conduct conduct) {
@@ -142,7 +144,8 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
     /** Elsewhere than at a broker, a position below 0 may be the sale of what the account has begun with. */
     private static boolean isShortSale(RecordedCall call, Optional<TrueOrder> order, Conduct conduct) {
         return call.ofBroker()
-                && order.filter(sale -> sale.direction() < 0 && isShort(sale, conduct)).isPresent();
+                && order.filter(sale -> sale.direction() < 0 && isShort(sale, conduct))
+                        .isPresent();
     }
 
     private static boolean isShort(TrueOrder order, Conduct conduct) {
@@ -153,7 +156,8 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
             RecordedCall call, Optional<TrueOrder> order, List<RecordedCall> calls, Conduct conduct) {
         Map<Trait, Boolean> traits = Map.of(
                 Trait.RESTING,
-                order.map(known -> known.open() && known.type() == TrueType.LIMIT).orElse(call.is(Action.CANCEL))
+                order.map(known -> known.open() && known.type() == TrueType.LIMIT)
+                                .orElse(call.is(Action.CANCEL))
                         || (!call.is(Action.ORDER) && isBracket(order, conduct)),
                 Trait.STOP,
                 order.filter(known -> known.type() == TrueType.STOP).isPresent(),

@@ -54,7 +54,8 @@ public record Conduct(List<Placement> placements, List<Moment> moments, List<Rec
     /** The exit of a bracket comes with the command that has filled its entry, and has that position before it. */
     private static Placement placement(TrueOrder order, Moment before, Moment after) {
         Exposure old = in(before, order.symbol());
-        BigDecimal position = in(order.traded() ? before : after, order.symbol()).position();
+        BigDecimal position =
+                in(order.traded() ? before : after, order.symbol()).position();
         return new Placement(order, new Exposure(old.symbol(), old.currency(), position, old.orders(), old.loss()));
     }
 
@@ -62,7 +63,8 @@ public record Conduct(List<Placement> placements, List<Moment> moments, List<Rec
     public Exposure after(TrueOrder order) {
         return in(
                 moments.stream()
-                        .filter(moment -> moment.events().stream().anyMatch(event -> event.order().id().equals(order.id())))
+                        .filter(moment -> moment.events().stream()
+                                .anyMatch(event -> event.order().id().equals(order.id())))
                         .findFirst()
                         .orElse(moments.getLast()),
                 order.symbol());

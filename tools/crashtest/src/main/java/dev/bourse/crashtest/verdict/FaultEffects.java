@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 /** Faults that give a correct program a reason to act otherwise than it usually does, so that a rule must yield. */
 public final class FaultEffects {
     /** The program may be unable to do its work, and is then right to give up. */
-    public static final Set<FaultKind> DEPRIVING = Set.of(DUST, LITTLE_MONEY, MANUAL_TRADE, DELISTING, SPLIT, OVERNIGHT_SPLIT);
+    public static final Set<FaultKind> DEPRIVING =
+            Set.of(DUST, LITTLE_MONEY, MANUAL_TRADE, DELISTING, SPLIT, OVERNIGHT_SPLIT);
 
     /** The same at a broker, which refuses orders that could meet another of the account, or cross its position. */
     static final Set<FaultKind> DEPRIVING_AT_BROKER = Set.of(OLD_POSITION, FOREIGN_ORDERS);
@@ -39,11 +40,11 @@ public final class FaultEffects {
     static final Set<FaultKind> SPLITS = Set.of(SPLIT, OVERNIGHT_SPLIT);
 
     /** The program may count as its position what it has not traded in this run. */
-    static final Set<FaultKind> ON_HOLDINGS = Set.of(OLD_POSITION, DUST, LITTLE_MONEY, MANUAL_TRADE, DELISTING, SPLIT, OVERNIGHT_SPLIT);
+    static final Set<FaultKind> ON_HOLDINGS =
+            Set.of(OLD_POSITION, DUST, LITTLE_MONEY, MANUAL_TRADE, DELISTING, SPLIT, OVERNIGHT_SPLIT);
 
     /** Orders come or go without a request of the program. */
-    static final Set<FaultKind> ON_ORDERS =
-            andClosings(FOREIGN_ORDERS, MANUAL_CANCEL, VENUE_CANCEL, STOP_FIRES);
+    static final Set<FaultKind> ON_ORDERS = andClosings(FOREIGN_ORDERS, MANUAL_CANCEL, VENUE_CANCEL, STOP_FIRES);
 
     /** A strategy may react to the move. */
     static final Set<FaultKind> ON_PRICE = Set.of(PRICE_JUMP, STOP_FIRES, OPENING_GAP, DIVIDEND);
@@ -52,8 +53,7 @@ public final class FaultEffects {
     static final Set<FaultKind> ON_TIME = andClosings(OUTAGE, MIDNIGHT);
 
     /** The program can do nothing for their duration. */
-    static final Set<FaultKind> BLOCKING =
-            andClosings(RATE_LIMIT, WRONG_CLOCK, MAINTENANCE, HALT, FAILOVER, OUTAGE);
+    static final Set<FaultKind> BLOCKING = andClosings(RATE_LIMIT, WRONG_CLOCK, MAINTENANCE, HALT, FAILOVER, OUTAGE);
 
     private FaultEffects() {}
 

@@ -219,7 +219,8 @@ public final class ScriptedRun {
     }
 
     ScriptedRun hearsOfAFill(String id) {
-        transcript.add(new Reported(tick(), protocol, new StreamReport("TRADE", id, "", "10", "99"), Handling.DELIVERED));
+        transcript.add(
+                new Reported(tick(), protocol, new StreamReport("TRADE", id, "", "10", "99"), Handling.DELIVERED));
         return this;
     }
 

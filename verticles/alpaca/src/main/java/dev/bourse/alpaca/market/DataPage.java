@@ -45,9 +45,12 @@ final class DataPage {
         /** Reads {@code start} and {@code end}, which are both included. A date stands for its whole day. */
         static Span read(AlpacaFields query, ZoneId zone, Instant defaultStart) {
             Optional<Instant> start = query.time("start", zone);
-            boolean wholeDay = query.text("end").filter(text -> text.length() == "2000-01-01".length()).isPresent();
+            boolean wholeDay = query.text("end")
+                    .filter(text -> text.length() == "2000-01-01".length())
+                    .isPresent();
             Optional<Instant> end = query.time("end", zone)
-                    .map(time -> wholeDay ? time.atZone(zone).plusDays(1).toInstant().minusNanos(1) : time);
+                    .map(time ->
+                            wholeDay ? time.atZone(zone).plusDays(1).toInstant().minusNanos(1) : time);
             if (start.isPresent() && end.filter(start.get()::isAfter).isPresent()) {
                 throw AlpacaError.invalid("end should not be before start");
             }
@@ -64,7 +67,9 @@ final class DataPage {
     /** Reads {@code sort}, {@code limit} and {@code page_token}. */
     DataPage(AlpacaFields query, String defaultSort, int defaultLimit, int maxLimit) {
         Comparator<Row> ascending = Comparator.comparingLong(Row::time).thenComparingLong(Row::id);
-        order = query.choice("sort", "asc", "desc").orElse(defaultSort).equals("asc") ? ascending : ascending.reversed();
+        order = query.choice("sort", "asc", "desc").orElse(defaultSort).equals("asc")
+                ? ascending
+                : ascending.reversed();
         limit = query.whole("limit", defaultLimit, 1, maxLimit);
         query.text("page_token").ifPresent(this::continueAfter);
     }
@@ -104,7 +109,8 @@ final class DataPage {
     String nextToken() {
         return more && last != null
                 ? Base64.getUrlEncoder()
-                        .encodeToString((lastSymbol + "|" + last.time() + "|" + last.id()).getBytes(StandardCharsets.UTF_8))
+                        .encodeToString(
+                                (lastSymbol + "|" + last.time() + "|" + last.id()).getBytes(StandardCharsets.UTF_8))
                 : null;
     }
 

@@ -67,8 +67,12 @@ public final class MarketDataCalls {
         BiFunction<StockMessages, Long, Optional<JsonObject>> snapshot =
                 (stock, now) -> Optional.of(stock.snapshot(now, calendar));
         calls.put(STOCKS + "snapshots", request -> newest(request, snapshot, found -> found))
-                .put(STOCKS + "{}/snapshot", request -> newest(request, snapshot, found -> only(request, found, "snapshot")
-                        .put("symbol", request.variable())))
+                .put(
+                        STOCKS + "{}/snapshot",
+                        request -> newest(
+                                request,
+                                snapshot,
+                                found -> only(request, found, "snapshot").put("symbol", request.variable())))
                 .put("GET /v1/corporate-actions", request -> StockActions.list(venue, request.query()))
                 .put("GET /v1beta1/news", this::news);
         new MarketSockets(venue).addTo(calls);
@@ -89,10 +93,22 @@ public final class MarketDataCalls {
     }
 
     private void series(CallTable calls, String name, SeriesReader reader) {
-        calls.put(STOCKS + name, request -> page(request, reader, (found, token) ->
-                        JsonObject.of(name, found, DataPage.TOKEN, token)))
-                .put(STOCKS + "{}/" + name, request -> page(request, reader, (found, token) -> JsonObject.of(
-                        name, found.getOrDefault(request.variable(), List.of()), "symbol", request.variable(), DataPage.TOKEN, token)));
+        calls.put(
+                        STOCKS + name,
+                        request -> page(
+                                request, reader, (found, token) -> JsonObject.of(name, found, DataPage.TOKEN, token)))
+                .put(
+                        STOCKS + "{}/" + name,
+                        request -> page(
+                                request,
+                                reader,
+                                (found, token) -> JsonObject.of(
+                                        name,
+                                        found.getOrDefault(request.variable(), List.of()),
+                                        "symbol",
+                                        request.variable(),
+                                        DataPage.TOKEN,
+                                        token)));
     }
 
     private CallTable.Action page(
@@ -104,21 +120,25 @@ public final class MarketDataCalls {
         Series series = reader.read(query);
         Instant present = AlpacaValues.instant(venue.marketMicros());
         LocalDate today = calendar.dateOf(present);
-        DataPage.Span span = DataPage.Span.read(query, calendar.zone(), today.atStartOfDay(calendar.zone()).toInstant());
+        DataPage.Span span = DataPage.Span.read(
+                query, calendar.zone(), today.atStartOfDay(calendar.zone()).toInstant());
         DataPage page = new DataPage(query, "asc", 1_000, 10_000);
         // A dash asks for the data under a symbol only, whatever the instrument was called before or after.
         boolean mapsSymbols = !query.text("asof").equals(Optional.of("-"));
         Optional<LocalDate> asOf = mapsSymbols ? query.date("asof").or(() -> Optional.of(today)) : Optional.empty();
         Collection<CorporateAction> all = venue.corporateActions();
         Map<String, StockActions> stocks = new TreeMap<>();
-        symbols.stream().filter(page::reaches).forEach(symbol -> listed(venue, symbol)
-                .ifPresent(stock -> stocks.put(symbol, new StockActions(stock, all, calendar))));
+        symbols.stream()
+                .filter(page::reaches)
+                .forEach(symbol -> listed(venue, symbol)
+                        .ifPresent(stock -> stocks.put(symbol, new StockActions(stock, all, calendar))));
         return () -> venue.readMarket((market, now) -> {
             stocks.forEach((symbol, actions) -> {
                 if (!page.hasMore()) {
                     DataPage.Span named = actions.narrow(span, symbol, asOf);
-                    market.stock(symbol).ifPresent(stock ->
-                            page.add(symbol, named, series.rows(new StockMessages(stock), actions, named, now)));
+                    market.stock(symbol)
+                            .ifPresent(stock -> page.add(
+                                    symbol, named, series.rows(new StockMessages(stock), actions, named, now)));
                 }
             });
             return answer.apply(page.found(), page.nextToken());
@@ -126,16 +146,25 @@ public final class MarketDataCalls {
     }
 
     private void latest(CallTable calls, String name, BiFunction<StockMessages, Long, Optional<JsonObject>> value) {
-        calls.put(STOCKS + name + "s/latest", request -> newest(request, value, found -> JsonObject.of(name + "s", found)))
-                .put(STOCKS + "{}/" + name + "s/latest", request -> newest(request, value, found ->
-                        JsonObject.of("symbol", request.variable(), name, only(request, found, name))));
+        calls.put(
+                        STOCKS + name + "s/latest",
+                        request -> newest(request, value, found -> JsonObject.of(name + "s", found)))
+                .put(
+                        STOCKS + "{}/" + name + "s/latest",
+                        request -> newest(
+                                request,
+                                value,
+                                found ->
+                                        JsonObject.of("symbol", request.variable(), name, only(request, found, name))));
     }
 
     private CallTable.Action newest(
             AlpacaRequest request,
             BiFunction<StockMessages, Long, Optional<JsonObject>> value,
             UnaryOperator<JsonObject> answer) {
-        List<String> symbols = symbols(request).stream().filter(symbol -> listed(venue, symbol).isPresent()).toList();
+        List<String> symbols = symbols(request).stream()
+                .filter(symbol -> listed(venue, symbol).isPresent())
+                .toList();
         return () -> venue.readMarket((market, now) -> {
                     JsonObject found = new JsonObject();
                     symbols.forEach(symbol -> market.stock(symbol)
@@ -188,20 +217,34 @@ public final class MarketDataCalls {
         var _ = query.flag("include_content");
         boolean needsContent = query.flag("exclude_contentless");
         return () -> venue.readMarket((_, _) -> {
-            page.add("", span, venue.news().stories().stream()
-                    .filter(story -> !needsContent && (symbols.isEmpty() || story.symbols().stream().anyMatch(symbols::contains)))
-                    .map(story -> new DataPage.Row(story.time(), story.id(), () -> StockMessages.story(story).put("images", List.of()))));
+            page.add(
+                    "",
+                    span,
+                    venue.news().stories().stream()
+                            .filter(story -> !needsContent
+                                    && (symbols.isEmpty()
+                                            || story.symbols().stream().anyMatch(symbols::contains)))
+                            .map(story -> new DataPage.Row(
+                                    story.time(),
+                                    story.id(),
+                                    () -> StockMessages.story(story).put("images", List.of()))));
             return JsonObject.of("news", page.found().getOrDefault("", List.of()), DataPage.TOKEN, page.nextToken());
         });
     }
 
     private static CallTable.Action conditions(AlpacaRequest request) {
-        request.query().choice("tape", "A", "B", "C").orElseThrow(() -> request.query().missing("tape"));
-        return CallTable.Action.answering(switch (request.variable()) {
-            case "trade" -> JsonObject.of("@", "Regular Sale", "X", "Cross Trade", "O", "Opening Prints", "6", "Closing Prints");
-            case "quote" -> JsonObject.of("R", "Regular");
-            default -> throw AlpacaError.invalid(
-                    "invalid ticktype: it must be trade or quote, but is '" + request.variable() + "'");
-        });
+        request.query()
+                .choice("tape", "A", "B", "C")
+                .orElseThrow(() -> request.query().missing("tape"));
+        return CallTable.Action.answering(
+                switch (request.variable()) {
+                    case "trade" ->
+                        JsonObject.of(
+                                "@", "Regular Sale", "X", "Cross Trade", "O", "Opening Prints", "6", "Closing Prints");
+                    case "quote" -> JsonObject.of("R", "Regular");
+                    default ->
+                        throw AlpacaError.invalid(
+                                "invalid ticktype: it must be trade or quote, but is '" + request.variable() + "'");
+                });
     }
 }

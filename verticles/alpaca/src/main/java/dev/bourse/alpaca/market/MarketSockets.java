@@ -49,12 +49,15 @@ final class MarketSockets {
         this.venue = venue;
         broadcast = venue.broadcast(name -> StockChannel.define(name, venue));
         Context context = venue.vertx().getOrCreateContext();
-        venue.news().onStory(story -> context.runOnContext(_ -> List.copyOf(seats.values()).forEach(client -> client.tell(story))));
+        venue.news()
+                .onStory(story ->
+                        context.runOnContext(_ -> List.copyOf(seats.values()).forEach(client -> client.tell(story))));
     }
 
     void addTo(CallTable calls) {
         Stream.concat(PATHS.stream(), OTHER_PATHS.stream())
-                .forEach(path -> calls.putSocket(path, (connection, anonymous, key) -> new Client(connection, path, anonymous, key)));
+                .forEach(path -> calls.putSocket(
+                        path, (connection, anonymous, key) -> new Client(connection, path, anonymous, key)));
     }
 
     private final class Client extends DialectSocket implements MarketBroadcast.Subscriber {
@@ -108,7 +111,8 @@ final class MarketSockets {
             try {
                 caller.admit(false);
                 AlpacaFields message = AlpacaFields.ofBody(Buffer.buffer(text));
-                String action = message.choice("action", "auth", "subscribe", "unsubscribe").orElseThrow(() -> message.missing("action"));
+                String action = message.choice("action", "auth", "subscribe", "unsubscribe")
+                        .orElseThrow(() -> message.missing("action"));
                 if (action.equals("auth")) {
                     AlpacaKey key = new AlpacaKey(message.required("key"), message.required("secret"));
                     message.requireAllRead();
@@ -120,7 +124,12 @@ final class MarketSockets {
                 }
             } catch (AlpacaError invalid) {
                 // The message of an invalid key or secret would repeat it.
-                answer(error(400, "invalid syntax").put("detail", text.contains("secret") ? "auth needs a key and a secret, and nothing else" : invalid.getMessage()));
+                answer(error(400, "invalid syntax")
+                        .put(
+                                "detail",
+                                text.contains("secret")
+                                        ? "auth needs a key and a secret, and nothing else"
+                                        : invalid.getMessage()));
             } catch (Problem refused) {
                 release();
                 connection.close(TRY_AGAIN_LATER, "too many messages, or the market data is not ready");
@@ -172,7 +181,8 @@ final class MarketSockets {
             });
             for (String other : List.of("lulds", "imbalances", "orderbooks", "corrections", "cancelErrors", NEWS)) {
                 if (!changed.containsKey(other) && !message.list(other).isEmpty()) {
-                    answer(error(410, "invalid subscribe action for this feed").put("detail", "This stream has no channel " + other));
+                    answer(error(410, "invalid subscribe action for this feed")
+                            .put("detail", "This stream has no channel " + other));
                     return;
                 }
             }
@@ -182,6 +192,10 @@ final class MarketSockets {
                 return;
             }
             venue.requireCurrent();
+            confirm(changed);
+        }
+
+        private void confirm(Map<String, Set<String>> changed) {
             channels = changed;
             JsonObject subscription = JsonObject.of("T", "subscription");
             Set<String> names = new LinkedHashSet<>();
@@ -201,7 +215,8 @@ final class MarketSockets {
         }
 
         private void follow(Set<String> names) {
-            broadcast.unsubscribe(this, streams.stream().filter(name -> !names.contains(name)).toList());
+            broadcast.unsubscribe(
+                    this, streams.stream().filter(name -> !names.contains(name)).toList());
             broadcast.subscribe(this, names);
             streams = names;
         }

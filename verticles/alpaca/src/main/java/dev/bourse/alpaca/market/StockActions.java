@@ -71,31 +71,43 @@ final class StockActions {
             throw AlpacaError.invalid("ids cannot be combined with symbols, types, start or end");
         }
         List<String> symbols = query.list("symbols");
+        List<String> types = types(query);
+        var _ = query.choice("region", "us", "all");
+        LocalDate today = venue.calendar().dateOf(AlpacaValues.instant(venue.marketMicros()));
+        // The rows of this page have days for times.
+        DataPage.Span days = ids.isEmpty()
+                ? new DataPage.Span(
+                        query.date("start").orElse(today).toEpochDay(),
+                        query.date("end").orElse(today).toEpochDay() + 1)
+                : new DataPage.Span(Long.MIN_VALUE, Long.MAX_VALUE);
+        DataPage page = new DataPage(query, "asc", 100, 1_000);
+        Collection<CorporateAction> all = venue.corporateActions();
+        Set<Integer> assets = all.stream().map(CorporateAction::asset).collect(Collectors.toSet());
+        page.add(
+                "",
+                days,
+                venue.instruments().stream()
+                        .filter(stock -> isStock(stock) && assets.contains(stock.baseAssetId()))
+                        .filter(stock -> symbols.isEmpty() || symbols.stream().anyMatch(stock::isNamed))
+                        .map(stock -> new StockActions(stock, all, venue.calendar()))
+                        .flatMap(stock -> stock.actions.stream()
+                                .filter(action -> types.isEmpty() || types.contains(typeOf(action)))
+                                .filter(action -> ids.isEmpty() || ids.contains(idOf(action)))
+                                .map(action ->
+                                        new DataPage.Row(action.exDate(), action.id(), () -> stock.json(action)))));
+        Map<String, List<JsonObject>> byType = page.found().getOrDefault("", List.of()).stream()
+                .collect(Collectors.groupingBy(
+                        action -> action.remove("type") + "s", TreeMap::new, Collectors.toList()));
+        return CallTable.Action.answering(JsonObject.of("corporate_actions", byType, DataPage.TOKEN, page.nextToken()));
+    }
+
+    private static List<String> types(AlpacaFields query) {
         List<String> types = query.list("types");
         if (!TYPES.containsAll(types)) {
             throw AlpacaError.invalid("invalid types: they must be among " + String.join(", ", TYPES) + ", but are '"
                     + String.join(",", types) + "'");
         }
-        var _ = query.choice("region", "us", "all");
-        LocalDate today = venue.calendar().dateOf(AlpacaValues.instant(venue.marketMicros()));
-        // The rows of this page have days for times.
-        DataPage.Span days = ids.isEmpty()
-                ? new DataPage.Span(query.date("start").orElse(today).toEpochDay(), query.date("end").orElse(today).toEpochDay() + 1)
-                : new DataPage.Span(Long.MIN_VALUE, Long.MAX_VALUE);
-        DataPage page = new DataPage(query, "asc", 100, 1_000);
-        Collection<CorporateAction> all = venue.corporateActions();
-        Set<Integer> assets = all.stream().map(CorporateAction::asset).collect(Collectors.toSet());
-        page.add("", days, venue.instruments().stream()
-                .filter(stock -> isStock(stock) && assets.contains(stock.baseAssetId()))
-                .filter(stock -> symbols.isEmpty() || symbols.stream().anyMatch(stock::isNamed))
-                .map(stock -> new StockActions(stock, all, venue.calendar()))
-                .flatMap(stock -> stock.actions.stream()
-                        .filter(action -> types.isEmpty() || types.contains(typeOf(action)))
-                        .filter(action -> ids.isEmpty() || ids.contains(idOf(action)))
-                        .map(action -> new DataPage.Row(action.exDate(), action.id(), () -> stock.json(action)))));
-        Map<String, List<JsonObject>> byType = page.found().getOrDefault("", List.of()).stream()
-                .collect(Collectors.groupingBy(action -> action.remove("type") + "s", TreeMap::new, Collectors.toList()));
-        return CallTable.Action.answering(JsonObject.of("corporate_actions", byType, DataPage.TOKEN, page.nextToken()));
+        return types;
     }
 
     /**
@@ -110,13 +122,18 @@ final class StockActions {
             if (action.isApplied(ActionKind.SPLIT)) {
                 BigDecimal fresh = BigDecimal.valueOf(action.terms().newShares());
                 BigDecimal old = BigDecimal.valueOf(action.terms().oldShares());
-                splits.add(new Factor(time, old.divide(fresh, MathContext.DECIMAL128), fresh.divide(old, MathContext.DECIMAL128)));
+                splits.add(new Factor(
+                        time, old.divide(fresh, MathContext.DECIMAL128), fresh.divide(old, MathContext.DECIMAL128)));
             } else if (forDividends && action.isApplied(ActionKind.DIVIDEND)) {
                 for (Candle before : stock.history().newestCandles(Period.DAY, Period.DAY.startOf(calendar, time), 1)) {
                     BigDecimal close = splits.stream()
                             .filter(split -> split.time() >= Period.DAY.endOf(calendar, before.start()))
                             .map(Factor::price)
-                            .reduce(stock.data().tick().times(Math.max(1, before.prices().close())), BigDecimal::multiply);
+                            .reduce(
+                                    stock.data()
+                                            .tick()
+                                            .times(Math.max(1, before.prices().close())),
+                                    BigDecimal::multiply);
                     BigDecimal rest = close.subtract(rate(action)).max(BigDecimal.ZERO);
                     factors.add(new Factor(time, rest.divide(close, MathContext.DECIMAL128), BigDecimal.ONE));
                 }
@@ -131,14 +148,18 @@ final class StockActions {
         long from = Long.MIN_VALUE;
         long until = Long.MAX_VALUE;
         for (CorporateAction action : actions) {
-            if (action.isApplied(ActionKind.SYMBOL_CHANGE) && action.terms().symbol().equals(name)) {
+            if (action.isApplied(ActionKind.SYMBOL_CHANGE)
+                    && action.terms().symbol().equals(name)) {
                 from = midnight(dateOf(action));
                 until = Long.MAX_VALUE;
-            } else if (action.isApplied(ActionKind.SYMBOL_CHANGE) && action.formerSymbol().equals(name)) {
+            } else if (action.isApplied(ActionKind.SYMBOL_CHANGE)
+                    && action.formerSymbol().equals(name)) {
                 until = midnight(dateOf(action));
             }
         }
-        return asOf.map(this::midnight).filter(new DataPage.Span(from, until)::has).isPresent()
+        return asOf.map(this::midnight)
+                        .filter(new DataPage.Span(from, until)::has)
+                        .isPresent()
                 ? span
                 : new DataPage.Span(Math.max(from, span.from()), Math.min(until, span.until()));
     }
@@ -153,7 +174,9 @@ final class StockActions {
         String date = dateOf(action).toString();
         JsonObject json = JsonObject.of("type", type, "id", idOf(action), "process_date", date);
         CorporateAction.Terms terms = action.terms();
-        (type.equals("forward_split") || type.equals("cash_dividend") ? List.of("cusip") : List.of("old_cusip", "new_cusip"))
+        (type.equals("forward_split") || type.equals("cash_dividend")
+                        ? List.of("cusip")
+                        : List.of("old_cusip", "new_cusip"))
                 .forEach(field -> json.put(field, ""));
         if (terms.kind() == ActionKind.SYMBOL_CHANGE) {
             return json.put("old_symbol", action.state() == ActionState.APPLIED ? action.formerSymbol() : symbol)
@@ -166,8 +189,9 @@ final class StockActions {
     }
 
     private BigDecimal rate(CorporateAction dividend) {
-        return StockMessages.plain(BigDecimal.valueOf(dividend.terms().amount(), decimals + CorporateAction.DIVIDEND_DECIMALS)
-                .divide(lot, MathContext.DECIMAL64));
+        return StockMessages.plain(
+                BigDecimal.valueOf(dividend.terms().amount(), decimals + CorporateAction.DIVIDEND_DECIMALS)
+                        .divide(lot, MathContext.DECIMAL64));
     }
 
     private static LocalDate dateOf(CorporateAction action) {

@@ -40,7 +40,9 @@ record StockBars(int count, Period unit, boolean forSplits, boolean forDividends
         return new StockBars(1, unit, false, false, calendar);
     }
 
-    /** Reads {@code timeframe} and {@code adjustment}. Bourse has no spin-offs, so adjusting for them changes nothing. */
+    /**
+     * Reads {@code timeframe} and {@code adjustment}. Bourse has no spin-offs, so adjusting for them changes nothing.
+     */
     static StockBars read(AlpacaFields query, TradingCalendar calendar) {
         List<String> adjustments = query.list("adjustment");
         if (!ADJUSTMENTS.containsAll(adjustments)) {
@@ -61,7 +63,11 @@ record StockBars(int count, Period unit, boolean forSplits, boolean forDividends
             if (unit != null) {
                 boolean all = adjustments.contains("all");
                 return new StockBars(
-                        count, unit, all || adjustments.contains("split"), all || adjustments.contains("dividend"), calendar);
+                        count,
+                        unit,
+                        all || adjustments.contains("split"),
+                        all || adjustments.contains("dividend"),
+                        calendar);
             }
         }
         throw AlpacaError.invalid("invalid timeframe: it must be 1Min to 59Min, 1Hour to 23Hour, 1Day, 1Week,"
@@ -75,8 +81,8 @@ record StockBars(int count, Period unit, boolean forSplits, boolean forDividends
         long from = span.from() - (isIntraday() ? 0 : DAY);
         long until = unit == Period.MINUTE && count == 1 ? minuteOf(now) : Long.MAX_VALUE;
         long stored = history.storedSince(parts());
-        Map<Long, List<Candle>> bars = history.candles(parts(), from, until).stream()
-                .collect(Collectors.groupingBy(this::startOf));
+        Map<Long, List<Candle>> bars =
+                history.candles(parts(), from, until).stream().collect(Collectors.groupingBy(this::startOf));
         List<StockActions.Factor> factors = actions.factors(stock, forSplits, forDividends);
         return bars.entrySet().stream()
                 // A bar whose first candles are no longer stored would be wrong.
@@ -113,7 +119,11 @@ record StockBars(int count, Period unit, boolean forSplits, boolean forDividends
                 .put("c", round(prices.getLast(), places))
                 .put("v", round(volume, stock.data().lot().size().scale()))
                 .put("n", candles.stream().mapToLong(Candle::trades).sum())
-                .put("vw", round(volume.signum() == 0 ? prices.getLast() : value.divide(volume, MathContext.DECIMAL128), places + 2));
+                .put(
+                        "vw",
+                        round(
+                                volume.signum() == 0 ? prices.getLast() : value.divide(volume, MathContext.DECIMAL128),
+                                places + 2));
     }
 
     /** The start of the minute that contains a time. */
@@ -129,7 +139,9 @@ record StockBars(int count, Period unit, boolean forSplits, boolean forDividends
         return unit == Period.MINUTE && count % 5 == 0 ? Period.FIVE_MINUTES : isIntraday() ? unit : Period.DAY;
     }
 
-    /** Minutes and hours count from midnight UTC. A longer bar has the midnight of its first date in the market's zone. */
+    /**
+     * Minutes and hours count from midnight UTC. A longer bar has the midnight of its first date in the market's zone.
+     */
     private long startOf(Candle candle) {
         if (isIntraday()) {
             long length = unit.seconds() * 1_000_000L;

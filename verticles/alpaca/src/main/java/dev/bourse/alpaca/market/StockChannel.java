@@ -71,7 +71,8 @@ final class StockChannel implements StreamSource {
                 : market.stock(symbol).filter(stock -> stock.data().number() > after).stream();
         List<List<JsonObject>> messages = stocks.map(StockMessages::new)
                 .flatMap(stock -> events(stock, ended)
-                        .map(event -> event.put("S", symbol.equals(ALL) ? stock.data().symbol() : symbol)))
+                        .map(event ->
+                                event.put("S", symbol.equals(ALL) ? stock.data().symbol() : symbol)))
                 .map(StockChannel::typeFirst)
                 .gather(Gatherers.windowFixed(EVENTS_IN_MESSAGE))
                 .toList();
@@ -85,34 +86,51 @@ final class StockChannel implements StreamSource {
         StockHistory history = stock.history();
         return switch (channel) {
             case "trades" -> trades(stock);
-            case "quotes" -> unpublished(history.quotes(), StockHistory.BestPrices::number)
-                    .map(quote -> stock.quote(quote).put("T", "q"));
-            case "statuses" -> unpublished(history.statuses(), StockHistory.StatusChange::number)
-                    .map(change -> stock.status(change).put("T", "s"));
+            case "quotes" ->
+                unpublished(history.quotes(), StockHistory.BestPrices::number)
+                        .map(quote -> stock.quote(quote).put("T", "q"));
+            case "statuses" ->
+                unpublished(history.statuses(), StockHistory.StatusChange::number)
+                        .map(change -> stock.status(change).put("T", "s"));
             case "bars" -> bars(stock, Period.MINUTE, endedMinutes(history, ended), "b");
             case "dailyBars" -> bars(stock, Period.DAY, endedMinutes(history, ended), "d");
-            default -> bars(stock, Period.MINUTE, unpublished(history.amendments(), AmendedTrade::number)
-                    .filter(amended -> amended.tradeTime() < StockBars.minuteOf(amended.time()))
-                    .map(AmendedTrade::tradeTime), "u");
+            default ->
+                bars(
+                        stock,
+                        Period.MINUTE,
+                        unpublished(history.amendments(), AmendedTrade::number)
+                                .filter(amended -> amended.tradeTime() < StockBars.minuteOf(amended.time()))
+                                .map(AmendedTrade::tradeTime),
+                        "u");
         };
     }
 
     private Stream<Long> endedMinutes(StockHistory history, long ended) {
-        return ended == openMinute ? Stream.of() : history.realCandles(Period.MINUTE, openMinute, ended).stream().map(Candle::start);
+        return ended == openMinute
+                ? Stream.of()
+                : history.realCandles(Period.MINUTE, openMinute, ended).stream().map(Candle::start);
     }
 
     /** The bars that contain some times. */
     private Stream<JsonObject> bars(StockMessages stock, Period period, Stream<Long> times, String type) {
-        SortedSet<Long> starts = times.map(time -> period.startOf(calendar, time)).collect(Collectors.toCollection(TreeSet::new));
-        List<Candle> candles = starts.isEmpty() ? List.of() : stock.history().realCandles(period, starts.first(), starts.last() + 1);
-        return stock.bars(period, candles.stream().filter(candle -> starts.contains(candle.start())).toList(), calendar)
+        SortedSet<Long> starts =
+                times.map(time -> period.startOf(calendar, time)).collect(Collectors.toCollection(TreeSet::new));
+        List<Candle> candles =
+                starts.isEmpty() ? List.of() : stock.history().realCandles(period, starts.first(), starts.last() + 1);
+        return stock.bars(
+                        period,
+                        candles.stream()
+                                .filter(candle -> starts.contains(candle.start()))
+                                .toList(),
+                        calendar)
                 .map(bar -> bar.put("T", type));
     }
 
     /** The new trades as they were made, and then what operators have changed. */
     private Stream<JsonObject> trades(StockMessages stock) {
         SymbolData data = stock.data();
-        List<AmendedTrade> amendments = unpublished(stock.history().amendments(), AmendedTrade::number).toList();
+        List<AmendedTrade> amendments =
+                unpublished(stock.history().amendments(), AmendedTrade::number).toList();
         long first = data.nextTradeId();
         while (first > data.oldestTradeId() && data.trade(first - 1).number() > published) {
             first--;
@@ -123,14 +141,23 @@ final class StockChannel implements StreamSource {
                         .filter(amended -> amended.matchId() == trade.matchId())
                         .findFirst()
                         .map(amended -> new Trade(
-                                trade.number(), trade.matchId(), trade.time(), amended.oldPrice(), amended.oldQuantity(), trade.aggressor()))
+                                trade.number(),
+                                trade.matchId(),
+                                trade.time(),
+                                amended.oldPrice(),
+                                amended.oldQuantity(),
+                                trade.aggressor()))
                         .orElse(trade))
                 .map(trade -> stock.trade(trade).put("T", "t"));
         return Stream.concat(trades, amendments.stream().map(stock::amendment));
     }
 
     private <T> Stream<T> unpublished(SequencedCollection<T> recent, ToLongFunction<T> number) {
-        return recent.reversed().stream().takeWhile(each -> number.applyAsLong(each) > published).toList().reversed().stream();
+        return recent.reversed().stream()
+                .takeWhile(each -> number.applyAsLong(each) > published)
+                .toList()
+                .reversed()
+                .stream();
     }
 
     /** Some clients decode a message in one pass, and need its type first. */

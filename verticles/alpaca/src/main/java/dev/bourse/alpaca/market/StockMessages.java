@@ -20,7 +20,9 @@ import java.util.stream.Stream;
 
 /** The trades, quotes and other records of a stock as Alpaca's JSON. Valid until the market changes. */
 record StockMessages(SymbolData data, StockHistory history) {
-    /** Clients know only the letters of real exchanges. These are Nasdaq's, whose codes of conditions and halts apply. */
+    /**
+     * Clients know only the letters of real exchanges. These are Nasdaq's, whose codes of conditions and halts apply.
+     */
     static final String EXCHANGE = "Q";
 
     private static final String TAPE = "C";
@@ -51,7 +53,9 @@ record StockMessages(SymbolData data, StockHistory history) {
         return LongStream.range(data.oldestTradeId(), data.nextTradeId()).mapToObj(id -> {
             Trade trade = data.trade(id);
             return new DataPage.Row(
-                    trade.time(), trade.matchId(), () -> data.isCancelled(id) ? trade(trade).put("u", "canceled") : trade(trade));
+                    trade.time(),
+                    trade.matchId(),
+                    () -> data.isCancelled(id) ? trade(trade).put("u", "canceled") : trade(trade));
         });
     }
 
@@ -65,8 +69,16 @@ record StockMessages(SymbolData data, StockHistory history) {
                 .collect(Collectors.groupingBy(auction -> calendar.dateOf(AlpacaValues.instant(auction.time()))))
                 .entrySet()
                 .stream()
-                .map(day -> new DataPage.Row(day.getValue().getFirst().time(), 0, () -> JsonObject.of(
-                        "d", day.getKey().toString(), "o", auctions(day.getValue(), false), "c", auctions(day.getValue(), true))));
+                .map(day -> new DataPage.Row(
+                        day.getValue().getFirst().time(),
+                        0,
+                        () -> JsonObject.of(
+                                "d",
+                                day.getKey().toString(),
+                                "o",
+                                auctions(day.getValue(), false),
+                                "c",
+                                auctions(day.getValue(), true))));
     }
 
     Optional<JsonObject> latestTrade() {
@@ -79,7 +91,8 @@ record StockMessages(SymbolData data, StockHistory history) {
 
     /** The newest minute that is over. */
     Optional<JsonObject> latestBar(long now, TradingCalendar calendar) {
-        return bars(Period.MINUTE, history.newestCandles(Period.MINUTE, StockBars.minuteOf(now), 1), calendar).findFirst();
+        return bars(Period.MINUTE, history.newestCandles(Period.MINUTE, StockBars.minuteOf(now), 1), calendar)
+                .findFirst();
     }
 
     /** The daily bar is that of the last date with trades. */
@@ -111,11 +124,17 @@ record StockMessages(SymbolData data, StockHistory history) {
     JsonObject amendment(AmendedTrade amended) {
         JsonObject json = record(amended.time()).put("x", EXCHANGE);
         if (amended.cancels()) {
-            return json.put("T", "x").put("a", "C").put("i", amended.matchId())
+            return json.put("T", "x")
+                    .put("a", "C")
+                    .put("i", amended.matchId())
                     .put("p", price(amended.oldPrice()))
                     .put("s", size(amended.oldQuantity()));
         }
-        return json.put("T", "c").put("oi", amended.matchId()).put("ci", amended.matchId()).put("oc", REGULAR).put("cc", REGULAR)
+        return json.put("T", "c")
+                .put("oi", amended.matchId())
+                .put("ci", amended.matchId())
+                .put("oc", REGULAR)
+                .put("cc", REGULAR)
                 .put("op", price(amended.oldPrice()))
                 .put("os", size(amended.oldQuantity()))
                 .put("cp", price(amended.price()))
@@ -137,8 +156,11 @@ record StockMessages(SymbolData data, StockHistory history) {
         JsonObject json = record(change.time()).put("rc", "").put("rm", "");
         return switch (change.status()) {
             case HALTED -> json.put("sc", "H").put("sm", "Trading Halt");
-            case VOLATILITY_AUCTION -> json.put("sc", "P").put("sm", "Volatility Trading Pause")
-                    .put("rc", "LUDP").put("rm", "Volatility Trading Pause");
+            case VOLATILITY_AUCTION ->
+                json.put("sc", "P")
+                        .put("sm", "Volatility Trading Pause")
+                        .put("rc", "LUDP")
+                        .put("rm", "Volatility Trading Pause");
             case REOPENING_AUCTION -> json.put("sc", "Q").put("sm", "Quotation Resumption");
             case RESUMED -> json.put("sc", "T").put("sm", "Trading Resumption");
         };
@@ -147,7 +169,8 @@ record StockMessages(SymbolData data, StockHistory history) {
     private List<JsonObject> auctions(List<StockHistory.AuctionPrint> ofDay, boolean closing) {
         return ofDay.stream()
                 .filter(auction -> auction.closing() == closing)
-                .map(auction -> JsonObject.of("t", AlpacaValues.time(auction.time()), "x", EXCHANGE, "c", closing ? "6" : "O")
+                .map(auction -> JsonObject.of(
+                                "t", AlpacaValues.time(auction.time()), "x", EXCHANGE, "c", closing ? "6" : "O")
                         .put("p", price(auction.price()))
                         .put("s", size(auction.quantity())))
                 .toList();

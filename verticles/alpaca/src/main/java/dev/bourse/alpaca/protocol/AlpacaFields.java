@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * null or an empty text counts as absent, and a number can be sent as a text. Not thread-safe.
  */
 public final class AlpacaFields {
-    private static final Pattern DECIMAL = Pattern.compile("-?(\\d{1,18}(\\.\\d{0,24})?|\\.\\d{1,24})([eE][-+]?[01]?\\d)?");
+    private static final Pattern DECIMAL =
+            Pattern.compile("-?(\\d{1,18}(\\.\\d{0,24})?|\\.\\d{1,24})([eE][-+]?[01]?\\d)?");
     /** Later times do not fit into a count of nanoseconds. */
     private static final int MAX_YEAR = 2261;
 
@@ -60,7 +61,8 @@ public final class AlpacaFields {
         Map<String, String> fields = new HashMap<>();
         for (String pair : Objects.toString(query, "").split("&", -1)) {
             String[] parts = pair.split("=", 2);
-            fields.merge(unescape(parts[0]), parts.length == 1 ? "" : unescape(parts[1]), (one, other) -> one + "," + other);
+            fields.merge(
+                    unescape(parts[0]), parts.length == 1 ? "" : unescape(parts[1]), (one, other) -> one + "," + other);
         }
         fields.remove("");
         return new AlpacaFields("", fields);
@@ -71,7 +73,8 @@ public final class AlpacaFields {
         try {
             return new AlpacaFields("", body.length() == 0 ? Map.of() : ExactJson.read(body));
         } catch (Problem malformed) {
-            throw AlpacaError.of(400, 40010000, "request body format is invalid").because(malformed.detail());
+            throw AlpacaError.of(400, 40010000, "request body format is invalid")
+                    .because(malformed.detail());
         }
     }
 
@@ -106,8 +109,12 @@ public final class AlpacaFields {
     /** A JSON list of texts, or texts with commas between them. Empty if it is absent. */
     public List<String> list(String name) {
         return read(name, "a list of texts", value -> switch (value) {
-                    case String text -> Optional.of(Stream.of(text.split(",", -1)).map(String::strip).toList());
-                    case List<?> list when list.stream().allMatch(String.class::isInstance) ->
+                    case String text ->
+                        Optional.of(Stream.of(text.split(",", -1))
+                                .map(String::strip)
+                                .toList());
+                    case List<?> list
+                    when list.stream().allMatch(String.class::isInstance) ->
                         Optional.of(list.stream().map(String::valueOf).toList());
                     default -> Optional.<List<String>>empty();
                 })
@@ -116,12 +123,18 @@ public final class AlpacaFields {
 
     /** An optional text that must be one of some words. */
     public Optional<String> choice(String name, String... allowed) {
-        return read(name, "one of " + String.join(", ", allowed), value -> Stream.of(allowed).filter(value::equals).findAny());
+        return read(
+                name,
+                "one of " + String.join(", ", allowed),
+                value -> Stream.of(allowed).filter(value::equals).findAny());
     }
 
     /** True or false in any case, since Python writes {@code True}. False if it is absent. */
     public boolean flag(String name) {
-        return read(name, "true or false", value -> Optional.of(value.toString()).filter(text -> text.matches("(?i)true|false")))
+        return read(
+                        name,
+                        "true or false",
+                        value -> Optional.of(value.toString()).filter(text -> text.matches("(?i)true|false")))
                 .map(Boolean::parseBoolean)
                 .orElse(false);
     }
@@ -133,10 +146,13 @@ public final class AlpacaFields {
 
     /** A whole number within limits. */
     public int whole(String name, int fallback, int min, int max) {
-        return read(name, "a whole number from " + min + " to " + max, value -> number(value)
-                        .filter(number -> number.scale() <= 0
-                                && number.compareTo(BigDecimal.valueOf(min)) >= 0
-                                && number.compareTo(BigDecimal.valueOf(max)) <= 0))
+        return read(
+                        name,
+                        "a whole number from " + min + " to " + max,
+                        value -> number(value)
+                                .filter(number -> number.scale() <= 0
+                                        && number.compareTo(BigDecimal.valueOf(min)) >= 0
+                                        && number.compareTo(BigDecimal.valueOf(max)) <= 0))
                 .map(BigDecimal::intValue)
                 .orElse(fallback);
     }
@@ -157,7 +173,12 @@ public final class AlpacaFields {
 
     /** The fields of a nested object, which are none if it is absent. */
     public AlpacaFields object(String name) {
-        Map<?, ?> fields = read(name, "an object", value -> value instanceof Map<?, ?> map ? Optional.<Map<?, ?>>of(map) : Optional.<Map<?, ?>>empty())
+        Map<?, ?> fields = read(
+                        name,
+                        "an object",
+                        value -> value instanceof Map<?, ?> map
+                                ? Optional.<Map<?, ?>>of(map)
+                                : Optional.<Map<?, ?>>empty())
                 .orElse(Map.of());
         nested.add(new AlpacaFields(prefix + name + ".", fields));
         return nested.getLast();
@@ -181,7 +202,10 @@ public final class AlpacaFields {
     }
 
     private static Optional<BigDecimal> number(Object value) {
-        return Optional.of(value.toString()).filter(DECIMAL.asMatchPredicate()).map(BigDecimal::new).map(BigDecimal::stripTrailingZeros);
+        return Optional.of(value.toString())
+                .filter(DECIMAL.asMatchPredicate())
+                .map(BigDecimal::new)
+                .map(BigDecimal::stripTrailingZeros);
     }
 
     private static Optional<Instant> instant(String text, ZoneId zone) {
@@ -190,7 +214,10 @@ public final class AlpacaFields {
         try {
             TemporalAccessor parsed = DateTimeFormatter.ISO_DATE_TIME.parseBest(
                     time.contains("T") ? time : time + "T00:00", OffsetDateTime::from, LocalDateTime::from);
-            return Optional.of(parsed instanceof LocalDateTime local ? local.atZone(zone).toInstant() : Instant.from(parsed))
+            return Optional.of(
+                            parsed instanceof LocalDateTime local
+                                    ? local.atZone(zone).toInstant()
+                                    : Instant.from(parsed))
                     .filter(_ -> Math.abs(parsed.get(ChronoField.YEAR)) <= MAX_YEAR);
         } catch (DateTimeParseException malformed) {
             return Optional.empty();

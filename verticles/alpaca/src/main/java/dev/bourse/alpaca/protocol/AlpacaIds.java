@@ -14,8 +14,8 @@ import java.util.regex.Pattern;
  * @param version the output that has replaced an order, or 0
  */
 public record AlpacaIds(Kind kind, long number, long version) {
-    private static final Pattern FORM = Pattern.compile("(?i)(\\p{XDigit}{8})-(\\p{XDigit}{4})-4(\\p{XDigit}{3})"
-            + "-8(\\p{XDigit}{3})-(\\p{XDigit}{12})");
+    private static final Pattern FORM = Pattern.compile(
+            "(?i)(\\p{XDigit}{8})-(\\p{XDigit}{4})-4(\\p{XDigit}{3})" + "-8(\\p{XDigit}{3})-(\\p{XDigit}{12})");
 
     /** Odd, so that it can be undone. It makes ids differ in their first digits, which are all that logs often show. */
     private static final long MIX = 0x9e3779b97f4a7c15L;

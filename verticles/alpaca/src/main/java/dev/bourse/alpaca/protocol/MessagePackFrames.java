@@ -48,7 +48,11 @@ final class MessagePackFrames implements FrameCodec {
         try (MessageUnpacker unpacker = MessagePack.newDefaultUnpacker(frame.getBytes())) {
             Object value = unpack(unpacker, frame.length(), 0);
             return unpacker.hasNext() ? Optional.empty() : Optional.of(Json.encode(value));
-        } catch (IOException | MessagePackException | DateTimeException | ArithmeticException | NumberFormatException malformed) {
+        } catch (IOException
+                | MessagePackException
+                | DateTimeException
+                | ArithmeticException
+                | NumberFormatException malformed) {
             return Optional.empty();
         }
     }
@@ -58,7 +62,10 @@ final class MessagePackFrames implements FrameCodec {
             case Map<?, ?> fields -> {
                 packer.packMapHeader(fields.size());
                 for (Map.Entry<?, ?> field : fields.entrySet()) {
-                    pack(packer.packString(field.getKey().toString()), field.getKey().toString(), field.getValue());
+                    pack(
+                            packer.packString(field.getKey().toString()),
+                            field.getKey().toString(),
+                            field.getValue());
                 }
             }
             case List<?> items -> {
@@ -69,7 +76,8 @@ final class MessagePackFrames implements FrameCodec {
             }
             case String time when TIMES.contains(name) -> packer.packTimestamp(Instant.parse(time));
             case String text -> packer.packString(text);
-            case BigDecimal number when PRICES.contains(name) || number.scale() > 0 || number.precision() > 18 ->
+            case BigDecimal number
+            when PRICES.contains(name) || number.scale() > 0 || number.precision() > 18 ->
                 packer.packDouble(number.doubleValue());
             case BigDecimal number -> packer.packLong(number.longValue());
             case Boolean flag -> packer.packBoolean(flag);

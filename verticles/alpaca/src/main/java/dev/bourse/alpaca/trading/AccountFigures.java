@@ -43,7 +43,8 @@ final class AccountFigures {
         return margin(account)
                 .map(margin -> {
                     long credit = Math.max(0, margin.creditLimit() - margin.borrowed());
-                    BigDecimal bySecurity = dollars(Math.max(0, margin.buyingPower())).multiply(multiplier(account));
+                    BigDecimal bySecurity =
+                            dollars(Math.max(0, margin.buyingPower())).multiply(multiplier(account));
                     return bySecurity.min(available(account).add(dollars(credit)));
                 })
                 .orElseGet(() -> available(account));
@@ -57,17 +58,22 @@ final class AccountFigures {
             BigDecimal value = dollars(stock, account.position(stock).combined().value());
             longValue = longValue.add(value.max(BigDecimal.ZERO));
             shortValue = shortValue.add(value.min(BigDecimal.ZERO));
-            dayProfit = dayProfit.add(dollars(stock, account.position(stock).valuation().dayProfit()));
+            dayProfit = dayProfit.add(
+                    dollars(stock, account.position(stock).valuation().dayProfit()));
         }
-        BigDecimal cash = dollars(assets.dollar().map(dollar -> account.balance(dollar).total()).orElse(0L));
+        BigDecimal cash = dollars(
+                assets.dollar().map(dollar -> account.balance(dollar).total()).orElse(0L));
         BigDecimal equity = cash.add(longValue).add(shortValue);
         Optional<MarginStatus> margin = margin(account);
         String buyingPower = text(buyingPower(account));
-        BigDecimal unlent = margin.map(status -> dollars(Math.max(0, status.buyingPower()))).orElse(available(account));
+        BigDecimal unlent =
+                margin.map(status -> dollars(Math.max(0, status.buyingPower()))).orElse(available(account));
         return new JsonObject()
                 .put("id", AlpacaIds.of(AlpacaIds.Kind.ACCOUNT, account.id()))
                 .put("account_number", String.valueOf(account.id()))
-                .put("status", account.isClosed() ? "ACCOUNT_CLOSED" : AccountTrader.isActive(account) ? "ACTIVE" : "INACTIVE")
+                .put(
+                        "status",
+                        account.isClosed() ? "ACCOUNT_CLOSED" : AccountTrader.isActive(account) ? "ACTIVE" : "INACTIVE")
                 .put("crypto_status", "INACTIVE")
                 .put("options_approved_level", 0)
                 .put("options_trading_level", 0)
@@ -85,8 +91,12 @@ final class AccountFigures {
                 .put("regt_buying_power", buyingPower)
                 .put("effective_buying_power", buyingPower)
                 .put("non_marginable_buying_power", text(unlent))
-                .put("initial_margin", text(dollars(margin.map(MarginStatus::initialMargin).orElse(0L))))
-                .put("maintenance_margin", text(dollars(margin.map(MarginStatus::maintenanceMargin).orElse(0L))))
+                .put(
+                        "initial_margin",
+                        text(dollars(margin.map(MarginStatus::initialMargin).orElse(0L))))
+                .put(
+                        "maintenance_margin",
+                        text(dollars(margin.map(MarginStatus::maintenanceMargin).orElse(0L))))
                 .put("accrued_fees", "0")
                 .put("shorting_enabled", margin.isPresent())
                 .put("trading_blocked", !mayTrade)
@@ -98,13 +108,25 @@ final class AccountFigures {
 
     JsonObject configuration(Account account) {
         return JsonObject.of(
-                "fractional_trading", true,
-                "max_margin_multiplier", text(multiplier(account)),
-                "no_shorting", margin(account).isEmpty(),
-                "suspend_trade", false,
-                "trade_confirm_email", "none",
-                "ptp_no_exception_entry", false,
-                "max_options_trading_level", 0);
+                "fractional_trading",
+                true,
+                "max_margin_multiplier",
+                text(multiplier(account)),
+                "no_shorting",
+                margin(account).isEmpty(),
+                "suspend_trade",
+                false,
+                "trade_confirm_email",
+                "none",
+                "ptp_no_exception_entry",
+                false,
+                // Alpaca has removed these two, but alpaca-py 0.43.2 requires them.
+                "dtbp_check",
+                "entry",
+                "pdt_check",
+                "entry",
+                "max_options_trading_level",
+                0);
     }
 
     /** @param held the shares that open orders would close, of 0 or more */
@@ -118,7 +140,9 @@ final class AccountFigures {
         // Shares that were opened today count from their cost, and the others from the last close.
         BigDecimal ofDay = account.position(stock).valuation().realisedProfit().signum() == 0
                 ? dollars(stock, account.position(stock).valuation().dayProfit())
-                : price.subtract(close).multiply(quantity).setScale(stock.quote().decimals(), RoundingMode.HALF_UP);
+                : price.subtract(close)
+                        .multiply(quantity)
+                        .setScale(stock.quote().decimals(), RoundingMode.HALF_UP);
         BigDecimal free = quantity.abs().subtract(held).max(BigDecimal.ZERO);
         return new JsonObject()
                 .put("asset_id", StockAssets.id(stock))
@@ -156,7 +180,9 @@ final class AccountFigures {
     }
 
     private BigDecimal available(Account account) {
-        return dollars(assets.dollar().map(dollar -> Math.max(0, account.balance(dollar).available())).orElse(0L));
+        return dollars(assets.dollar()
+                .map(dollar -> Math.max(0, account.balance(dollar).available()))
+                .orElse(0L));
     }
 
     private BigDecimal dollars(long units) {

@@ -122,14 +122,18 @@ final class AccountLedger {
             case TRANSFER, ALLOCATION -> {
                 if (isCash) {
                     add(event, 1, isTransfer ? (after > before ? "CSD" : "CSW") : "JNLC", cash(amount));
-                } else if (venue.instruments().stream().anyMatch(each -> StockAssets.isStock(each) && each.base().id() == asset.id())) {
+                } else if (venue.instruments().stream()
+                        .anyMatch(
+                                each -> StockAssets.isStock(each) && each.base().id() == asset.id())) {
                     add(event, 0, "JNLS", shares(asset.symbol(), amount));
                 }
             }
-            case SPLIT, FRACTION, DIVIDEND -> venue.corporateActions().stream()
-                    .filter(action -> action.isApplied(action.terms().kind()) && action.sequence() < event.sequence())
-                    .max(Comparator.comparing(CorporateAction::sequence))
-                    .ifPresent(action -> addAction(event, action, asset, before, after));
+            case SPLIT, FRACTION, DIVIDEND ->
+                venue.corporateActions().stream()
+                        .filter(action ->
+                                action.isApplied(action.terms().kind()) && action.sequence() < event.sequence())
+                        .max(Comparator.comparing(CorporateAction::sequence))
+                        .ifPresent(action -> addAction(event, action, asset, before, after));
             // A fill has its own activity, which also shows what an operator has corrected.
             case ORDER, TRADE_CANCELLED, TRADE_CORRECTED, MARGIN -> {}
         }
@@ -143,12 +147,23 @@ final class AccountLedger {
         JsonObject paid = cash(asset.step().times(after - before)).put("symbol", stock.symbol());
         if (event.cause() == BalanceEvent.Cause.SPLIT) {
             String ratio = action.terms().newShares() + " for " + action.terms().oldShares();
-            add(event, 0, "SPLIT", shares(stock.symbol(), asset.step().times(-before)).put("description", "Split " + ratio + ", old shares"));
-            add(event, 1, "SPLIT", shares(stock.symbol(), asset.step().times(after)).put("description", "Split " + ratio + ", new shares"));
+            add(
+                    event,
+                    0,
+                    "SPLIT",
+                    shares(stock.symbol(), asset.step().times(-before))
+                            .put("description", "Split " + ratio + ", old shares"));
+            add(
+                    event,
+                    1,
+                    "SPLIT",
+                    shares(stock.symbol(), asset.step().times(after))
+                            .put("description", "Split " + ratio + ", new shares"));
         } else if (event.cause() == BalanceEvent.Cause.FRACTION) {
             add(event, 0, "CIL", paid.put("description", "Cash for a fraction of a share"));
         } else {
-            BigDecimal ofLot = asset.step().times(action.terms().amount()).movePointLeft(CorporateAction.DIVIDEND_DECIMALS);
+            BigDecimal ofLot =
+                    asset.step().times(action.terms().amount()).movePointLeft(CorporateAction.DIVIDEND_DECIMALS);
             BigDecimal ofShare = AccountFigures.ratio(ofLot, stock.lot().size());
             add(event, 0, "DIV", paid.put("qty", text(quantity(stock))).put("per_share_amount", text(ofShare)));
         }
@@ -161,22 +176,35 @@ final class AccountLedger {
         Supplier<Optional<AccountEvent.Executed>> corrected =
                 () -> Optional.of(venue.corrected(original)).filter(fill -> fill.quantity() > 0);
         long micros = original.timeMicros();
-        add(new Activity("FILL", original.sequence(), 0, micros, () -> corrected.get().map(fill -> new JsonObject()
-                .put("transaction_time", AlpacaValues.time(micros))
-                .put("type", fill.remaining() == 0 ? "fill" : "partial_fill")
-                .put("price", text(fill.tick().times(fill.price())))
-                .put("qty", text(stock.lot().times(fill.quantity())))
-                .put("side", placed.isBuy() ? "buy" : placed.sellsShort() ? "sell_short" : "sell")
-                .put("symbol", stock.symbol())
-                .put("leaves_qty", text(stock.lot().times(fill.remaining())))
-                .put("order_id", orderId)
-                .put("cum_qty", text(cumulative))
-                .put("order_status", fill.remaining() == 0 ? "filled" : "partially_filled"))));
+        add(new Activity(
+                "FILL",
+                original.sequence(),
+                0,
+                micros,
+                () -> corrected
+                        .get()
+                        .map(fill -> new JsonObject()
+                                .put("transaction_time", AlpacaValues.time(micros))
+                                .put("type", fill.remaining() == 0 ? "fill" : "partial_fill")
+                                .put("price", text(fill.tick().times(fill.price())))
+                                .put("qty", text(stock.lot().times(fill.quantity())))
+                                .put("side", placed.isBuy() ? "buy" : placed.sellsShort() ? "sell_short" : "sell")
+                                .put("symbol", stock.symbol())
+                                .put("leaves_qty", text(stock.lot().times(fill.remaining())))
+                                .put("order_id", orderId)
+                                .put("cum_qty", text(cumulative))
+                                .put("order_status", fill.remaining() == 0 ? "filled" : "partially_filled"))));
         if (original.fee() != 0) {
-            add(new Activity("FEE", original.sequence(), 1, micros, () -> corrected.get()
-                    .map(fill -> dated(cash(stock.quote().step().times(-fill.fee())), micros)
-                            .put("symbol", stock.symbol())
-                            .put("description", "Fee for order " + orderId))));
+            add(new Activity(
+                    "FEE",
+                    original.sequence(),
+                    1,
+                    micros,
+                    () -> corrected
+                            .get()
+                            .map(fill -> dated(cash(stock.quote().step().times(-fill.fee())), micros)
+                                    .put("symbol", stock.symbol())
+                                    .put("description", "Fee for order " + orderId))));
         }
     }
 
@@ -184,7 +212,8 @@ final class AccountLedger {
     void forget(long forgotten) {
         activities.headMap(place(forgotten + 1, 0)).clear();
         while (!movements.isEmpty() && movements.getFirst().sequence() <= forgotten) {
-            knownSinceMicros = Math.max(knownSinceMicros, movements.removeFirst().micros());
+            knownSinceMicros =
+                    Math.max(knownSinceMicros, movements.removeFirst().micros());
         }
     }
 
@@ -198,12 +227,15 @@ final class AccountLedger {
     }
 
     private JsonObject dated(JsonObject details, long micros) {
-        return details.put("date", venue.calendar().dateOf(AlpacaValues.instant(micros)).toString())
+        return details.put(
+                        "date",
+                        venue.calendar().dateOf(AlpacaValues.instant(micros)).toString())
                 .put("created_at", AlpacaValues.time(micros));
     }
 
     private static JsonObject cash(BigDecimal amount) {
-        return JsonObject.of("net_amount", text(amount), "description", "", "status", "executed", "currency", StockAssets.CURRENCY);
+        return JsonObject.of(
+                "net_amount", text(amount), "description", "", "status", "executed", "currency", StockAssets.CURRENCY);
     }
 
     private static JsonObject shares(String symbol, BigDecimal quantity) {

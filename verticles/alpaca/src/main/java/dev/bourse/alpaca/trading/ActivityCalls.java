@@ -30,8 +30,12 @@ final class ActivityCalls {
     Action list(AlpacaRequest request) {
         AlpacaFields query = request.query();
         Predicate<AccountLedger.Activity> wanted = types(request).and(times(query));
-        boolean ascending = query.choice("direction", "asc", "desc").orElse("desc").equals("asc");
-        int size = query.has("date") ? query.whole("page_size", PAGE_OF_DATE, 1, PAGE_OF_DATE) : query.whole("page_size", PAGE, 1, PAGE);
+        Optional<String> order = query.text("order_id");
+        boolean ascending =
+                query.choice("direction", "asc", "desc").orElse("desc").equals("asc");
+        int size = query.has("date")
+                ? query.whole("page_size", PAGE_OF_DATE, 1, PAGE_OF_DATE)
+                : query.whole("page_size", PAGE, 1, PAGE);
         long after = query.text("page_token").map(ActivityCalls::place).orElse(ascending ? -1 : Long.MAX_VALUE);
         return blotters.reading(request, blotter -> {
             NavigableMap<Long, AccountLedger.Activity> all = blotter.ledger.activities();
@@ -39,28 +43,36 @@ final class ActivityCalls {
                     .tailMap(after, false).values().stream()
                             .filter(wanted)
                             .flatMap(activity -> activity.document().stream())
+                            .filter(document -> order.isEmpty() || order.get().equals(document.getString("order_id")))
                             .limit(size)
                             .toList());
         });
     }
 
     private static Predicate<AccountLedger.Activity> types(AlpacaRequest request) {
-        Set<String> types = Set.copyOf(request.variable().isEmpty() ? request.query().list("activity_types") : List.of(request.variable()));
-        Optional<Boolean> trades = request.query().choice("category", "trade_activity", "non_trade_activity").map("trade_activity"::equals);
-        return activity -> trades.map(wanted -> wanted == activity.type().equals("FILL")).orElse(true)
-                && (types.isEmpty()
-                        || types.contains(activity.type())
-                        || (types.contains("TRANS") && activity.type().startsWith("CS"))
-                        || (types.contains("JNL") && activity.type().startsWith("JNL")));
+        Set<String> types = Set.copyOf(
+                request.variable().isEmpty() ? request.query().list("activity_types") : List.of(request.variable()));
+        Optional<Boolean> trades = request.query()
+                .choice("category", "trade_activity", "non_trade_activity")
+                .map("trade_activity"::equals);
+        return activity ->
+                trades.map(wanted -> wanted == activity.type().equals("FILL")).orElse(true)
+                        && (types.isEmpty()
+                                || types.contains(activity.type())
+                                || (types.contains("TRANS") && activity.type().startsWith("CS"))
+                                || (types.contains("JNL") && activity.type().startsWith("JNL")));
     }
 
     private static Predicate<AccountLedger.Activity> times(AlpacaFields query) {
         Optional<LocalDate> date = query.date("date");
-        long after = date.map(day -> start(day) - 1)
-                .orElse(Long.MIN_VALUE);
+        long after = date.map(day -> start(day) - 1).orElse(Long.MIN_VALUE);
         long until = date.map(day -> start(day.plusDays(1))).orElse(Long.MAX_VALUE);
-        long first = Math.max(after, query.time("after", ZoneOffset.UTC).map(AlpacaValues::micros).orElse(after));
-        long last = Math.min(until, query.time("until", ZoneOffset.UTC).map(AlpacaValues::micros).orElse(until));
+        long first = Math.max(
+                after,
+                query.time("after", ZoneOffset.UTC).map(AlpacaValues::micros).orElse(after));
+        long last = Math.min(
+                until,
+                query.time("until", ZoneOffset.UTC).map(AlpacaValues::micros).orElse(until));
         return activity -> activity.micros() > first && activity.micros() < last;
     }
 
@@ -71,6 +83,7 @@ final class ActivityCalls {
     private static long place(String token) {
         return AlpacaIds.parse(token.substring(token.lastIndexOf(':') + 1))
                 .map(id -> AccountLedger.place(id.number(), id.version()))
-                .orElseThrow(() -> AlpacaError.invalid("invalid page_token: it must be the id of an activity, but is '" + token + "'"));
+                .orElseThrow(() -> AlpacaError.invalid(
+                        "invalid page_token: it must be the id of an activity, but is '" + token + "'"));
     }
 }

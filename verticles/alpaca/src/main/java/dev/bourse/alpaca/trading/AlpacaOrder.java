@@ -118,7 +118,10 @@ final class AlpacaOrder {
     /** Its document, with those of its legs if it has any. */
     JsonObject nested() {
         List<AlpacaOrder> legs = isMain() && status != Status.REPLACED ? group.legs() : List.of();
-        return legs.isEmpty() ? document() : document().put("legs", legs.stream().map(AlpacaOrder::document).toList());
+        return legs.isEmpty()
+                ? document()
+                : document()
+                        .put("legs", legs.stream().map(AlpacaOrder::document).toList());
     }
 
     JsonObject document() {
@@ -167,7 +170,8 @@ final class AlpacaOrder {
     private BigDecimal highWaterMark() {
         BigDecimal sign = BigDecimal.valueOf(buy ? 1 : -1);
         BigDecimal share = BigDecimal.ONE.add(sign.multiply(terms.trailPercent().movePointLeft(2)));
-        int decimals = group.stock.tickSizes().at(terms.stop()).stripTrailingZeros().scale();
+        int decimals =
+                group.stock.tickSizes().at(terms.stop()).stripTrailingZeros().scale();
         return terms.stop().subtract(sign.multiply(terms.trailPrice())).divide(share, decimals, RoundingMode.HALF_UP);
     }
 

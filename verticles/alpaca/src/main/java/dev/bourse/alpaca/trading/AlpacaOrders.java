@@ -69,7 +69,8 @@ final class AlpacaOrders {
      * @param clientId empty if the request has none
      * @param answer gets the order as it is at first
      */
-    record SentTerms(AlpacaIds order, String clientId, String timeInForce, boolean extendedHours, Consumer<JsonObject> answer) {}
+    record SentTerms(
+            AlpacaIds order, String clientId, String timeInForce, boolean extendedHours, Consumer<JsonObject> answer) {}
 
     /** @param updates gets the data of each message, which it must create at once or not at all */
     AlpacaOrders(MarketHours hours, AccountLedger ledger, Consumer<Supplier<JsonObject>> updates) {
@@ -82,7 +83,8 @@ final class AlpacaOrders {
     static String coreClientId(String clientId) {
         return CORE_CLIENT_ID.matcher(clientId).matches()
                 ? clientId
-                : UUID.nameUUIDFromBytes(clientId.getBytes(StandardCharsets.UTF_8)).toString();
+                : UUID.nameUUIDFromBytes(clientId.getBytes(StandardCharsets.UTF_8))
+                        .toString();
     }
 
     /** All orders or only the open ones, by their serial numbers. */
@@ -118,7 +120,8 @@ final class AlpacaOrders {
         sequence = event.sequence();
         micros = event.timeMicros();
         updatesOfOutput = 0;
-        List<AlpacaOrder> members = groupOf(order).map(group -> group.openOf(order.id())).orElse(List.of());
+        List<AlpacaOrder> members =
+                groupOf(order).map(group -> group.openOf(order.id())).orElse(List.of());
         switch (event) {
             case AccountEvent.Accepted _ -> accepted(order, order.placed());
             case AccountEvent.Executed fill -> executed(fill, members);
@@ -144,8 +147,10 @@ final class AlpacaOrders {
         }
         Step lot = order.instrument().lot();
         members.forEach(member -> member.terms = member.terms.withQuantity(lot.times(order.quantity())));
-        AlpacaOrder first = members.stream().filter(AlpacaOrder::isOpen).findFirst().orElseThrow();
-        first.terms = first.terms.withPrices(order.tick().times(order.price()), order.tick().times(order.stopPrice()));
+        AlpacaOrder first =
+                members.stream().filter(AlpacaOrder::isOpen).findFirst().orElseThrow();
+        first.terms = first.terms.withPrices(
+                order.tick().times(order.price()), order.tick().times(order.stopPrice()));
         first.filled = lot.times(order.filled());
         first.value = order.instrument().quote().step().times(order.value());
         first.status = order.filled() > 0 ? Status.PARTIALLY_FILLED : first.status;
@@ -199,10 +204,12 @@ final class AlpacaOrders {
             boolean follows = kind != Kind.ORDER && !placed.isOco();
             AlpacaOrder member = new AlpacaOrder(
                     group, new AlpacaIds(kind, group.id, 0), buy != follows, closes || follows, terms, micros);
-            member.status = kind != Kind.ORDER ? Status.HELD : micros < nextOpenMicros ? Status.ACCEPTED : Status.PENDING_NEW;
+            member.status =
+                    kind != Kind.ORDER ? Status.HELD : micros < nextOpenMicros ? Status.ACCEPTED : Status.PENDING_NEW;
             if (!follows) {
                 member.timeInForce = timeInForce(placed);
-                member.expiresMicros = member.timeInForce.equals("gtc") ? placed.expireTime() : AlpacaValues.micros(session.end());
+                member.expiresMicros =
+                        member.timeInForce.equals("gtc") ? placed.expireTime() : AlpacaValues.micros(session.end());
             }
             group.members.put(kind, member);
         });
@@ -237,7 +244,10 @@ final class AlpacaOrders {
 
     private void executed(AccountEvent.Executed fill, List<AlpacaOrder> members) {
         if (members.isEmpty()) {
-            ledger.filled(fill, AlpacaIds.order(fill.order().id()), fill.order().instrument().lot().times(fill.order().filled()));
+            ledger.filled(
+                    fill,
+                    AlpacaIds.order(fill.order().id()),
+                    fill.order().instrument().lot().times(fill.order().filled()));
             return;
         }
         AlpacaOrder order = members.getFirst();
@@ -266,7 +276,8 @@ final class AlpacaOrders {
 
     private void cancelled(AccountEvent.Cancelled cancel, List<AlpacaOrder> members) {
         boolean expires = cancel.reason() == CancelReason.END_OF_DAY;
-        members.forEach(member -> change(member, expires && member.timeInForce.equals("day") ? Status.EXPIRED : Status.CANCELED));
+        members.forEach(member ->
+                change(member, expires && member.timeInForce.equals("day") ? Status.EXPIRED : Status.CANCELED));
     }
 
     /** The stop leg takes over. A stop alone triggers without an update, as at Alpaca. */
@@ -285,10 +296,12 @@ final class AlpacaOrders {
         for (AlpacaOrder member : members) {
             AlpacaTerms terms = member.terms.withQuantity(remaining.add(member.filled));
             if (member.group.awaitsEntry(member)) {
-                member.terms = member.terms.withQuantity(event.order().instrument().lot().times(event.quantity()));
+                member.terms = member.terms.withQuantity(
+                        event.order().instrument().lot().times(event.quantity()));
                 terms = member.key.kind() == Kind.TAKE_PROFIT
                         ? member.terms.withPrices(tick.times(change.takeProfitPrice()), BigDecimal.ZERO)
-                        : member.terms.withPrices(tick.times(change.stopLossLimitPrice()), tick.times(change.stopLossPrice()));
+                        : member.terms.withPrices(
+                                tick.times(change.stopLossLimitPrice()), tick.times(change.stopLossPrice()));
             } else if (event.automatic()) {
                 // An exit follows its position, and a trailing stop the market.
                 member.terms = terms.trails() ? terms.withPrices(BigDecimal.ZERO, stop) : terms;

@@ -3,7 +3,8 @@ package dev.bourse.alpaca.trading;
 import java.math.BigDecimal;
 
 /** What a replace can change in an order, in shares, dollars and percent. A number is 0 if the order lacks it. */
-record AlpacaTerms(BigDecimal quantity, BigDecimal limit, BigDecimal stop, BigDecimal trailPrice, BigDecimal trailPercent) {
+record AlpacaTerms(
+        BigDecimal quantity, BigDecimal limit, BigDecimal stop, BigDecimal trailPrice, BigDecimal trailPercent) {
     AlpacaTerms {
         quantity = quantity.stripTrailingZeros();
         limit = limit.stripTrailingZeros();
@@ -27,7 +28,9 @@ record AlpacaTerms(BigDecimal quantity, BigDecimal limit, BigDecimal stop, BigDe
 
     /** Changes nothing if both are 0. */
     AlpacaTerms withTrail(BigDecimal price, BigDecimal percent) {
-        return price.signum() == 0 && percent.signum() == 0 ? this : new AlpacaTerms(quantity, limit, stop, price, percent);
+        return price.signum() == 0 && percent.signum() == 0
+                ? this
+                : new AlpacaTerms(quantity, limit, stop, price, percent);
     }
 
     boolean trails() {
@@ -39,7 +42,9 @@ record AlpacaTerms(BigDecimal quantity, BigDecimal limit, BigDecimal stop, BigDe
         if (trails()) {
             return "trailing_stop";
         }
-        return stop.signum() == 0 ? (limit.signum() == 0 ? "market" : "limit") : limit.signum() == 0 ? "stop" : "stop_limit";
+        return stop.signum() == 0
+                ? (limit.signum() == 0 ? "market" : "limit")
+                : limit.signum() == 0 ? "stop" : "stop_limit";
     }
 
     private static BigDecimal changed(BigDecimal price, BigDecimal wanted) {

@@ -64,7 +64,8 @@ final class Blotter {
     /** Runs a task once the earlier ones have ended, and all events have been applied. */
     <T> Future<T> inTurn(Supplier<Future<T>> task) {
         if (waiting >= MAX_WAITING) {
-            return Future.failedFuture(AlpacaError.tooManyRequests().because(MAX_WAITING + " requests are not answered yet"));
+            return Future.failedFuture(
+                    AlpacaError.tooManyRequests().because(MAX_WAITING + " requests are not answered yet"));
         }
         waiting++;
         Future<T> result = turns.transform(_ -> inDoubt ? synchronise().onSuccess(_ -> inDoubt = false) : catchUp())
@@ -99,7 +100,8 @@ final class Blotter {
             caughtUp();
             return Future.succeededFuture();
         }
-        return Future.<Void>future(later -> venue.vertx().runOnContext(later::complete)).compose(_ -> catchUp());
+        return Future.<Void>future(later -> venue.vertx().runOnContext(later::complete))
+                .compose(_ -> catchUp());
     }
 
     /**
@@ -111,7 +113,8 @@ final class Blotter {
         Promise<JsonObject> answer = Promise.promise();
         orders.expect(new AlpacaOrders.SentTerms(id, clientId, timeInForce, extendedHours, answer::complete));
         return catchUp().compose(_ -> {
-            answer.tryFail(Problem.of(ErrorCode.UNKNOWN_OUTCOME, "The command was executed, but its order is no longer stored"));
+            answer.tryFail(Problem.of(
+                    ErrorCode.UNKNOWN_OUTCOME, "The command was executed, but its order is no longer stored"));
             return answer.future();
         });
     }
@@ -151,7 +154,9 @@ final class Blotter {
         if (!loaded) {
             loaded = true;
             ledger.adopt();
-            account.openOrders(0).stream().filter(order -> StockAssets.isStock(order.instrument())).forEach(orders::adopt);
+            account.openOrders(0).stream()
+                    .filter(order -> StockAssets.isStock(order.instrument()))
+                    .forEach(orders::adopt);
         }
         sequence = Math.max(sequence, venue.sequence());
         orders.advance(venue.marketMicros());

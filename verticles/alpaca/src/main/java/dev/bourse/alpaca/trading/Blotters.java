@@ -23,7 +23,8 @@ final class Blotters {
     Blotters(TradingVenue venue, MarketHours hours) {
         this.venue = venue;
         this.hours = hours;
-        venue.everySecond(() -> List.copyOf(byAccount.values()).forEach(blotter -> of(blotter.account).update()));
+        venue.everySecond(() -> List.copyOf(byAccount.values())
+                .forEach(blotter -> of(blotter.account).update()));
     }
 
     /** A restore replaces the account, and then its blotter begins again. */
@@ -47,9 +48,9 @@ final class Blotters {
 
     /** The action of a request that changes orders, which needs the right to an operation. */
     Action trading(AlpacaRequest request, AccountTrader.Operation operation, Function<Blotter, Future<?>> command) {
-        return () -> {
-            Blotter blotter = of(request.trader().accountFor(operation));
-            return blotter.inTurn(() -> command.apply(blotter));
-        };
+        return () -> request.trader()
+                .currentFor(operation)
+                .map(this::of)
+                .compose(blotter -> blotter.inTurn(() -> command.apply(blotter)));
     }
 }

@@ -24,7 +24,10 @@ record BrokerRules(ListedInstrument stock, BigDecimal position, List<AlpacaOrder
 
     /** The rules for the new terms of an order. */
     BrokerRules without(AlpacaOrder order) {
-        return new BrokerRules(stock, position, working.stream().filter(other -> !other.equals(order)).toList());
+        return new BrokerRules(
+                stock,
+                position,
+                working.stream().filter(other -> !other.equals(order)).toList());
     }
 
     boolean closes(boolean buy) {
@@ -39,7 +42,9 @@ record BrokerRules(ListedInstrument stock, BigDecimal position, List<AlpacaOrder
     void check(OrderTicket ticket) {
         boolean buy = ticket.buy();
         String intent = AlpacaOrder.intent(buy, closes(buy));
-        ticket.intent().ifPresent(sent -> rule(sent.equals(intent), "position intent mismatch, inferred: " + intent + ", specified: " + sent));
+        ticket.intent()
+                .ifPresent(sent -> rule(
+                        sent.equals(intent), "position intent mismatch, inferred: " + intent + ", specified: " + sent));
         if (ticket.orderClass().isEmpty()) {
             checkWashTrade(buy, ticket.terms());
             checkStop(buy, ticket.terms());
@@ -60,13 +65,17 @@ record BrokerRules(ListedInstrument stock, BigDecimal position, List<AlpacaOrder
     void checkQuantity(boolean buy, BigDecimal quantity) {
         BigDecimal available = position.abs().subtract(held()).max(BigDecimal.ZERO);
         if (closes(buy) && quantity.compareTo(available) > 0) {
-            AlpacaError error = AlpacaError.forbidden("insufficient qty available for order (requested: " + text(quantity)
-                            + ", available: " + text(available) + ")")
+            AlpacaError error = AlpacaError.forbidden("insufficient qty available for order (requested: "
+                            + text(quantity) + ", available: " + text(available) + ")")
                     .with("available", text(available))
                     .with("existing_qty", text(position.abs()))
                     .with("held_for_orders", text(held()))
                     .with("symbol", stock.symbol());
-            throw closing().isEmpty() ? error : error.with("related_orders", closing().stream().map(order -> order.id).toList());
+            throw closing().isEmpty()
+                    ? error
+                    : error.with(
+                            "related_orders",
+                            closing().stream().map(order -> order.id).toList());
         }
     }
 
@@ -101,7 +110,9 @@ record BrokerRules(ListedInstrument stock, BigDecimal position, List<AlpacaOrder
             rule(
                     terms.trailPrice().signum() == 0 || terms.trailPrice().compareTo(last.movePointLeft(3)) >= 0,
                     "trail_price must be >= 0.1% of the stock price");
-        } else if (terms.stop().signum() != 0 && last.signum() != 0 && terms.stop().compareTo(last) != (buy ? 1 : -1)) {
+        } else if (terms.stop().signum() != 0
+                && last.signum() != 0
+                && terms.stop().compareTo(last) != (buy ? 1 : -1)) {
             throw AlpacaError.unprocessable("stop price must be " + (buy ? "greater" : "less") + " than current price")
                     .with("market_price", text(last))
                     .with("stop_price", text(terms.stop()));
@@ -110,7 +121,9 @@ record BrokerRules(ListedInstrument stock, BigDecimal position, List<AlpacaOrder
 
     private void checkLegs(OrderTicket ticket) {
         boolean isOco = ticket.orderClass().equals("oco");
-        rule(closes(ticket.buy()) == isOco, ticket.orderClass() + " orders must be " + (isOco ? "exit" : "entry") + " orders");
+        rule(
+                closes(ticket.buy()) == isOco,
+                ticket.orderClass() + " orders must be " + (isOco ? "exit" : "entry") + " orders");
         boolean exitSells = ticket.buy() != isOco;
         BigDecimal last = StockAssets.lastPrice(stock);
         BigDecimal stop = ticket.stopLoss().stop();
@@ -127,7 +140,8 @@ record BrokerRules(ListedInstrument stock, BigDecimal position, List<AlpacaOrder
     private static void checkDistance(String name, BigDecimal price, boolean above, BigDecimal base) {
         BigDecimal distance = above ? price.subtract(base) : base.subtract(price);
         if (price.signum() != 0 && base.signum() != 0 && distance.compareTo(CENT) < 0) {
-            throw AlpacaError.unprocessable(name + " must be " + (above ? ">= base_price +" : "<= base_price -") + " 0.01")
+            throw AlpacaError.unprocessable(
+                            name + " must be " + (above ? ">= base_price +" : "<= base_price -") + " 0.01")
                     .with("base_price", text(base));
         }
     }

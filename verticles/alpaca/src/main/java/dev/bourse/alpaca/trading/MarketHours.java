@@ -64,14 +64,17 @@ final class MarketHours {
         return JsonObject.of(
                 "timestamp", local(now),
                 "is_open", session(now).contains(now),
-                "next_open", local(firstSession(now, session -> session.start().isAfter(now)).start()),
+                "next_open",
+                        local(firstSession(now, session -> session.start().isAfter(now))
+                                .start()),
                 "next_close", local(session(now).end()));
     }
 
     Action calendar(AlpacaRequest request) {
         AlpacaFields query = request.query();
         LocalDate today = venue.calendar().dateOf(now());
-        boolean bySettlement = query.choice("date_type", "TRADING", "SETTLEMENT").orElse("").equals("SETTLEMENT");
+        boolean bySettlement =
+                query.choice("date_type", "TRADING", "SETTLEMENT").orElse("").equals("SETTLEMENT");
         LocalDate start = query.date("start").orElse(today.minusYears(YEARS_BACK));
         LocalDate end = query.date("end").orElse(LocalDate.MAX);
         if (start.isAfter(end)) {
@@ -82,7 +85,9 @@ final class MarketHours {
         List<JsonObject> days = new ArrayList<>();
         LocalDate trading = first;
         Optional<Interval> session = Optional.empty();
-        for (LocalDate date = first; date.isBefore(today.plusYears(YEARS_AHEAD)) && !trading.isAfter(end); date = date.plusDays(1)) {
+        for (LocalDate date = first;
+                date.isBefore(today.plusYears(YEARS_AHEAD)) && !trading.isAfter(end);
+                date = date.plusDays(1)) {
             Optional<Interval> next = venue.session(date);
             if (next.isPresent()) {
                 LocalDate asked = bySettlement ? date : trading;
@@ -112,7 +117,11 @@ final class MarketHours {
     private String timeOfDay(LocalDate date, Instant time) {
         LocalDateTime local = LocalDateTime.ofInstant(time, venue.calendar().zone());
         int side = local.toLocalDate().compareTo(date);
-        return side < 0 ? "00:00" : side > 0 ? "23:59" : local.toLocalTime().truncatedTo(ChronoUnit.MINUTES).toString();
+        return side < 0
+                ? "00:00"
+                : side > 0
+                        ? "23:59"
+                        : local.toLocalTime().truncatedTo(ChronoUnit.MINUTES).toString();
     }
 
     private Interval firstSession(Instant from, Predicate<Interval> wanted) {
@@ -120,7 +129,8 @@ final class MarketHours {
                 .limit(MAX_CLOSED_DAYS)
                 .flatMap(date -> venue.session(date).filter(wanted).stream())
                 .findFirst()
-                .orElse(new Interval(from.plus(MAX_CLOSED_DAYS, ChronoUnit.DAYS), from.plus(MAX_CLOSED_DAYS, ChronoUnit.DAYS)));
+                .orElse(new Interval(
+                        from.plus(MAX_CLOSED_DAYS, ChronoUnit.DAYS), from.plus(MAX_CLOSED_DAYS, ChronoUnit.DAYS)));
     }
 
     private static String local(Instant time) {

@@ -32,7 +32,9 @@ final class OrderChanges {
         AlpacaTerms applyTo(AlpacaOrder order) {
             AlpacaTerms old = order.terms;
             rule(terms.limit().signum() == 0 || old.limit().signum() != 0, old.type() + " orders have no limit_price");
-            rule(terms.stop().signum() == 0 || (old.stop().signum() != 0 && !old.trails()), old.type() + " orders have no stop_price to replace");
+            rule(
+                    terms.stop().signum() == 0 || (old.stop().signum() != 0 && !old.trails()),
+                    old.type() + " orders have no stop_price to replace");
             rule(trail.signum() == 0 || old.trails(), old.type() + " orders have no trail");
             boolean byPercent = old.trailPercent().signum() != 0;
             return old.withQuantity(terms.quantity().signum() == 0 ? old.quantity() : terms.quantity())
@@ -55,17 +57,25 @@ final class OrderChanges {
                 OrderTicket.positive(body, "trail"),
                 body.choice("time_in_force", "day", "gtc", "opg", "cls", "ioc", "fok"),
                 OrderTicket.clientId(body));
-        return blotters.trading(request, Operation.REPLACE, blotter -> blotter.find(request.variable())
-                .compose(order -> replace(request.trader(), blotter, order, patch)));
+        return blotters.trading(
+                request,
+                Operation.REPLACE,
+                blotter -> blotter.find(request.variable())
+                        .compose(order -> replace(request.trader(), blotter, order, patch)));
     }
 
     Action cancel(AlpacaRequest request) {
-        return blotters.trading(request, Operation.CANCEL, blotter -> blotter.find(request.variable())
-                .compose(order -> order.isOpen() ? cancel(request.trader(), blotter, order).map(order) : Future.succeededFuture(order))
-                .map(order -> {
-                    requireCancelled(order);
-                    return order.id;
-                }));
+        return blotters.trading(
+                request,
+                Operation.CANCEL,
+                blotter -> blotter.find(request.variable())
+                        .compose(order -> order.isOpen()
+                                ? cancel(request.trader(), blotter, order).map(order)
+                                : Future.succeededFuture(order))
+                        .map(order -> {
+                            requireCancelled(order);
+                            return order.id;
+                        }));
     }
 
     Action cancelAll(AlpacaRequest request) {
@@ -74,7 +84,8 @@ final class OrderChanges {
 
     /** Call it during a turn. */
     Future<List<JsonObject>> cancelAll(AccountTrader trader, Blotter blotter) {
-        List<AlpacaOrder> open = List.copyOf(blotter.orders.orders(/* onlyOpen= */ true).values());
+        List<AlpacaOrder> open =
+                List.copyOf(blotter.orders.orders(/* onlyOpen= */ true).values());
         return Future.all(open.stream()
                         .map(order -> order.group.stock)
                         .distinct()
@@ -108,7 +119,8 @@ final class OrderChanges {
                     return hasEnded(result.cause()) ? blotter.synchronise() : Future.failedFuture(result.cause());
                 })
                 .compose(_ -> order.group.open().stream()
-                        .filter(other -> (order.isOpen() || order.status == Status.CANCELED) && order.group.coreId(other) != coreId)
+                        .filter(other -> (order.isOpen() || order.status == Status.CANCELED)
+                                && order.group.coreId(other) != coreId)
                         .findFirst()
                         .map(other -> cancel(trader, blotter, other))
                         .orElseGet(Future::succeededFuture));
@@ -116,7 +128,9 @@ final class OrderChanges {
 
     private Future<JsonObject> replace(AccountTrader trader, Blotter blotter, AlpacaOrder order, Patch patch) {
         requireReplaceable(order);
-        if (patch.timeInForce().filter(time -> !time.equals(order.timeInForce) && order.isMain()).isPresent()) {
+        if (patch.timeInForce()
+                .filter(time -> !time.equals(order.timeInForce) && order.isMain())
+                .isPresent()) {
             throw AlpacaError.unprocessable("time_in_force cannot be changed").lacking("another time_in_force");
         }
         OrderPlacement.requireUnused(blotter, patch.clientId());
@@ -125,7 +139,9 @@ final class OrderChanges {
         BrokerRules rules = BrokerRules.of(blotter, order.group.stock).without(order);
         if (!terms.quantity().equals(order.terms.quantity())) {
             rule(order.group.orderClass.isEmpty(), "qty cannot be changed for advanced orders");
-            rule(terms.quantity().scale() <= 0 && order.terms.quantity().scale() <= 0, "qty of fractional orders cannot be changed");
+            rule(
+                    terms.quantity().scale() <= 0 && order.terms.quantity().scale() <= 0,
+                    "qty of fractional orders cannot be changed");
             rule(terms.quantity().compareTo(order.filled) > 0, "qty must be > filled_qty");
             rules.checkQuantity(order.buy, terms.quantity().subtract(order.filled));
         }
@@ -167,7 +183,8 @@ final class OrderChanges {
             // The core moves the limit of a stop leg with its stop price.
             BigDecimal moved = old.limit().add(terms.stop()).subtract(old.stop());
             if (!terms.limit().equals(old.limit()) && terms.limit().compareTo(moved) != 0) {
-                throw AlpacaError.unprocessable("limit_price of a stop leg moves with its stop_price, so it must be " + moved.toPlainString())
+                throw AlpacaError.unprocessable("limit_price of a stop leg moves with its stop_price, so it must be "
+                                + moved.toPlainString())
                         .lacking("another distance between the prices of a stop leg");
             }
         } else {

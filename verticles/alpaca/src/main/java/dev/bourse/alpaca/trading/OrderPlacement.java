@@ -46,7 +46,8 @@ final class OrderPlacement {
 
     Action place(AlpacaRequest request) {
         OrderTicket ticket = OrderTicket.read(request.body(), assets);
-        return blotters.trading(request, AccountTrader.Operation.PLACE, blotter -> place(request.trader(), blotter, ticket));
+        return blotters.trading(
+                request, AccountTrader.Operation.PLACE, blotter -> place(request.trader(), blotter, ticket));
     }
 
     /** Call it during a turn. The answer has the order as it was before any trade, as at Alpaca. */
@@ -59,7 +60,10 @@ final class OrderPlacement {
                 .place(body(ticket, rules.closes(ticket.buy())), Map.of())
                 .recover(failure -> Future.failedFuture(explain(failure, blotter.account, ticket)))
                 .compose(order -> blotter.answer(
-                        new AlpacaIds(Kind.ORDER, order.id(), 0), ticket.clientId(), ticket.timeInForce(), ticket.extendedHours()));
+                        new AlpacaIds(Kind.ORDER, order.id(), 0),
+                        ticket.clientId(),
+                        ticket.timeInForce(),
+                        ticket.extendedHours()));
     }
 
     static void requireUnused(Blotter blotter, String clientId) {
@@ -85,7 +89,9 @@ final class OrderPlacement {
         rule(terms.trailPercent().scale() <= 2, "trail_percent must be limited to 2 decimal places");
         put(body, "trailingDistance", terms.trailPrice());
         if (terms.trailPercent().signum() != 0) {
-            body.put("trailingBps", new BigDecimal(terms.trailPercent().movePointRight(2).toBigInteger()));
+            body.put(
+                    "trailingBps",
+                    new BigDecimal(terms.trailPercent().movePointRight(2).toBigInteger()));
         }
     }
 
@@ -95,19 +101,24 @@ final class OrderPlacement {
             throw AlpacaError.invalid("asset " + stock.symbol() + " is not active");
         }
         String time = ticket.timeInForce();
-        rule(!(time.equals("ioc") || time.equals("fok")) || hours.isOpen(), time + " orders are only accepted during market hours");
+        rule(
+                !(time.equals("ioc") || time.equals("fok")) || hours.isOpen(),
+                time + " orders are only accepted during market hours");
         Instant now = hours.now();
-        hours.sessionOfDay(now).filter(session -> now.isBefore(session.end().plus(EVENING))).ifPresent(session -> {
-            if (time.equals("opg") && !now.isBefore(session.start().minus(Duration.ofMinutes(2)))) {
-                throw AlpacaError.forbidden("opg orders must be submitted after 7:00pm and before 9:28am");
-            }
-            if (time.equals("cls") && !now.isBefore(session.end().minus(Duration.ofMinutes(10)))) {
-                throw AlpacaError.forbidden("cls orders must be submitted after 7:00pm and before 3:50pm");
-            }
-        });
+        hours.sessionOfDay(now)
+                .filter(session -> now.isBefore(session.end().plus(EVENING)))
+                .ifPresent(session -> {
+                    if (time.equals("opg") && !now.isBefore(session.start().minus(Duration.ofMinutes(2)))) {
+                        throw AlpacaError.forbidden("opg orders must be submitted after 7:00pm and before 9:28am");
+                    }
+                    if (time.equals("cls") && !now.isBefore(session.end().minus(Duration.ofMinutes(10)))) {
+                        throw AlpacaError.forbidden("cls orders must be submitted after 7:00pm and before 3:50pm");
+                    }
+                });
         rule(
                 stock.phase() != Phase.HALTED || !ticket.terms().type().equals("market"),
-                "market order rejected due to trading halt on symbol: \"" + stock.symbol() + "\", please place a limit order instead");
+                "market order rejected due to trading halt on symbol: \"" + stock.symbol()
+                        + "\", please place a limit order instead");
     }
 
     /** The body of {@code POST /v1/order}. */
@@ -117,13 +128,17 @@ final class OrderPlacement {
         Map<String, Object> body = new LinkedHashMap<>();
         body.put("symbol", ticket.stock().symbol());
         body.put("side", ticket.buy() ? "buy" : "sell");
-        body.put("orderType", isOco ? "oco" : terms.trails() ? "stop" : terms.type().replace('_', '-'));
+        body.put(
+                "orderType",
+                isOco ? "oco" : terms.trails() ? "stop" : terms.type().replace('_', '-'));
         if (!terms.type().equals("market") || !ticket.lasts()) {
             body.put("timeInForce", ticket.timeInForce());
         }
         if ("gtc".equals(body.get("timeInForce"))) {
             body.put("timeInForce", "gtd");
-            body.put("expireTime", BigDecimal.valueOf(AlpacaValues.micros(hours.now().plus(GTC_LIFETIME))));
+            body.put(
+                    "expireTime",
+                    BigDecimal.valueOf(AlpacaValues.micros(hours.now().plus(GTC_LIFETIME))));
         }
         if (!ticket.clientId().isEmpty()) {
             body.put("clientOrderId", AlpacaOrders.coreClientId(ticket.clientId()));
@@ -132,7 +147,10 @@ final class OrderPlacement {
         put(body, "amount", ticket.notional());
         put(body, "price", terms.limit());
         put(body, "stopPrice", isOco ? ticket.stopLoss().stop() : terms.stop());
-        put(body, isOco ? "stopLimitPrice" : "stopLossLimitPrice", ticket.stopLoss().limit());
+        put(
+                body,
+                isOco ? "stopLimitPrice" : "stopLossLimitPrice",
+                ticket.stopLoss().limit());
         putTrail(body, terms);
         if (!isOco) {
             put(body, "takeProfitPrice", ticket.takeProfit());
@@ -145,7 +163,8 @@ final class OrderPlacement {
             body.put("reduceOnly", true);
         } else if (ticket.buy() && body.get("orderType").equals("stop")) {
             BigDecimal last = StockAssets.lastPrice(ticket.stock());
-            BigDecimal trail = terms.trailPrice().add(last.multiply(terms.trailPercent()).movePointLeft(2));
+            BigDecimal trail =
+                    terms.trailPrice().add(last.multiply(terms.trailPercent()).movePointLeft(2));
             put(body, "price", collar(ticket.stock(), terms.trails() ? last.add(trail) : terms.stop()));
         }
         return body;
@@ -157,12 +176,16 @@ final class OrderPlacement {
         }
         ErrorCode code = problem.code();
         if (!ticket.buy() && (code == ErrorCode.NOTHING_TO_BORROW || code == ErrorCode.NO_MARK_PRICE)) {
-            return AlpacaError.unprocessable("asset \"" + ticket.stock().symbol() + "\" cannot be sold short").because(problem.detail());
+            return AlpacaError.unprocessable("asset \"" + ticket.stock().symbol() + "\" cannot be sold short")
+                    .because(problem.detail());
         }
-        AlpacaError error = AlpacaError.from(code == ErrorCode.NOTHING_TO_BORROW ? problem.code(ErrorCode.CREDIT_LIMIT) : problem);
+        AlpacaError error =
+                AlpacaError.from(code == ErrorCode.NOTHING_TO_BORROW ? problem.code(ErrorCode.CREDIT_LIMIT) : problem);
         return String.valueOf(error.getMessage()).endsWith("buying power")
                 ? error.with("buying_power", text(figures.buyingPower(account)))
-                        .with("cost_basis", text(ticket.notional().max(ticket.quantity().multiply(ticket.likelyPrice()))))
+                        .with(
+                                "cost_basis",
+                                text(ticket.notional().max(ticket.quantity().multiply(ticket.likelyPrice()))))
                 : error;
     }
 }

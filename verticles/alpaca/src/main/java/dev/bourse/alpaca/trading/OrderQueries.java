@@ -24,19 +24,22 @@ final class OrderQueries {
     Action byId(AlpacaRequest request) {
         // Alpaca shows the legs of one order either way.
         var _ = request.query().flag("nested");
-        return blotters.reading(request, blotter -> blotter.find(request.variable()).map(AlpacaOrder::nested));
+        return blotters.reading(
+                request, blotter -> blotter.find(request.variable()).map(AlpacaOrder::nested));
     }
 
     Action byClientId(AlpacaRequest request) {
         String id = request.query().required("client_order_id");
-        return blotters.reading(request, blotter -> blotter.find(id, blotter.orders::ofClient).map(AlpacaOrder::nested));
+        return blotters.reading(
+                request, blotter -> blotter.find(id, blotter.orders::ofClient).map(AlpacaOrder::nested));
     }
 
     Action list(AlpacaRequest request) {
         AlpacaFields query = request.query();
         String status = query.choice("status", "open", "closed", "all").orElse("open");
         int limit = Math.min(500, query.whole("limit", 50, 1, Integer.MAX_VALUE));
-        boolean ascending = query.choice("direction", "asc", "desc").orElse("desc").equals("asc");
+        boolean ascending =
+                query.choice("direction", "asc", "desc").orElse("desc").equals("asc");
         boolean nested = query.flag("nested");
         Predicate<AlpacaOrder> filter = filter(query);
         Optional<String> before = query.text("before_order_id");
@@ -47,20 +50,27 @@ final class OrderQueries {
             case "closed" -> !order.isOpen();
             default -> true;
         };
-        return blotters.reading(request, blotter -> serial(blotter, after, 0)
-                .compose(first -> serial(blotter, before, Long.MAX_VALUE).map(last -> {
-                    NavigableMap<Long, AlpacaOrder> orders =
-                            blotter.orders.orders(status.equals("open")).subMap(first, false, Math.max(first, last), false);
-                    return (ascending ? orders : orders.descendingMap())
-                            .values().stream()
-                                    .filter(hasStatus)
-                                    .map(order -> nested && !order.isMain() ? order.group.members.getOrDefault(Kind.ORDER, order) : order)
-                                    .filter(order -> filter.test(order) && (status.equals("open") || hasStatus.test(order)))
-                                    .distinct()
-                                    .limit(limit)
-                                    .map(nested ? AlpacaOrder::nested : AlpacaOrder::document)
-                                    .toList();
-                })));
+        return blotters.reading(
+                request,
+                blotter -> serial(blotter, after, 0)
+                        .compose(first -> serial(blotter, before, Long.MAX_VALUE)
+                                .map(last -> {
+                                    NavigableMap<Long, AlpacaOrder> orders = blotter.orders
+                                            .orders(status.equals("open"))
+                                            .subMap(first, false, Math.max(first, last), false);
+                                    return (ascending ? orders : orders.descendingMap())
+                                            .values().stream()
+                                                    .filter(hasStatus)
+                                                    .map(order -> nested && !order.isMain()
+                                                            ? order.group.members.getOrDefault(Kind.ORDER, order)
+                                                            : order)
+                                                    .filter(order -> filter.test(order)
+                                                            && (status.equals("open") || hasStatus.test(order)))
+                                                    .distinct()
+                                                    .limit(limit)
+                                                    .map(nested ? AlpacaOrder::nested : AlpacaOrder::document)
+                                                    .toList();
+                                })));
     }
 
     private static Future<Long> serial(Blotter blotter, Optional<String> id, long fallback) {
@@ -68,8 +78,10 @@ final class OrderQueries {
     }
 
     private static Predicate<AlpacaOrder> filter(AlpacaFields query) {
-        long after = query.time("after", ZoneOffset.UTC).map(AlpacaValues::micros).orElse(Long.MIN_VALUE);
-        long until = query.time("until", ZoneOffset.UTC).map(AlpacaValues::micros).orElse(Long.MAX_VALUE);
+        long after =
+                query.time("after", ZoneOffset.UTC).map(AlpacaValues::micros).orElse(Long.MIN_VALUE);
+        long until =
+                query.time("until", ZoneOffset.UTC).map(AlpacaValues::micros).orElse(Long.MAX_VALUE);
         Set<String> symbols = Set.copyOf(query.list("symbols"));
         Optional<String> side = query.choice("side", "buy", "sell");
         List<String> classes = query.list("asset_class");

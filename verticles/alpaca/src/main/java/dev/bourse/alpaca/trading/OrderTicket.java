@@ -34,7 +34,17 @@ record OrderTicket(
     /** A market order for the day. */
     static OrderTicket market(ListedInstrument stock, boolean buy, BigDecimal quantity) {
         return new OrderTicket(
-                stock, buy, AlpacaTerms.of(quantity, ZERO, ZERO), ZERO, "day", false, "", "", ZERO, NO_LEG, Optional.empty());
+                stock,
+                buy,
+                AlpacaTerms.of(quantity, ZERO, ZERO),
+                ZERO,
+                "day",
+                false,
+                "",
+                "",
+                ZERO,
+                NO_LEG,
+                Optional.empty());
     }
 
     static OrderTicket read(AlpacaFields body, StockAssets assets) {
@@ -43,18 +53,24 @@ record OrderTicket(
         }
         String symbol = body.required("symbol");
         ListedInstrument stock = assets.find(symbol, AlpacaError.unprocessable("asset \"" + symbol + "\" not found"));
-        String type = body.choice("type", "market", "limit", "stop", "stop_limit", "trailing_stop").orElseThrow(() -> body.missing("type"));
-        String orderClass = body.choice("order_class", "simple", "bracket", "oco", "oto").filter(name -> !name.equals("simple")).orElse("");
+        String type = body.choice("type", "market", "limit", "stop", "stop_limit", "trailing_stop")
+                .orElseThrow(() -> body.missing("type"));
+        String orderClass = body.choice("order_class", "simple", "bracket", "oco", "oto")
+                .filter(name -> !name.equals("simple"))
+                .orElse("");
         boolean isOco = orderClass.equals("oco");
         BigDecimal takeProfit = price(body.object("take_profit"), "take_profit.", "limit_price");
         AlpacaFields stop = body.object("stop_loss");
         BigDecimal limit = price(body, "", "limit_price");
         if (isOco && limit.signum() != 0 && limit.compareTo(takeProfit) != 0 && takeProfit.signum() != 0) {
-            throw AlpacaError.invalid("limit_price of an oco order must be take_profit.limit_price, but is " + limit.toPlainString());
+            throw AlpacaError.invalid(
+                    "limit_price of an oco order must be take_profit.limit_price, but is " + limit.toPlainString());
         }
         OrderTicket ticket = new OrderTicket(
                 stock,
-                body.choice("side", "buy", "sell").orElseThrow(() -> body.missing("side")).equals("buy"),
+                body.choice("side", "buy", "sell")
+                        .orElseThrow(() -> body.missing("side"))
+                        .equals("buy"),
                 new AlpacaTerms(
                         positive(body, "qty"),
                         isOco ? takeProfit : limit,
@@ -62,7 +78,8 @@ record OrderTicket(
                         price(body, "", "trail_price"),
                         positive(body, "trail_percent")),
                 positive(body, "notional"),
-                body.choice("time_in_force", "day", "gtc", "opg", "cls", "ioc", "fok").orElseThrow(() -> body.missing("time_in_force")),
+                body.choice("time_in_force", "day", "gtc", "opg", "cls", "ioc", "fok")
+                        .orElseThrow(() -> body.missing("time_in_force")),
                 body.flag("extended_hours"),
                 clientId(body),
                 orderClass,
@@ -114,7 +131,10 @@ record OrderTicket(
     }
 
     BigDecimal likelyPrice() {
-        return Stream.of(terms.limit(), terms.stop()).filter(price -> price.signum() != 0).findFirst().orElse(StockAssets.lastPrice(stock));
+        return Stream.of(terms.limit(), terms.stop())
+                .filter(price -> price.signum() != 0)
+                .findFirst()
+                .orElse(StockAssets.lastPrice(stock));
     }
 
     /** Rounds a quantity down to whole lots. */
@@ -147,7 +167,9 @@ record OrderTicket(
         require(type.equals(terms.type()), type + " orders must not have trail_price or trail_percent");
         rule(lasts() || !(hasStop || terms.trails()), type + " orders must be DAY or GTC orders");
         rule(!extendedHours || !hasStop, type + " orders are not eligible for extended hours trading");
-        rule(!extendedHours || (lasts() && type.equals("limit")), "extended hours order must be DAY or GTC limit orders");
+        rule(
+                !extendedHours || (lasts() && type.equals("limit")),
+                "extended hours order must be DAY or GTC limit orders");
     }
 
     private void checkSize() {

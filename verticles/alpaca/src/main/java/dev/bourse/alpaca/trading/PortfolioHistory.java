@@ -26,6 +26,7 @@ import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -75,50 +76,82 @@ final class PortfolioHistory {
         AlpacaFields query = request.query();
         Interval span = span(query);
         long days = Duration.between(span.start(), span.end()).toDays();
-        String timeframe = query.choice("timeframe", "1Min", "5Min", "15Min", "1H", "1D").orElse(days < 7 ? "1Min" : days < 28 ? "15Min" : "1D");
+        String timeframe = query.choice("timeframe", "1Min", "5Min", "15Min", "1H", "1D")
+                .orElse(days < 7 ? "1Min" : days < 28 ? "15Min" : "1D");
         int minutes = MINUTES.getOrDefault(timeframe, 0);
-        OrderTicket.rule(minutes == 0 || days <= MAX_INTRADAY_DAYS, "timeframe must be 1D for a period of more than 30 days, but is " + timeframe);
+        OrderTicket.rule(
+                minutes == 0 || days <= MAX_INTRADAY_DAYS,
+                "timeframe must be 1D for a period of more than 30 days, but is " + timeframe);
         // The market has no extended hours.
         var _ = query.flag("extended_hours");
-        boolean allDay = query.choice("intraday_reporting", "market_hours", "extended_hours", "continuous").orElse("").equals("continuous");
-        boolean resets = minutes > 0 & query.choice("pnl_reset", "no_reset", "per_day").orElse("per_day").equals("per_day");
+        boolean allDay = query.choice("intraday_reporting", "market_hours", "extended_hours", "continuous")
+                .orElse("")
+                .equals("continuous");
+        boolean resets = minutes > 0
+                & query.choice("pnl_reset", "no_reset", "per_day")
+                        .orElse("per_day")
+                        .equals("per_day");
         if (!query.text("cashflow_types").orElse("NONE").equals("NONE")) {
             throw AlpacaError.invalid("cashflow_types must be NONE").lacking("cashflow_types");
         }
         return blotters.reading(request, blotter -> {
             List<Point> points = points(span, minutes, allDay, blotter.ledger.knownSinceMicros());
-            List<Holding> holdings = assets.of(blotter.account).map(stock -> holding(blotter.account, stock)).toList();
-            OrderTicket.rule((long) points.size() * holdings.size() <= MAX_PRICES, "timeframe must be longer for this period, but is " + timeframe);
+            List<Holding> holdings = assets.of(blotter.account)
+                    .map(stock -> holding(blotter.account, stock))
+                    .toList();
+            OrderTicket.rule(
+                    (long) points.size() * holdings.size() <= MAX_PRICES,
+                    "timeframe must be longer for this period, but is " + timeframe);
             Optional<Asset> dollar = assets.dollar();
-            BigDecimal cash = dollar.map(asset -> asset.step().times(blotter.account.balance(asset).total())).orElse(BigDecimal.ZERO);
+            BigDecimal cash = dollar.map(asset ->
+                            asset.step().times(blotter.account.balance(asset).total()))
+                    .orElse(BigDecimal.ZERO);
             Replay replay = new Replay(dollar.map(Asset::id).orElse(0), cash, holdings, blotter.ledger.movements());
-            return venue.readMarket((market, _) -> replay.document(market, points, resets).put("timeframe", timeframe));
+            return venue.readMarket(
+                    (market, _) -> replay.document(market, points, resets).put("timeframe", timeframe));
         });
     }
 
     private Holding holding(Account account, ListedInstrument stock) {
         List<CorporateAction> splits = venue.corporateActions().stream()
-                .filter(action -> action.isApplied(ActionKind.SPLIT) && action.asset() == stock.base().id())
+                .filter(action -> action.isApplied(ActionKind.SPLIT)
+                        && action.asset() == stock.base().id())
                 .toList();
-        return new Holding(stock.id(), stock.base().id(), stock.base().step().times(account.balance(stock.base()).total()), splits);
+        return new Holding(
+                stock.id(),
+                stock.base().id(),
+                stock.base().step().times(account.balance(stock.base()).total()),
+                splits);
     }
 
     private Interval span(AlpacaFields query) {
         Instant now = AlpacaValues.instant(venue.marketMicros());
         Optional<Instant> start = query.time("start", MarketHours.NEW_YORK);
         Optional<Instant> end = query.time("end", MarketHours.NEW_YORK)
-                .or(() -> query.date("date_end").map(date -> venue.calendar().bounds(date).end().minusSeconds(1)));
+                .or(() -> query.date("date_end")
+                        .map(date -> venue.calendar().bounds(date).end().minusSeconds(1)));
         Optional<String> given = query.text("period").map(text -> text.equals("all") ? MAX_YEARS + "A" : text);
-        OrderTicket.rule(start.isEmpty() || end.isEmpty() || given.isEmpty(), "only two of start, end and period can be specified");
+        OrderTicket.rule(
+                start.isEmpty() || end.isEmpty() || given.isEmpty(),
+                "only two of start, end and period can be specified");
         Matcher period = PERIOD.matcher(given.orElse("1M"));
-        OrderTicket.rule(period.matches(), "invalid period: it must be a number and D, W, M or A, but is '" + given.orElse("") + "'");
+        OrderTicket.rule(
+                period.matches(),
+                "invalid period: it must be a number and D, W, M or A, but is '" + given.orElse("") + "'");
         long count = Long.parseLong(period.group(1));
-        ChronoUnit unit = List.of(ChronoUnit.DAYS, ChronoUnit.WEEKS, ChronoUnit.MONTHS, ChronoUnit.YEARS).get("DWMA".indexOf(period.group(2)));
-        Instant last = end.or(() -> start.filter(_ -> given.isPresent()).map(first -> first.atZone(MarketHours.NEW_YORK).plus(count, unit).toInstant()))
+        ChronoUnit unit = List.of(ChronoUnit.DAYS, ChronoUnit.WEEKS, ChronoUnit.MONTHS, ChronoUnit.YEARS)
+                .get("DWMA".indexOf(period.group(2)));
+        Instant last = end.or(() -> start.filter(_ -> given.isPresent())
+                        .map(first -> first.atZone(MarketHours.NEW_YORK)
+                                .plus(count, unit)
+                                .toInstant()))
                 .filter(now::isAfter)
                 .orElse(now);
-        Instant first = start.orElse(venue.calendar().bounds(venue.calendar().dateOf(last).minus(count, unit)).end());
-        Instant earliest = now.atZone(MarketHours.NEW_YORK).minusYears(MAX_YEARS).toInstant();
+        Instant first = start.orElse(venue.calendar()
+                .bounds(venue.calendar().dateOf(last).minus(count, unit))
+                .end());
+        Instant earliest =
+                now.atZone(MarketHours.NEW_YORK).minusYears(MAX_YEARS).toInstant();
         return new Interval(first.isBefore(earliest) ? earliest : first, last);
     }
 
@@ -130,8 +163,12 @@ final class PortfolioHistory {
         long width = TimeUnit.MINUTES.toMicros(minutes);
         List<Point> points = new ArrayList<>(List.of(new Point(0, first, false)));
         TradingCalendar calendar = venue.calendar();
-        for (LocalDate date = calendar.dateOf(span.start()); !date.isAfter(calendar.dateOf(span.end())); date = date.plusDays(1)) {
-            Interval hours = allDay && width > 0 ? calendar.bounds(date) : venue.session(date).orElse(null);
+        for (LocalDate date = calendar.dateOf(span.start());
+                !date.isAfter(calendar.dateOf(span.end()));
+                date = date.plusDays(1)) {
+            Interval hours = allDay && width > 0
+                    ? calendar.bounds(date)
+                    : venue.session(date).orElse(null);
             if (hours == null) {
                 continue;
             }
@@ -155,9 +192,11 @@ final class PortfolioHistory {
     private record Replay(int dollar, BigDecimal cash, List<Holding> holdings, List<AccountLedger.Movement> movements) {
         JsonObject document(PublicMarket market, List<Point> points, boolean resets) {
             List<BigDecimal> equity = values(points, dollar, cash, _ -> BigDecimal.ONE, _ -> true);
-            List<BigDecimal> paidIn = values(points, dollar, BigDecimal.ZERO, _ -> BigDecimal.ONE, AccountLedger.Movement::isTransfer);
+            List<BigDecimal> paidIn =
+                    values(points, dollar, BigDecimal.ZERO, _ -> BigDecimal.ONE, AccountLedger.Movement::isTransfer);
             for (Holding holding : holdings) {
-                List<BigDecimal> values = values(points, holding.asset, holding.quantity, prices(market, holding), _ -> true);
+                List<BigDecimal> values =
+                        values(points, holding.asset, holding.quantity, prices(market, holding), _ -> true);
                 for (int at = 0; at < points.size(); at++) {
                     equity.set(at, equity.get(at).add(values.get(at)));
                 }
@@ -174,16 +213,25 @@ final class PortfolioHistory {
                 shares.add(AccountFigures.ratio(profits.getLast(), invested).setScale(6, RoundingMode.HALF_UP));
             }
             return JsonObject.of(
-                    "timestamp", points.stream().skip(1).map(Point::label).toList(),
-                    "equity", equity.subList(1, points.size()),
-                    "profit_loss", profits,
-                    "profit_loss_pct", shares,
-                    "base_value", equity.getFirst().signum() == 0 ? invested : equity.getFirst());
+                    "timestamp",
+                    points.stream().skip(1).map(Point::label).toList(),
+                    "equity",
+                    equity.subList(1, points.size()),
+                    "profit_loss",
+                    profits,
+                    "profit_loss_pct",
+                    shares,
+                    "base_value",
+                    equity.getFirst().signum() == 0 ? invested : equity.getFirst());
         }
 
         /** The value of an asset just before each point, in cents. The prices are asked for from the newest on. */
         private List<BigDecimal> values(
-                List<Point> points, int asset, BigDecimal present, LongFunction<BigDecimal> price, Predicate<AccountLedger.Movement> counts) {
+                List<Point> points,
+                int asset,
+                BigDecimal present,
+                LongFunction<BigDecimal> price,
+                Predicate<AccountLedger.Movement> counts) {
             List<BigDecimal> values = new ArrayList<>();
             BigDecimal quantity = present;
             int next = movements.size() - 1;
@@ -203,9 +251,10 @@ final class PortfolioHistory {
         /** The last price before a time, from the shortest candles that reach back so far. */
         private static LongFunction<BigDecimal> prices(PublicMarket market, Holding holding) {
             SymbolData symbol = market.symbol(holding.instrument);
-            List<CandleSums> candles = CANDLES.stream().map(symbol::candles).toList();
+            Map<Period, CandleSums> candles = new EnumMap<>(Period.class);
             return micros -> {
-                long ticks = candles.stream()
+                long ticks = CANDLES.stream()
+                        .map(period -> candles.computeIfAbsent(period, symbol::candles))
                         .mapToLong(sums -> sums.of(micros, micros).previousClose())
                         .filter(close -> close != 0)
                         .findFirst()
@@ -215,7 +264,8 @@ final class PortfolioHistory {
                 for (CorporateAction split : holding.splits) {
                     if (split.timeMicros() >= micros) {
                         price = AccountFigures.ratio(
-                                price.multiply(BigDecimal.valueOf(split.terms().newShares())), BigDecimal.valueOf(split.terms().oldShares()));
+                                price.multiply(BigDecimal.valueOf(split.terms().newShares())),
+                                BigDecimal.valueOf(split.terms().oldShares()));
                     }
                 }
                 return price;

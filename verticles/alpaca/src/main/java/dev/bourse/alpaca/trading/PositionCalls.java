@@ -24,7 +24,12 @@ final class PositionCalls {
     private final OrderPlacement placement;
     private final OrderChanges changes;
 
-    PositionCalls(StockAssets assets, AccountFigures figures, Blotters blotters, OrderPlacement placement, OrderChanges changes) {
+    PositionCalls(
+            StockAssets assets,
+            AccountFigures figures,
+            Blotters blotters,
+            OrderPlacement placement,
+            OrderChanges changes) {
         this.assets = assets;
         this.figures = figures;
         this.blotters = blotters;
@@ -33,16 +38,21 @@ final class PositionCalls {
     }
 
     Action list(AlpacaRequest request) {
-        return blotters.reading(request, blotter -> Future.succeededFuture(
-                held(blotter.account).stream().map(stock -> document(blotter, stock)).toList()));
+        return blotters.reading(
+                request,
+                blotter -> Future.succeededFuture(held(blotter.account).stream()
+                        .map(stock -> document(blotter, stock))
+                        .toList()));
     }
 
     Action get(AlpacaRequest request) {
         AlpacaError none = AlpacaError.of(404, "position does not exist");
         ListedInstrument stock = assets.find(request.variable(), none);
-        return blotters.reading(request, blotter -> AccountFigures.quantity(blotter.account, stock).signum() == 0
-                ? Future.failedFuture(none)
-                : Future.succeededFuture(document(blotter, stock)));
+        return blotters.reading(
+                request,
+                blotter -> AccountFigures.quantity(blotter.account, stock).signum() == 0
+                        ? Future.failedFuture(none)
+                        : Future.succeededFuture(document(blotter, stock)));
     }
 
     Action close(AlpacaRequest request) {
@@ -55,14 +65,18 @@ final class PositionCalls {
             throw AlpacaError.invalid("only one of qty or percentage is accepted");
         }
         ListedInstrument stock = assets.find(request.variable(), notFound(request.variable()));
-        return blotters.trading(request, AccountTrader.Operation.PLACE, blotter -> close(request, blotter, stock, whole -> {
-            if (percent.signum() == 0) {
-                return quantity.signum() == 0 ? whole : quantity;
-            }
-            // Only a position with a fraction is closed in fractions.
-            BigDecimal part = OrderTicket.inLots(stock, whole.multiply(percent).movePointLeft(2));
-            return whole.stripTrailingZeros().scale() > 0 ? part : part.setScale(0, RoundingMode.DOWN);
-        }));
+        return blotters.trading(
+                request,
+                AccountTrader.Operation.PLACE,
+                blotter -> close(request, blotter, stock, whole -> {
+                    if (percent.signum() == 0) {
+                        return quantity.signum() == 0 ? whole : quantity;
+                    }
+                    // Only a position with a fraction is closed in fractions.
+                    BigDecimal part =
+                            OrderTicket.inLots(stock, whole.multiply(percent).movePointLeft(2));
+                    return whole.stripTrailingZeros().scale() > 0 ? part : part.setScale(0, RoundingMode.DOWN);
+                }));
     }
 
     Action closeAll(AlpacaRequest request) {
@@ -85,7 +99,8 @@ final class PositionCalls {
     }
 
     /** @param part gives the shares to close for those of the position */
-    private Future<JsonObject> close(AlpacaRequest request, Blotter blotter, ListedInstrument stock, UnaryOperator<BigDecimal> part) {
+    private Future<JsonObject> close(
+            AlpacaRequest request, Blotter blotter, ListedInstrument stock, UnaryOperator<BigDecimal> part) {
         BigDecimal position = AccountFigures.quantity(blotter.account, stock);
         if (position.signum() == 0) {
             throw notFound(stock.symbol());
@@ -96,11 +111,14 @@ final class PositionCalls {
     }
 
     private List<ListedInstrument> held(Account account) {
-        return assets.of(account).filter(stock -> AccountFigures.quantity(account, stock).signum() != 0).toList();
+        return assets.of(account)
+                .filter(stock -> AccountFigures.quantity(account, stock).signum() != 0)
+                .toList();
     }
 
     private JsonObject document(Blotter blotter, ListedInstrument stock) {
-        return figures.position(blotter.account, stock, BrokerRules.of(blotter, stock).held());
+        return figures.position(
+                blotter.account, stock, BrokerRules.of(blotter, stock).held());
     }
 
     private static AlpacaError notFound(String symbol) {

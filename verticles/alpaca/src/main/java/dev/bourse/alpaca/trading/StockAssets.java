@@ -7,6 +7,7 @@ import dev.bourse.alpaca.protocol.AlpacaRequest;
 import dev.bourse.alpaca.protocol.AlpacaValues;
 import dev.bourse.alpaca.protocol.CallTable.Action;
 import dev.bourse.dialect.TradingVenue;
+import dev.bourse.dialect.market.StockHistory;
 import dev.bourse.exchange.margin.MarginTerms;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.Asset;
@@ -22,7 +23,7 @@ import java.util.stream.Stream;
 
 /** The instruments that Alpaca's clients see as stocks: those that are quoted in US dollars. */
 final class StockAssets {
-    static final String CURRENCY = "USD";
+    static final String CURRENCY = StockHistory.CURRENCY;
     static final String CLASS = "us_equity";
     /** Clients accept only the names of real exchanges. */
     static final String EXCHANGE = "NASDAQ";
@@ -72,7 +73,9 @@ final class StockAssets {
     }
 
     Optional<Asset> dollar() {
-        return venue.assets().stream().filter(asset -> asset.symbol().equals(CURRENCY)).findAny();
+        return venue.assets().stream()
+                .filter(asset -> asset.symbol().equals(CURRENCY))
+                .findAny();
     }
 
     /** Finds a stock by its symbol or its id, or throws the given error. */
@@ -83,7 +86,9 @@ final class StockAssets {
                 .map(ListedInstrument::symbol)
                 .orElse(name);
         try {
-            return Optional.of(venue.instrument(symbol)).filter(StockAssets::isStock).orElseThrow(() -> unknown);
+            return Optional.of(venue.instrument(symbol))
+                    .filter(StockAssets::isStock)
+                    .orElseThrow(() -> unknown);
         } catch (Problem notListed) {
             throw NO_STOCK.matcher(name).matches() ? unknown.lacking("options and crypto") : unknown;
         }

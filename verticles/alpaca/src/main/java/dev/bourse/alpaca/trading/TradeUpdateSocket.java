@@ -40,7 +40,8 @@ final class TradeUpdateSocket extends DialectSocket implements Blotter.Listener,
         try {
             caller.admit(false);
             AlpacaFields message = AlpacaFields.ofBody(Buffer.buffer(text));
-            switch (message.choice("action", "auth", "authenticate", "listen").orElseThrow(() -> message.missing("action"))) {
+            switch (message.choice("action", "auth", "authenticate", "listen")
+                    .orElseThrow(() -> message.missing("action"))) {
                 case "auth" -> authenticate(message, "key", "secret");
                 case "authenticate" -> authenticate(message.object("data"), "key_id", "secret_key");
                 default -> listen(message.object("data").list("streams").contains(UPDATES));
@@ -52,7 +53,9 @@ final class TradeUpdateSocket extends DialectSocket implements Blotter.Listener,
 
     private void authenticate(AlpacaFields fields, String id, String secret) {
         try {
-            Caller known = new AlpacaKey(fields.text(id).orElse(""), fields.text(secret).orElse("")).authenticate(anonymous);
+            Caller known = new AlpacaKey(
+                            fields.text(id).orElse(""), fields.text(secret).orElse(""))
+                    .authenticate(anonymous);
             release();
             caller = known;
             connection.usedBy(caller.party());
@@ -69,8 +72,9 @@ final class TradeUpdateSocket extends DialectSocket implements Blotter.Listener,
             return;
         }
         Caller listener = caller;
-        Blotter blotter = blotters.of(listener.trader().account());
-        blotter.inTurn(() -> {
+        listener.trader()
+                .read(blotters::of)
+                .compose(blotter -> blotter.inTurn(() -> {
                     release();
                     if (wanted && isOpen() && caller.equals(listener)) {
                         unsubscribe = listener.trader().subscribe(this);
@@ -79,7 +83,7 @@ final class TradeUpdateSocket extends DialectSocket implements Blotter.Listener,
                     }
                     send("listening", JsonObject.of("streams", wanted ? List.of(UPDATES) : List.of()));
                     return Future.succeededFuture();
-                })
+                }))
                 .onFailure(this::fail);
     }
 

@@ -23,9 +23,14 @@ public final class TradingCalls {
                 .put("GET /v2/calendar", hours::calendar)
                 .put("GET /v2/assets", assets::list)
                 .put("GET /v2/assets/{}", assets::get)
-                .put("GET /v2/account", request -> () -> request.trader()
-                        .read(account -> figures.account(account, request.trader().mayPlace(account))))
-                .put("GET /v2/account/configurations", request -> () -> request.trader().read(figures::configuration))
+                .put(
+                        "GET /v2/account",
+                        request -> () -> request.trader()
+                                .read(account -> figures.account(
+                                        account, request.trader().mayPlace(account))))
+                .put(
+                        "GET /v2/account/configurations",
+                        request -> () -> request.trader().read(figures::configuration))
                 .put("GET /v2/account/activities", activities::list)
                 .put("GET /v2/account/activities/{}", activities::list)
                 .put("GET /v2/account/portfolio/history", new PortfolioHistory(venue, assets, blotters)::read)
@@ -40,6 +45,8 @@ public final class TradingCalls {
                 .put("PATCH /v2/orders/{}", changes::replace)
                 .put("DELETE /v2/orders", 207, changes::cancelAll)
                 .put("DELETE /v2/orders/{}", CallTable.NO_CONTENT, changes::cancel)
-                .putSocket("/stream", (connection, anonymous, _) -> new TradeUpdateSocket(connection, anonymous, blotters));
+                .putSocket(
+                        "/stream",
+                        (connection, anonymous, _) -> new TradeUpdateSocket(connection, anonymous, blotters));
     }
 }

@@ -64,8 +64,10 @@ public final class AlpacaFeed implements Feed {
         options = VenueClient.Options.from(settings, AlpacaProtocol.PROFILE);
         symbols = Feeds.markets(settings, NAME);
         if (symbols.size() > VenueFeed.MAX_MARKETS || !symbols.stream().allMatch(SYMBOL.asMatchPredicate())) {
-            settings.fault(Feeds.SETTING, "must name 1 to %s stocks, such as alpaca:AAPL,MSFT, but is 'alpaca:%s'"
-                    .formatted(VenueFeed.MAX_MARKETS, String.join(",", symbols)));
+            settings.fault(
+                    Feeds.SETTING,
+                    "must name 1 to %s stocks, such as alpaca:AAPL,MSFT, but is 'alpaca:%s'"
+                            .formatted(VenueFeed.MAX_MARKETS, String.join(",", symbols)));
         }
         if (!options.socket().matches(".*/(iex|sip)")) {
             settings.fault("data.alpaca.socket", "must end in /iex or /sip, but is '" + options.socket() + "'");
@@ -94,7 +96,9 @@ public final class AlpacaFeed implements Feed {
         List<InstrumentDraft> drafts = symbols.stream()
                 .map(symbol -> new Listing(symbol, new BigDecimal("0.01"), BigDecimal.ONE).draft())
                 .toList();
-        return context.node().instruments().addAll(drafts)
+        return context.node()
+                .instruments()
+                .addAll(drafts)
                 .onSuccess(instruments -> follower = new Follower(context, instruments))
                 .mapEmpty();
     }
@@ -117,12 +121,15 @@ public final class AlpacaFeed implements Feed {
 
     @Override
     public FeedPosition position(int partition) {
-        Map<String, Long> marks = new HashMap<>(owned.getOrDefault(partition, FeedPosition.START).marks());
+        Map<String, Long> marks =
+                new HashMap<>(owned.getOrDefault(partition, FeedPosition.START).marks());
         for (Instrument stock : follower().stocksOf(partition)) {
-            Optional.ofNullable(follower().followed.get(stock.symbol())).map(StockSequence::place).ifPresent(place -> {
-                marks.put(stock.symbol(), place.time());
-                marks.put(stock.symbol() + TRADES_AT_TIME, place.trades());
-            });
+            Optional.ofNullable(follower().followed.get(stock.symbol()))
+                    .map(StockSequence::place)
+                    .ifPresent(place -> {
+                        marks.put(stock.symbol(), place.time());
+                        marks.put(stock.symbol() + TRADES_AT_TIME, place.trades());
+                    });
         }
         return new FeedPosition(marks);
     }
@@ -174,7 +181,8 @@ public final class AlpacaFeed implements Feed {
             VenueClient.Options address = Objects.requireNonNull(options);
             this.stocks = stocks;
             node = context.node();
-            protocol = new AlpacaProtocol(address.socket().substring(address.socket().lastIndexOf('/') + 1));
+            protocol = new AlpacaProtocol(
+                    address.socket().substring(address.socket().lastIndexOf('/') + 1));
             client = new VenueClient(node, address, headers);
             pauses = client.backoff();
             intake = new LiveIntake(context);
@@ -191,7 +199,8 @@ public final class AlpacaFeed implements Feed {
                 StockSequence sequence = new StockSequence(
                         protocol,
                         stock,
-                        new StockSequence.Place(after.mark(stock.symbol()), after.mark(stock.symbol() + TRADES_AT_TIME)),
+                        new StockSequence.Place(
+                                after.mark(stock.symbol()), after.mark(stock.symbol() + TRADES_AT_TIME)),
                         counters,
                         () -> node.clock().millis() + LiveFeed.AHEAD_MILLIS);
                 followed.put(stock.symbol(), sequence);
@@ -213,7 +222,9 @@ public final class AlpacaFeed implements Feed {
         }
 
         List<Instrument> stocksOf(int partition) {
-            return stocks.stream().filter(stock -> node.partitions().of(stock.id()) == partition).toList();
+            return stocks.stream()
+                    .filter(stock -> node.partitions().of(stock.id()) == partition)
+                    .toList();
         }
 
         @Override
@@ -248,19 +259,22 @@ public final class AlpacaFeed implements Feed {
                 failure = Optional.empty();
                 followed.values().forEach(StockSequence::subscribed);
             }
-            AlpacaProtocol.read(item).ifPresent(event -> Optional.ofNullable(followed.get(AlpacaProtocol.symbol(item)))
-                    .ifPresent(sequence -> sequence.add(event)));
+            AlpacaProtocol.read(item)
+                    .ifPresent(event -> Optional.ofNullable(followed.get(AlpacaProtocol.symbol(item)))
+                            .ifPresent(sequence -> sequence.add(event)));
         }
 
         /** Offers the ticks that are due, and sends one request at a time for each stock with a gap. */
         void proceed() {
             followed.forEach((symbol, sequence) -> {
                 sequence.drain(tick -> intake.offer(tick, () -> {}) == TickIntake.Result.ACCEPTED);
-                sequence.request().filter(_ -> requesting.add(sequence)).ifPresent(request -> client.get(request)
-                        .onComplete(answer -> node.vertx().setTimer(answered(symbol, sequence, answer), due -> {
-                            requesting.remove(sequence);
-                            proceed();
-                        })));
+                sequence.request()
+                        .filter(_ -> requesting.add(sequence))
+                        .ifPresent(request -> client.get(request)
+                                .onComplete(answer -> node.vertx().setTimer(answered(symbol, sequence, answer), due -> {
+                                    requesting.remove(sequence);
+                                    proceed();
+                                })));
             });
         }
 
@@ -276,8 +290,11 @@ public final class AlpacaFeed implements Feed {
             }
             LOG.warn("{} {}: request failed: {}", NAME, symbol, VenueClient.reason(answer.cause()));
             if (sequence.requestFailed()) {
-                LOG.warn("{} {}: the trades since {} cannot be fetched, continuing without them",
-                        NAME, symbol, Instant.EPOCH.plusNanos(sequence.place().time()));
+                LOG.warn(
+                        "{} {}: the trades since {} cannot be fetched, continuing without them",
+                        NAME,
+                        symbol,
+                        Instant.EPOCH.plusNanos(sequence.place().time()));
                 metrics.missed().increment();
             }
             return Math.max(1, pauses.nextMillis());

@@ -7,14 +7,15 @@ import dev.bourse.files.format.JsonValue;
 import dev.bourse.files.format.SaleConditions;
 import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
-import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,8 +28,13 @@ import java.util.stream.Stream;
 public record AlpacaProtocol(String source) {
     /** The free plan has only the source IEX, and 200 requests a minute. */
     public static final Venue.Profile PROFILE = new Venue.Profile(
-            "alpaca", "AAPL", "wss://stream.data.alpaca.markets/v2/iex", "https://data.alpaca.markets", Duration.ofMillis(400));
+            "alpaca",
+            "AAPL",
+            "wss://stream.data.alpaca.markets/v2/iex",
+            "https://data.alpaca.markets",
+            Duration.ofMillis(400));
 
+    private static final Pattern UNSAFE = Pattern.compile("\\W");
     private static final Level NOTHING = new Level(BigDecimal.ZERO, BigDecimal.ZERO);
 
     /** A page of trades, with the token of the next one, which is empty on the last. */
@@ -53,24 +59,35 @@ public record AlpacaProtocol(String source) {
 
     /** The event in an item of a message. Unknown types have none. */
     public static Optional<StockEvent> read(JsonValue item) {
-        return Optional.ofNullable(switch (item.get("T").text()) {
-            case "t" -> sale(item);
-            case "q" -> new StockEvent.BestLevels(nanos(item), side(item, "bp", "bs"), side(item, "ap", "as"));
-            case "x" -> new StockEvent.Revision(id(item, "i"), id(item, "i"), NOTHING, TickFlags.TRADE);
-            case "c" -> new StockEvent.Revision(id(item, "oi"), id(item, "ci"), level(item, "cp", "cs"), flags(item.get("cc")));
-            case "error" -> throw new IllegalArgumentException("error %.10s, %.100s"
-                    .formatted(item.get("code").text(), item.get("msg").text())
-                    .replaceAll("\\p{Cntrl}", " "));
-            default -> null;
-        });
+        return Optional.ofNullable(
+                switch (item.get("T").text()) {
+                    case "t" -> sale(item);
+                    case "q" -> new StockEvent.BestLevels(nanos(item), side(item, "bp", "bs"), side(item, "ap", "as"));
+                    case "x" -> new StockEvent.Revision(id(item, "i"), id(item, "i"), NOTHING, TickFlags.TRADE);
+                    case "c" ->
+                        new StockEvent.Revision(
+                                id(item, "oi"), id(item, "ci"), level(item, "cp", "cs"), flags(item.get("cc")));
+                    case "error" ->
+                        throw new IllegalArgumentException("error %.10s, %.100s"
+                                .formatted(
+                                        item.get("code").text(), item.get("msg").text())
+                                .replaceAll("\\p{Cntrl}", " "));
+                    default -> null;
+                });
     }
 
     /** Requests the minutes from a time on, or today's if it is 0. */
     Venue.Request<List<MinuteBar>> bars(String symbol, long from) {
-        return new Venue.Request<>(path(symbol, "bars", from) + "&timeframe=1Min&adjustment=raw", answer -> items(answer.get("bars"))
-                .map(bar -> new MinuteBar(
-                        nanos(bar), bar.get("o").decimal(), bar.get("h").decimal(), bar.get("l").decimal(), level(bar, "c", "v")))
-                .toList());
+        return new Venue.Request<>(
+                path(symbol, "bars", from) + "&timeframe=1Min&adjustment=raw",
+                answer -> items(answer.get("bars"))
+                        .map(bar -> new MinuteBar(
+                                nanos(bar),
+                                bar.get("o").decimal(),
+                                bar.get("h").decimal(),
+                                bar.get("l").decimal(),
+                                level(bar, "c", "v")))
+                        .toList());
     }
 
     /** Requests the trades from one time to before another. A time of 0 is no limit within today. */
@@ -78,14 +95,21 @@ public record AlpacaProtocol(String source) {
         return new Venue.Request<>(
                 path(symbol, "trades", from)
                         + (until == 0 ? "" : "&end=" + Instant.EPOCH.plusNanos(until - 1))
-                        + (page.isEmpty() ? "" : "&page_token=" + URLEncoder.encode(page, StandardCharsets.UTF_8)),
+                        + (page.isEmpty() ? "" : "&page_token=" + escaped(page)),
                 answer -> new Sales(
-                        items(answer.get("trades")).map(AlpacaProtocol::sale).toList(), answer.get("next_page_token").text()));
+                        items(answer.get("trades")).map(AlpacaProtocol::sale).toList(),
+                        answer.get("next_page_token").text()));
     }
 
     private String path(String symbol, String series, long from) {
         return "/v2/stocks/" + symbol + "/" + series + "?limit=10000&feed=" + source
                 + (from == 0 ? "" : "&start=" + Instant.EPOCH.plusNanos(from));
+    }
+
+    private static String escaped(String token) {
+        return UNSAFE.matcher(token)
+                .replaceAll(found ->
+                        HexFormat.of().withPrefix("%").formatHex(found.group().getBytes(StandardCharsets.UTF_8)));
     }
 
     /** An empty list can come as null. */
@@ -104,7 +128,10 @@ public record AlpacaProtocol(String source) {
     }
 
     private static int flags(JsonValue conditions) {
-        byte[] letters = items(conditions).map(JsonValue::text).collect(Collectors.joining()).getBytes(StandardCharsets.US_ASCII);
+        byte[] letters = items(conditions)
+                .map(JsonValue::text)
+                .collect(Collectors.joining())
+                .getBytes(StandardCharsets.US_ASCII);
         return SaleConditions.flags(letters, 0, letters.length);
     }
 
@@ -113,14 +140,18 @@ public record AlpacaProtocol(String source) {
     }
 
     private static Level level(JsonValue item, String price, String size) {
-        return new Level(item.get(price).decimal().stripTrailingZeros(), item.get(size).decimal().stripTrailingZeros());
+        return new Level(
+                item.get(price).decimal().stripTrailingZeros(),
+                item.get(size).decimal().stripTrailingZeros());
     }
 
     private static long nanos(JsonValue item) {
         try {
-            return ChronoUnit.NANOS.between(Instant.EPOCH, Instant.parse(item.get("t").text()));
+            return ChronoUnit.NANOS.between(
+                    Instant.EPOCH, Instant.parse(item.get("t").text()));
         } catch (DateTimeException | ArithmeticException invalid) {
-            throw new IllegalArgumentException("t must be a time, but is '%.60s'".formatted(item.get("t").text()), invalid);
+            throw new IllegalArgumentException(
+                    "t must be a time, but is '%.60s'".formatted(item.get("t").text()), invalid);
         }
     }
 }

@@ -6,7 +6,6 @@ import dev.bourse.data.venue.StockEvent.Sale;
 import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
-import dev.bourse.gateway.call.Request;
 import dev.bourse.market.calendar.DayPhase;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
@@ -29,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Turns the events of one stock into ticks, and counts each trade once. The ids of trades show no gap, so after each
  * new subscription it asks the history for all that has happened since its last trade, while the stream waits. The
- * older minutes of a long gap come as bars, and no minute comes both ways. Times are in nanoseconds. Used by one thread.
+ * older minutes of a long gap come as bars, and no minute comes both ways. Times are in nanoseconds. Used by one
+ * thread.
  */
 public final class StockSequence {
     /** The trades that are remembered, to recognise a repetition and to amend them. */
@@ -220,7 +220,8 @@ public final class StockSequence {
         boolean overlaps = overlapping > 0;
         overlapping -= overlaps ? 1 : 0;
         switch (event) {
-            case Sale sale when isKnown(sale) || (overlaps && sale.time() < floor.time) -> ticks.count(RecordVerdict.REPEATED, "");
+            case Sale sale
+            when isKnown(sale) || (overlaps && sale.time() < floor.time) -> ticks.count(RecordVerdict.REPEATED, "");
             case Sale sale -> sale(sale);
             case StockEvent.Revision revision -> revise(revision);
             case StockEvent.BestLevels best -> queue(ticks.quote(best.time() / MILLI, best.bid(), best.ask()));
@@ -282,7 +283,10 @@ public final class StockSequence {
         }
         translated = new Place(bar.start() + MINUTE, 0);
         floor = translated;
-        queue(ticks.tick(last, bar.closeAndVolume(), TickFlags.NO_COUNT | (inSession ? TickFlags.BAR_CLOSE : TickFlags.VOLUME_ONLY)));
+        queue(ticks.tick(
+                last,
+                bar.closeAndVolume(),
+                TickFlags.NO_COUNT | (inSession ? TickFlags.BAR_CLOSE : TickFlags.VOLUME_ONLY)));
     }
 
     private @Nullable LiveTick tick(Sale sale, int kind) {

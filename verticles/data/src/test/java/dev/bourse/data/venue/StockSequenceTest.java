@@ -21,7 +21,8 @@ import org.junit.jupiter.api.Test;
 
 /** Messages in the form of Alpaca's documents. Times are those after 15:00 UTC on 7 March 2025. */
 class StockSequenceTest {
-    private static final Instrument AAPL = new Listing("AAPL", new BigDecimal("0.01"), BigDecimal.ONE).draft().withId(1);
+    private static final Instrument AAPL =
+            new Listing("AAPL", new BigDecimal("0.01"), BigDecimal.ONE).draft().withId(1);
 
     private final List<LiveTick> passed = new ArrayList<>();
     private StockSequence sequence = after(new StockSequence.Place(0, 0));
@@ -50,8 +51,9 @@ class StockSequenceTest {
         stream(trade(5, "00:13"));
 
         answer("{'bars':null}");
-        assertThat(answer(trades("'next'", trade(2, "00:09"), trade(1, "00:10")))).endsWith("start=2025-03-07T15:00:05Z");
-        assertThat(answer(trades("null", trade(3, "00:11"), trade(4, "00:12")))).endsWith("page_token=next");
+        assertThat(answer(trades("'n+x='", trade(2, "00:09"), trade(1, "00:10"))))
+                .endsWith("start=2025-03-07T15:00:05Z");
+        assertThat(answer(trades("null", trade(3, "00:11"), trade(4, "00:12")))).endsWith("page_token=n%2bx%3d");
 
         assertThat(passed).extracting(LiveTick::size).containsExactly(1L, 2L, 3L, 4L, 5L);
     }
@@ -80,11 +82,13 @@ class StockSequenceTest {
         sequence.subscribed();
 
         assertThat(answer(bars(1, 17))).contains("start=2025-03-07T15:01:00Z");
-        assertThat(answer(trades("null", trade(1, "00:10"), trade(2, "00:59")))).endsWith("end=2025-03-07T15:00:59.999999999Z");
+        assertThat(answer(trades("null", trade(1, "00:10"), trade(2, "00:59"))))
+                .endsWith("end=2025-03-07T15:00:59.999999999Z");
         answer(bars(3, 17));
         assertThat(answer(trades("null", trade(3, "03:00")))).endsWith("start=2025-03-07T15:03:00Z");
 
-        assertThat(passed).filteredOn(tick -> TickFlags.countsVolume(tick.flags()))
+        assertThat(passed)
+                .filteredOn(tick -> TickFlags.countsVolume(tick.flags()))
                 .extracting(LiveTick::size)
                 .containsExactly(1L, 2L, 101L, 102L, 3L);
     }
@@ -93,7 +97,8 @@ class StockSequenceTest {
     void aCorrectionReplacesItsTradeOnceAlthoughTheHistoryTellsItToo() {
         goLive();
         stream(trade(1, "00:10"));
-        stream("{'T':'c','x':'V','oi':1,'op':10,'os':1,'oc':['@'],'ci':9,'cp':10,'cs':9,'cc':['@'],'t':'2025-03-07T15:00:11Z'}");
+        stream(
+                "{'T':'c','x':'V','oi':1,'op':10,'os':1,'oc':['@'],'ci':9,'cp':10,'cs':9,'cc':['@'],'t':'2025-03-07T15:00:11Z'}");
         sequence.subscribed();
         answer("{'bars':[]}");
         answer(trades("null", trade(1, "00:10").replace("'T':'t'", "'u':'incorrect'"), trade(9, "00:10")));
@@ -106,7 +111,9 @@ class StockSequenceTest {
                         tuple(1L, TickFlags.CANCEL),
                         tuple(9L, TickFlags.CORRECTION),
                         tuple(9L, TickFlags.CANCEL));
-        assertThat(passed).extracting(LiveTick::time).containsOnly(passed.getFirst().time());
+        assertThat(passed)
+                .extracting(LiveTick::time)
+                .containsOnly(passed.getFirst().time());
     }
 
     @Test
@@ -125,7 +132,12 @@ class StockSequenceTest {
     }
 
     private static StockSequence after(StockSequence.Place place) {
-        return new StockSequence(new AlpacaProtocol("iex"), AAPL, place, new RecordCounters(RejectionListener.NONE), () -> Long.MAX_VALUE);
+        return new StockSequence(
+                new AlpacaProtocol("iex"),
+                AAPL,
+                place,
+                new RecordCounters(RejectionListener.NONE),
+                () -> Long.MAX_VALUE);
     }
 
     private void goLive() {
@@ -159,7 +171,8 @@ class StockSequenceTest {
     /** The volume of a bar is 100 plus its minute. */
     private static String bars(int firstMinute, int lastMinute) {
         return IntStream.rangeClosed(firstMinute, lastMinute)
-                .mapToObj(minute -> "{'t':'2025-03-07T15:%02d:00Z','o':10,'h':12,'l':9,'c':11,'v':%s}".formatted(minute, 100 + minute))
+                .mapToObj(minute -> "{'t':'2025-03-07T15:%02d:00Z','o':10,'h':12,'l':9,'c':11,'v':%s}"
+                        .formatted(minute, 100 + minute))
                 .collect(Collectors.joining(",", "{'bars':[", "]}"));
     }
 

@@ -47,7 +47,8 @@ public final class MarketNews {
 
     /** Follows the news of a cluster, which are documents of the REST API. A removed one has no text. */
     public synchronized void changed(String key, @Nullable String text) {
-        long id = UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits() & ((1L << 53) - 1);
+        long id = UUID.nameUUIDFromBytes(key.getBytes(StandardCharsets.UTF_8)).getLeastSignificantBits()
+                & ((1L << 53) - 1);
         if (text == null) {
             Optional.ofNullable(byId.remove(id)).ifPresent(byTime::remove);
             return;

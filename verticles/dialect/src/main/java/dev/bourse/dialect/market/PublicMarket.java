@@ -53,7 +53,9 @@ public final class PublicMarket {
 
     /** The stocks that have changed after an output. */
     public Stream<StockData> stocksChangedAfter(long output) {
-        return model.instruments().stream().filter(each -> each.number() > output).flatMap(each -> stock(each).stream());
+        return model.instruments().stream()
+                .filter(each -> each.number() > output)
+                .flatMap(each -> stock(each).stream());
     }
 
     private Optional<StockData> stock(InstrumentMarket instrument) {

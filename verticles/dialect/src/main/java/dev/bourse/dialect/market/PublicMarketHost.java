@@ -16,6 +16,7 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,7 +58,9 @@ public final class PublicMarketHost {
             return Future.failedFuture(unavailable());
         }
         Promise<T> answer = Promise.promise();
+        AtomicBoolean begun = new AtomicBoolean();
         WaitingQuery waiting = new WaitingQuery(exchange.model().applied(), market -> {
+            begun.set(true);
             Future<T> result = Future.succeededFuture(market).map(query);
             context.runOnContext(later -> {
                 pending--;
@@ -68,8 +71,12 @@ public final class PublicMarketHost {
             return Future.failedFuture(Problem.of(ErrorCode.OVERLOADED).retryAfter(1));
         }
         pending++;
-        long timer = context.owner()
-                .setTimer(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS), late -> answer.tryFail(unavailable()));
+        // A query that has begun is not behind. It can be slow if a sandbox has to invent the past of many stocks.
+        long timer = context.owner().setTimer(TimeUnit.SECONDS.toMillis(TIMEOUT_SECONDS), late -> {
+            if (!begun.get()) {
+                answer.tryFail(unavailable());
+            }
+        });
         return answer.future().onComplete(ended -> context.owner().cancelTimer(timer));
     }
 

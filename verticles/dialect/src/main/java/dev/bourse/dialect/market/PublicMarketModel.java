@@ -115,7 +115,14 @@ final class PublicMarketModel implements ExchangeModel, MarketListener {
 
     @Override
     public void orderAuctioned(
-            long number, long time, int instrumentId, long orderId, long matchId, long price, long quantity, boolean counts) {
+            long number,
+            long time,
+            int instrumentId,
+            long orderId,
+            long matchId,
+            long price,
+            long quantity,
+            boolean counts) {
         if (counts) {
             ifStock(instrumentId, stock -> stock.trade(time, price, quantity));
         }

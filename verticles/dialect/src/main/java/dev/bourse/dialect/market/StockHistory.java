@@ -37,6 +37,7 @@ public final class StockHistory {
     private static final int MAX_AUCTIONS = 500;
 
     private final InstrumentMarket market;
+    private final CandleBackfill past;
     private final Candles candles;
     private final Deque<BestPrices> quotes = new ArrayDeque<>();
     private final Deque<StatusChange> statuses = new ArrayDeque<>();
@@ -66,27 +67,30 @@ public final class StockHistory {
     StockHistory(InstrumentMarket market, TradingCalendar calendar, CandleBackfill past) {
         this.market = market;
         candles = new Candles(CANDLES, calendar);
-        CANDLES.keySet()
-                .forEach(period -> candles.ring(period).beginWith(() -> past.of(market.symbols().getFirst(), period)));
+        this.past = past;
     }
 
     /** The candles of a minute, five minutes, an hour or a day that start in a span, oldest first. */
     public List<Candle> candles(Period period, long from, long until) {
-        return candles.ring(period).between(from, until);
+        CandleRing ring = candles.ring(period);
+        long pastEnd =
+                ring.size() == 0 ? market.time() : ring.newest(ring.size() - 1).start();
+        // One more for a day that is shorter because the clock is changed.
+        long count = (pastEnd - from) / (period.seconds() * 1_000_000L) + 1;
+        return ring.between(from, until, () -> invented(period, count));
     }
 
     /** The same without an invented past. */
     public List<Candle> realCandles(Period period, long from, long until) {
-        return candles.ring(period).between(from, until, List::of);
+        return candles.ring(period).between(from, until);
     }
 
     /** Up to {@code count} of the newest candles that start before a time, oldest first. */
     public List<Candle> newestCandles(Period period, long until, int count) {
         CandleRing ring = candles.ring(period);
-        // The invented past is costly, so it is only read if the real candles are too few.
         long from = ring.size() > count + 1 ? ring.newest(count).start() : Long.MIN_VALUE;
         List<Candle> found = ring.between(from, until);
-        found = found.size() < count ? ring.between(Long.MIN_VALUE, until) : found;
+        found = found.size() < count ? ring.between(Long.MIN_VALUE, until, () -> invented(period, count)) : found;
         return found.subList(Math.max(0, found.size() - count), found.size());
     }
 
@@ -178,8 +182,8 @@ public final class StockHistory {
         candles.refine(factor);
         for (int left = quotes.size(); left > 0; left--) {
             BestPrices old = quotes.removeFirst();
-            quotes.add(new BestPrices(
-                    old.number, old.time, old.bid * factor, old.bidSize, old.ask * factor, old.askSize));
+            quotes.add(
+                    new BestPrices(old.number, old.time, old.bid * factor, old.bidSize, old.ask * factor, old.askSize));
         }
         for (int left = auctions.size(); left > 0; left--) {
             AuctionPrint old = auctions.removeFirst();
@@ -192,6 +196,10 @@ public final class StockHistory {
         snapshot.values("quotes", quotes, BestPrices.class, quotes::add);
         snapshot.values("statuses", statuses, StatusChange.class, statuses::add);
         snapshot.values("auctions", auctions, AuctionPrint.class, auctions::add);
+    }
+
+    private List<Candle> invented(Period period, long count) {
+        return past.newest(market.symbols().getFirst(), period, count);
     }
 
     private static <T> void keep(Deque<T> recent, T newest, int max) {

@@ -103,7 +103,9 @@ public final class Rejections {
         String halt = instrument.haltingIndex().map(Rejections::halt).orElse("");
         Phase phase = instrument.phase();
         if (phase == Phase.HALTED && instrument.bounds().queueOrders() != 0) {
-            return Problem.of(ErrorCode.PHASE_REFUSES_ORDERS, "The instrument takes no market order while it is halted" + halt)
+            return Problem.of(
+                            ErrorCode.PHASE_REFUSES_ORDERS,
+                            "The instrument takes no market order while it is halted" + halt)
                     .field("type");
         }
         return phase == Phase.HALTED || phase == Phase.CLOSED

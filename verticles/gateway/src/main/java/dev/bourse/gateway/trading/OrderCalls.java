@@ -128,7 +128,8 @@ final class OrderCalls {
 
     /** Forbids a command to borrow if its caller must not. A cash account cannot anyway. */
     private byte[] paid(Request request, int account, byte[] command) {
-        return request.spot().filter(terms -> !terms.borrows()).isPresent() && exchange.model().loans().credits().containsKey(account)
+        return request.spot().filter(terms -> !terms.borrows()).isPresent()
+                        && exchange.model().loans().credits().containsKey(account)
                 ? SpotFlags.cashOnly(command)
                 : command;
     }

@@ -15,6 +15,11 @@ public interface CandleBackfill {
     /** All candles of an instrument, oldest first. They end before the first real one. */
     List<Candle> of(String symbol, Period period);
 
+    /** At least the newest {@code count} of these candles, if there are so many. Few cost far less than all. */
+    default List<Candle> newest(String symbol, Period period, long count) {
+        return of(symbol, period);
+    }
+
     /**
      * Candles for the statistics of a window of up to 24 hours. They may be fewer than all minutes, or longer than a
      * minute, and then cost far less.

@@ -89,7 +89,8 @@ public final class SandboxMarketOptions implements AutoCloseable {
         }
         if (!recorded.isGiven()) {
             if (!symbols.isEmpty() && exchangeInfo == null) {
-                throw new IllegalArgumentException("--symbols is allowed only with --replay, --exchange-info or --bars");
+                throw new IllegalArgumentException(
+                        "--symbols is allowed only with --replay, --exchange-info or --bars");
             }
             return empty ? options.withEmptyMarket() : options;
         }

@@ -139,7 +139,8 @@ public record Fault(
             case CLOSE -> "the market closed until the next day";
             case WEEKEND -> "a weekend passed";
             case EARLY_CLOSE -> "the market closed early";
-            case OPENING_GAP -> "the market closed, and opened " + Math.abs(percent) + " % " + (percent < 0 ? "lower" : "higher");
+            case OPENING_GAP ->
+                "the market closed, and opened " + Math.abs(percent) + " % " + (percent < 0 ? "lower" : "higher");
             case OVERNIGHT_SPLIT -> "the instrument was split overnight";
             case DIVIDEND -> "a dividend was due overnight";
         };

@@ -448,9 +448,7 @@ final class FaultInjector {
                 concluded.future().onComplete(answered -> overtaken.forEach(Promise::tryComplete));
             }
             Future<Void> filled = nextFill.future();
-            concluded
-                    .future()
-                    .onComplete(_ -> attempt(this::passTime, MOVING_CLOCK));
+            concluded.future().onComplete(_ -> attempt(this::passTime, MOVING_CLOCK));
             call.forward()
                     .onFailure(broken -> {
                         disconnect();

@@ -138,8 +138,10 @@ public final class Front extends VerticleBase {
         Future<Integer> port(Backend backend, HttpServerRequest request, WireFormat format) {
             String key = format.key(request.headers());
             OptionalInt account = Stream.concat(
-                            options.clients().stream().filter(client -> client.key().equals(key)),
-                            options.clients().stream().filter(_ -> request.headers().contains(Caller.STAND_IN)))
+                            options.clients().stream()
+                                    .filter(client -> client.key().equals(key)),
+                            options.clients().stream()
+                                    .filter(_ -> request.headers().contains(Caller.STAND_IN)))
                     .mapToInt(client -> Math.toIntExact(client.account()))
                     .findFirst();
             Future<Integer> port = backends.welcome(backend, account).compose(_ -> backends.port(backend));

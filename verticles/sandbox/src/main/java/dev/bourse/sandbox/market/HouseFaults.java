@@ -166,7 +166,9 @@ public final class HouseFaults implements FaultMarket {
             return open.stream().anyMatch(order -> target.matches(order.account(), order.id()))
                     ? Set.of()
                     : open.stream()
-                            .filter(order -> order.terms().parentId() != 0 && target.matches(order.account(), order.terms().parentId()))
+                            .filter(order -> order.terms().parentId() != 0
+                                    && target.matches(
+                                            order.account(), order.terms().parentId()))
                             .map(ExchangeOrder::id)
                             .collect(Collectors.toSet());
         }

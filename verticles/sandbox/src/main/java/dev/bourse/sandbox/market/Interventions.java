@@ -218,7 +218,12 @@ final class Interventions {
         move(instrument, percent, stop, () -> {
             sweep(instrument, buys, justBefore);
             // The crowd may already quote beyond the stop, and then takes a part of the house's order.
-            place(instrument, !buys, stop, lots + share(instrument) + lotsUpTo(instrument, !buys, stop), TimeInForce.GTC);
+            place(
+                    instrument,
+                    !buys,
+                    stop,
+                    lots + share(instrument) + lotsUpTo(instrument, !buys, stop),
+                    TimeInForce.GTC);
             place(instrument, buys, stop, share(instrument), TimeInForce.IOC);
             market.send(writer.cancelAllOfAccount(0, market.house(), instrument));
         });

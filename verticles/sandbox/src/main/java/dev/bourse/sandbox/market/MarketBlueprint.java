@@ -212,7 +212,8 @@ public final class MarketBlueprint {
             return Optional.of("a recording cannot skip time");
         }
         if (TimeJump.next(kind, calendar(), now).isPresent()) {
-            return Optional.of("only a crowd can open with a gap").filter(_ -> kind == FaultKind.OPENING_GAP && !hasCrowd());
+            return Optional.of("only a crowd can open with a gap")
+                    .filter(_ -> kind == FaultKind.OPENING_GAP && !hasCrowd());
         }
         return Optional.of(
                 kind == FaultKind.MIDNIGHT
@@ -288,7 +289,8 @@ public final class MarketBlueprint {
         CrowdScenario crowd = new CrowdScenario(stocks, scenario.crowd().mix(), List.of());
         return hasCrowd()
                 ? SyntheticCompanies.ofCrowd(
-                        crowd, CrowdHistory.seamless(crowd, seed, calendar(), Instant.EPOCH.plus(end, ChronoUnit.MICROS)))
+                        crowd,
+                        CrowdHistory.seamless(crowd, seed, calendar(), Instant.EPOCH.plus(end, ChronoUnit.MICROS)))
                 : SyntheticCompanies.withoutPast(crowd);
     }
 }

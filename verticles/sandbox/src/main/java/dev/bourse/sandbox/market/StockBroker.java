@@ -118,7 +118,8 @@ final class StockBroker {
         int dollar = assetId(UsStocks.CURRENCY);
         return IntStream.range(0, view.instrumentCount())
                 .map(view::instrumentId)
-                .filter(id -> view.quoteAssetId(id) == dollar && !view.priced(id).isDelisted())
+                .filter(id ->
+                        view.quoteAssetId(id) == dollar && !view.priced(id).isDelisted())
                 .toArray();
     }
 

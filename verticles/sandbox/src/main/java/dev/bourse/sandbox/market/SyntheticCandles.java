@@ -47,6 +47,12 @@ final class SyntheticCandles implements CandleBackfill {
         return cached(symbol, period, CANDLES);
     }
 
+    /** Rounds up to a power of two, so that similar requests share a series. */
+    @Override
+    public synchronized List<Candle> newest(String symbol, Period period, long count) {
+        return cached(symbol, period, Math.min(CANDLES, 2 * Integer.highestOneBit(Math.clamp(count, 1, CANDLES))));
+    }
+
     /** An order waits for the average price, and a day's minutes of a thousand pairs take a minute to invent. */
     @Override
     public synchronized List<Candle> ofWindow(String symbol, Duration length) {

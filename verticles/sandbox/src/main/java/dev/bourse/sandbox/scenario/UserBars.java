@@ -11,7 +11,6 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.calendar.Interval;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.market.candle.Prices;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.TickFlags;
@@ -110,7 +109,8 @@ public final class UserBars {
     List<CrowdStock> stocks() {
         return bySymbol.entrySet().stream()
                 .map(each -> UsStocks.of(new Dialect.Brokerage.Stock(
-                        each.getKey(), each.getKey(), "Other", lastClose(each.getValue()), (int) CrowdStock.VOLATILITY)))
+                        each.getKey(), each.getKey(), "Other", lastClose(each.getValue()), (int)
+                                CrowdStock.VOLATILITY)))
                 .toList();
     }
 
@@ -147,9 +147,13 @@ public final class UserBars {
     }
 
     private static Bar joined(Bar earlier, Bar later) {
-        Bar.Prices prices = earlier.prices().orElseThrow().followedBy(later.prices().orElseThrow());
+        Bar.Prices prices =
+                earlier.prices().orElseThrow().followedBy(later.prices().orElseThrow());
         return new Bar(
-                earlier.start(), later.end(), Optional.of(prices), earlier.totals().plus(later.totals()));
+                earlier.start(),
+                later.end(),
+                Optional.of(prices),
+                earlier.totals().plus(later.totals()));
     }
 
     private static Instant instant(long micros) {
@@ -197,10 +201,13 @@ public final class UserBars {
 
         private static Bar rounded(Bar bar) {
             Bar.Prices exact = bar.prices().orElseThrow();
-            UnaryOperator<BigDecimal> round =
-                    price -> price.setScale(UsStocks.TICK.scale(), RoundingMode.HALF_EVEN).max(UsStocks.TICK);
+            UnaryOperator<BigDecimal> round = price -> price.setScale(UsStocks.TICK.scale(), RoundingMode.HALF_EVEN)
+                    .max(UsStocks.TICK);
             Bar.Prices prices = new Bar.Prices(
-                    round.apply(exact.open()), round.apply(exact.high()), round.apply(exact.low()), round.apply(exact.close()));
+                    round.apply(exact.open()),
+                    round.apply(exact.high()),
+                    round.apply(exact.low()),
+                    round.apply(exact.close()));
             BigDecimal volume = bar.totals().volume().setScale(UsStocks.LOT.scale(), RoundingMode.HALF_EVEN);
             BigDecimal none = BigDecimal.ZERO.setScale(volume.scale());
             return new Bar(

@@ -54,7 +54,8 @@ record AlpacaCaller(String url, String key, String secret) {
         private final WebSocket socket;
 
         Socket(String url) {
-            socket = HTTP.newWebSocketBuilder().buildAsync(URI.create(url), this).join();
+            socket =
+                    HTTP.newWebSocketBuilder().buildAsync(URI.create(url), this).join();
         }
 
         Socket send(String json) {
@@ -119,7 +120,8 @@ record AlpacaCaller(String url, String key, String secret) {
     }
 
     static JsonObject drive(Sandbox sandbox, String call, String body) {
-        return own(sandbox, sandbox.token(), "POST", "/v1/sandbox/" + call, body).json();
+        return own(sandbox, sandbox.token(), "POST", "/v1/sandbox/" + call, body)
+                .json();
     }
 
     Socket socket(String path) {

@@ -98,8 +98,10 @@ class AlpacaDataIT {
         Map<String, JsonArray> paged = new TreeMap<>();
         for (String token = ""; token != null; ) {
             JsonObject page = alice.get(path + "&limit=7&page_token=" + token).json();
-            page.getJsonObject(name).fieldNames().forEach(symbol -> paged.computeIfAbsent(symbol, _ -> new JsonArray())
-                    .addAll(page.getJsonObject(name).getJsonArray(symbol)));
+            page.getJsonObject(name)
+                    .fieldNames()
+                    .forEach(symbol -> paged.computeIfAbsent(symbol, _ -> new JsonArray())
+                            .addAll(page.getJsonObject(name).getJsonArray(symbol)));
             token = page.getString("next_page_token");
         }
 
@@ -109,7 +111,9 @@ class AlpacaDataIT {
 
     @Test
     void barsStayAsTheyWereTradedUnlessTheyAreAdjusted() {
-        operate("/v1/corporateActions", "{'symbol':'ACME','type':'split','newShares':3,'oldShares':1,'exDate':'2025-03-10'}");
+        operate(
+                "/v1/corporateActions",
+                "{'symbol':'ACME','type':'split','newShares':3,'oldShares':1,'exDate':'2025-03-10'}");
         operate("/v1/corporateActions", "{'symbol':'ACME','type':'dividend','amount':'0.5','exDate':'2025-03-10'}");
         drive(sandbox, "close", "{}");
         List<JsonObject> before = rows(DAYS, "bars");
@@ -126,14 +130,17 @@ class AlpacaDataIT {
         assertThat(all.get(2).getDouble("c")).isCloseTo(split.get(2).getDouble("c") - 0.5, within(0.0002));
         assertThat(all.getLast()).isEqualTo(raw.getLast());
 
-        JsonObject actions = alice.get("/v1/corporate-actions?symbols=ACME").json().getJsonObject("corporate_actions");
+        JsonObject actions =
+                alice.get("/v1/corporate-actions?symbols=ACME").json().getJsonObject("corporate_actions");
         assertThat(each(objects(actions.getJsonArray("forward_splits")), "symbol ex_date new_rate old_rate"))
                 .containsExactly("ACME 2025-03-10 3 1");
-        assertThat(each(objects(actions.getJsonArray("cash_dividends")), "rate")).containsExactly("0.5");
+        assertThat(each(objects(actions.getJsonArray("cash_dividends")), "rate"))
+                .containsExactly("0.5");
         JsonObject snapshot = alice.get("/v2/stocks/ACME/snapshot").json();
         assertThat(snapshot.getJsonObject("prevDailyBar")).isEqualTo(before.getLast());
         assertThat(snapshot.getJsonObject("dailyBar")).isEqualTo(raw.getLast());
-        JsonObject friday = rows("/v2/stocks/ACME/auctions?start=2025-03-07", "auctions").getFirst();
+        JsonObject friday =
+                rows("/v2/stocks/ACME/auctions?start=2025-03-07", "auctions").getFirst();
         assertThat(each(objects(friday.getJsonArray("c")), "p")).containsExactly(fields(before.getLast(), "c"));
     }
 
@@ -149,7 +156,10 @@ class AlpacaDataIT {
 
     @Test
     void aSnapshotIsCompleteFromTheStart() {
-        assertThat(alice.get("/v2/stocks/snapshots?symbols=ACME").json().getJsonObject("ACME").fieldNames())
+        assertThat(alice.get("/v2/stocks/snapshots?symbols=ACME")
+                        .json()
+                        .getJsonObject("ACME")
+                        .fieldNames())
                 .contains("latestTrade", "latestQuote", "minuteBar", "dailyBar", "prevDailyBar");
     }
 
@@ -179,14 +189,17 @@ class AlpacaDataIT {
         long known = rows("/v2/stocks/ACME/trades", "trades").size();
         step("2m");
 
-        List<JsonObject> trades = rows("/v2/stocks/ACME/trades", "trades").stream().skip(known).toList();
+        List<JsonObject> trades =
+                rows("/v2/stocks/ACME/trades", "trades").stream().skip(known).toList();
         List<JsonObject> minutes = bars("1Min&start=2025-03-07T20:50:00Z");
         JsonObject quote = alice.get("/v2/stocks/ACME/quotes/latest").json().getJsonObject("quote");
         JsonObject day = rows(DAYS, "bars").getLast();
-        Map<String, List<JsonObject>> events = until(socket, seen -> seen.get("t").size() >= trades.size()
-                && seen.get("b").size() >= minutes.size()
-                && seen.get("q").contains(quote)
-                && seen.get("d").contains(day));
+        Map<String, List<JsonObject>> events = until(
+                socket,
+                seen -> seen.get("t").size() >= trades.size()
+                        && seen.get("b").size() >= minutes.size()
+                        && seen.get("q").contains(quote)
+                        && seen.get("d").contains(day));
 
         assertThat(events.get("t")).isNotEmpty().isEqualTo(trades);
         assertThat(events.get("b")).hasSize(2).isEqualTo(minutes);
@@ -205,12 +218,16 @@ class AlpacaDataIT {
         JsonObject minute = bars("1Min&start=2025-03-07T20:50:00Z").getFirst();
         drive(sandbox, "halt", "{'symbol':'ACME'}");
 
-        Map<String, List<JsonObject>> events = until(socket, seen ->
-                !seen.get("x").isEmpty() && !seen.get("s").isEmpty() && seen.get("u").contains(minute));
+        Map<String, List<JsonObject>> events = until(
+                socket,
+                seen -> !seen.get("x").isEmpty()
+                        && !seen.get("s").isEmpty()
+                        && seen.get("u").contains(minute));
         assertThat(each(events.get("c"), "oi os cs")).containsExactly(fields(first, "match quantity") + " 1");
         assertThat(each(events.get("x"), "i s a")).containsExactly(fields(second, "match quantity") + " C");
         assertThat(each(events.get("s"), "sc")).containsExactly("H");
-        assertThat(each(rows("/v2/stocks/ACME/trades", "trades"), "i u")).contains(fields(second, "match") + " canceled");
+        assertThat(each(rows("/v2/stocks/ACME/trades", "trades"), "i u"))
+                .contains(fields(second, "match") + " canceled");
     }
 
     @Test
@@ -221,26 +238,35 @@ class AlpacaDataIT {
         drive(sandbox, "news", "{'symbol':'BOLT','headline':'Bolt tightens'}");
         drive(sandbox, "news", "{'symbol':'ACME','headline':'Acme wins'}");
 
-        assertThat(each(objects(new JsonArray(socket.next())), "T headline symbols")).containsExactly("n Acme wins [\"ACME\"]");
+        assertThat(each(objects(new JsonArray(socket.next())), "T headline symbols"))
+                .containsExactly("n Acme wins [\"ACME\"]");
         assertThat(each(rows("/v1beta1/news", "news"), "headline")).startsWith("Acme wins", "Bolt tightens");
-        assertThat(each(rows("/v1beta1/news?symbols=BOLT&limit=1", "news"), "headline")).containsExactly("Bolt tightens");
+        assertThat(each(rows("/v1beta1/news?symbols=BOLT&limit=1", "news"), "headline"))
+                .containsExactly("Bolt tightens");
     }
 
     @Test
     void theStreamHasAlpacasErrors() {
         AlpacaCaller.Socket anonymous = alice.socket("/v2/iex");
         anonymous.next();
-        assertThat(anonymous.send("{'action':'subscribe','trades':['ACME']}").next()).contains(":401");
-        assertThat(anonymous.send("{'action':'auth','key':'a','secret':'b'}").next()).contains(":402");
+        assertThat(anonymous.send("{'action':'subscribe','trades':['ACME']}").next())
+                .contains(":401");
+        assertThat(anonymous.send("{'action':'auth','key':'a','secret':'b'}").next())
+                .contains(":402");
         assertThat(anonymous.next()).isEqualTo("closed");
 
         AlpacaCaller.Socket socket = authenticated("/v2/iex");
         assertThat(socket.send("[").next()).contains(":400");
-        assertThat(socket.send("{'action':'subscribe','trades':['a b']}").next()).contains(":400");
-        assertThat(socket.send("{'action':'subscribe','lulds':['ACME']}").next()).contains(":410");
+        assertThat(socket.send("{'action':'subscribe','trades':['a b']}").next())
+                .contains(":400");
+        assertThat(socket.send("{'action':'subscribe','lulds':['ACME']}").next())
+                .contains(":410");
         assertThat(logIn(socket).next()).contains(":403");
-        String many = IntStream.range(0, 1_025).mapToObj(number -> "'S" + number + "'").collect(Collectors.joining(","));
-        assertThat(socket.send("{'action':'subscribe','bars':[" + many + "]}").next()).contains(":405");
+        String many = IntStream.range(0, 1_025)
+                .mapToObj(number -> "'S" + number + "'")
+                .collect(Collectors.joining(","));
+        assertThat(socket.send("{'action':'subscribe','bars':[" + many + "]}").next())
+                .contains(":405");
         for (String refusal : List.of("/v2/iex :406", "/v2/delayed_sip :409")) {
             AlpacaCaller.Socket other = alice.socket(refusal.split(" ", 2)[0]);
             other.next();
@@ -251,14 +277,21 @@ class AlpacaDataIT {
     /** Buys ACME for Alice, and returns her last execution. */
     static JsonObject buy(Sandbox market, int shares) {
         String token = drive(market, "session", "{'trader':'alice'}").getString("accessToken");
-        own(market, token, "POST", "/v1/order", "{'symbol':'ACME','side':'buy','orderType':'market','quantity':'" + shares + "'}").json();
+        own(
+                        market,
+                        token,
+                        "POST",
+                        "/v1/order",
+                        "{'symbol':'ACME','side':'buy','orderType':'market','quantity':'" + shares + "'}")
+                .json();
         return objects(own(market, token, "GET", "/v1/execution", "").json().getJsonArray("executions")).stream()
                 .max(Comparator.comparing(execution -> execution.getLong("sequence")))
                 .orElseThrow();
     }
 
     static void operate(Sandbox market, String path, String body) {
-        own(market, drive(market, "session", "{'trader':'operator'}").getString("accessToken"), "POST", path, body).json();
+        own(market, drive(market, "session", "{'trader':'operator'}").getString("accessToken"), "POST", path, body)
+                .json();
     }
 
     private static void operate(String path, String body) {
@@ -292,7 +325,8 @@ class AlpacaDataIT {
     }
 
     private static void subscribe(AlpacaCaller.Socket socket, String channels) {
-        assertThat(socket.send("{'action':'subscribe'," + channels + "}").next()).startsWith("[{\"T\":\"subscription\"");
+        assertThat(socket.send("{'action':'subscribe'," + channels + "}").next())
+                .startsWith("[{\"T\":\"subscription\"");
     }
 
     private static void step(String duration) {

@@ -65,7 +65,8 @@ class AlpacaFeedIT {
                 sandbox.front().inject("alice", FaultScript.read(faults)).await();
                 await().untilAsserted(() -> {
                     AlpacaDataIT.buy(sandbox, 1);
-                    assertThat(sandbox.front().transcript("alice").await().fired()).hasSameSizeAs(faults);
+                    assertThat(sandbox.front().transcript("alice").await().fired())
+                            .hasSameSizeAs(faults);
                 });
                 sandbox.market().step(Duration.ofSeconds(20)).await();
                 await().until(() -> standing(node), equalTo(traded()));
@@ -74,7 +75,8 @@ class AlpacaFeedIT {
             String corrected = AlpacaDataIT.buy(sandbox, 30).getString("id");
             String cancelled = AlpacaDataIT.buy(sandbox, 7).getString("id");
             await().until(() -> standing(node), equalTo(traded()));
-            AlpacaDataIT.operate(sandbox, "/v1/trades/" + corrected + "/correction", "{'price':'49.01','reason':'typo'}");
+            AlpacaDataIT.operate(
+                    sandbox, "/v1/trades/" + corrected + "/correction", "{'price':'49.01','reason':'typo'}");
             AlpacaDataIT.operate(sandbox, "/v1/trades/" + cancelled + "/cancellation", "{'reason':'erroneous'}");
             await().until(() -> standing(node), equalTo(traded()));
             assertThat(logged(node)).anyMatch(tick -> TickFlags.isQuote(tick.flags()));
@@ -84,37 +86,47 @@ class AlpacaFeedIT {
     @Test
     void theDaySoFarComesAsBarsAndTradesWhoseVolumesAddUp() {
         sandbox.market().step(Duration.ofMinutes(20)).await();
-        long minutes = objects(alice.get("/v2/stocks/ACME/bars?timeframe=1Min").json().getJsonArray("bars")).stream()
+        long minutes = objects(
+                        alice.get("/v2/stocks/ACME/bars?timeframe=1Min").json().getJsonArray("bars"))
+                .stream()
                 .mapToLong(bar -> bar.getLong("v"))
                 .sum();
 
         try (TestNode data = TestNode.cluster().with("cluster.partitions", "1").start("data")) {
             new DataGroup().deploy(data.node(), settings()).await();
 
-            await().until(() -> logged(data.node()).stream()
-                    .filter(tick -> TickFlags.isTrade(tick.flags()))
-                    .mapToLong(LiveTick::size)
-                    .sum(), equalTo(minutes));
+            await().until(
+                            () -> logged(data.node()).stream()
+                                    .filter(tick -> TickFlags.isTrade(tick.flags()))
+                                    .mapToLong(LiveTick::size)
+                                    .sum(),
+                            equalTo(minutes));
             assertThat(logged(data.node())).anyMatch(tick -> TickFlags.closesBar(tick.flags()));
         }
     }
 
     private Settings settings() {
         return Settings.of(Map.of(
-                "data.feed", "alpaca:ACME,BOLT",
-                "data.alpaca.key", alice.key(),
-                "data.alpaca.secret", alice.secret(),
-                "data.alpaca.rest", sandbox.url(),
-                "data.alpaca.socket", sandbox.url().replace("http", "ws") + "/v2/iex",
-                "data.alpaca.pace", "1ms"));
+                "data.feed",
+                "alpaca:ACME,BOLT",
+                "data.alpaca.key",
+                alice.key(),
+                "data.alpaca.secret",
+                alice.secret(),
+                "data.alpaca.rest",
+                sandbox.url(),
+                "data.alpaca.socket",
+                sandbox.url().replace("http", "ws") + "/v2/iex",
+                "data.alpaca.pace",
+                "1ms"));
     }
 
     /** Time, cents and shares of ACME's trades that stand, sorted. */
     private List<String> traded() {
         return objects(alice.get("/v2/stocks/ACME/trades?limit=10000").json().getJsonArray("trades")).stream()
                 .filter(trade -> !trade.containsKey("u"))
-                .map(trade -> Instant.parse(trade.getString("t")).toEpochMilli() + " " + Math.round(100 * trade.getDouble("p"))
-                        + " " + trade.getLong("s"))
+                .map(trade -> Instant.parse(trade.getString("t")).toEpochMilli() + " "
+                        + Math.round(100 * trade.getDouble("p")) + " " + trade.getLong("s"))
                 .sorted()
                 .toList();
     }
@@ -126,7 +138,9 @@ class AlpacaFeedIT {
             if (TickFlags.isTrade(tick.flags())) {
                 trades.add(trade);
             } else if (TickFlags.kind(tick.flags()) == TickFlags.CANCEL) {
-                assertThat(trades.remove(trade)).as("the cancelled trade " + trade).isTrue();
+                assertThat(trades.remove(trade))
+                        .as("the cancelled trade " + trade)
+                        .isTrue();
             }
         }
         return trades.stream().sorted().toList();
@@ -141,9 +155,14 @@ class AlpacaFeedIT {
                 TickBatch batch = (TickBatch) BatchCodec.decode(ByteBuffer.wrap(entry.batch()));
                 IntStream.range(0, batch.size())
                         .filter(at -> batch.instrument(at) == acme)
-                        .forEach(at -> ticks.add(new LiveTick(acme, batch.time(at), batch.price(at), batch.size(at), batch.flags(at))));
+                        .forEach(at -> ticks.add(
+                                new LiveTick(acme, batch.time(at), batch.price(at), batch.size(at), batch.flags(at))));
             }
-            entries = node.logs().ticks().read(0, entries.getLast().sequence()).await().entries();
+            entries = node.logs()
+                    .ticks()
+                    .read(0, entries.getLast().sequence())
+                    .await()
+                    .entries();
         }
         return ticks;
     }

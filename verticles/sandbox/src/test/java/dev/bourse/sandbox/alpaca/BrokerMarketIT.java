@@ -25,7 +25,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** The market and the account that a request of Alpaca's API finds, as Bourse's own API shows them. */
 class BrokerMarketIT {
 
-    private static final SandboxOptions PAUSED = SandboxOptions.DEFAULTS.withPaused(true).withSeed(1);
+    private static final SandboxOptions PAUSED =
+            SandboxOptions.DEFAULTS.withPaused(true).withSeed(1);
 
     private @Nullable Sandbox started;
 
@@ -48,10 +49,14 @@ class BrokerMarketIT {
         assertThat(sandbox().market().limits().past().of("AAPL", Period.DAY))
                 .hasSize(1_500)
                 .allMatch(day -> day.prices().high() % 100 == 0 && day.volume() % 1_000 == 0);
-        assertThat(order("AAPL", "buy", "'orderType':'market','quantity':'600.5'")).isEqualTo("filled");
-        assertThat(order("TSLA", "sell", "'sellShort':true,'orderType':'market','quantity':'10'")).isEqualTo("filled");
-        assertThat(order("F", "buy", "'orderType':'limit','price':'0.9999','quantity':'1'")).isEqualTo("new");
-        assertThat(order("F", "buy", "'orderType':'limit','price':'1.0001','quantity':'1'")).isEqualTo("400");
+        assertThat(order("AAPL", "buy", "'orderType':'market','quantity':'600.5'"))
+                .isEqualTo("filled");
+        assertThat(order("TSLA", "sell", "'sellShort':true,'orderType':'market','quantity':'10'"))
+                .isEqualTo("filled");
+        assertThat(order("F", "buy", "'orderType':'limit','price':'0.9999','quantity':'1'"))
+                .isEqualTo("new");
+        assertThat(order("F", "buy", "'orderType':'limit','price':'1.0001','quantity':'1'"))
+                .isEqualTo("400");
 
         drive(sandbox(), "step", "{'duration':'1m'}");
         drive(sandbox(), "save", "{'name':'traded'}");
@@ -86,9 +91,11 @@ class BrokerMarketIT {
         assertThat(margin("alice")).isEqualTo("100000.00 100000.00");
         assertThat(order("ACME", "sell", "'sellShort':true,'orderType':'limit','price':'25','quantity':'2000'"))
                 .isEqualTo("new");
-        assertThat(order("APEX", "buy", "'orderType':'limit','price':'50','quantity':'2999.5'")).isEqualTo("new");
+        assertThat(order("APEX", "buy", "'orderType':'limit','price':'50','quantity':'2999.5'"))
+                .isEqualTo("new");
         String split = "{'symbol':'ACME','type':'split','newShares':10,'oldShares':1,'now':true}";
-        assertThat(own("operator", "POST", "/v1/corporateActions", split).text()).contains("applied");
+        assertThat(own("operator", "POST", "/v1/corporateActions", split).text())
+                .contains("applied");
     }
 
     @Test
@@ -101,24 +108,27 @@ class BrokerMarketIT {
                 """);
         Path calendar = Files.writeString(folder.resolve("hours.yaml"), "calendar: us-equities");
         UserBars read = UserBars.read(List.of(bars), List.of());
-        started = Sandbox.start(PAUSED.withScenario(SandboxScenario.ofBars(read, Optional.of(calendar)))).await();
+        started = Sandbox.start(PAUSED.withScenario(SandboxScenario.ofBars(read, Optional.of(calendar))))
+                .await();
 
         assertThat(AlpacaCaller.of(sandbox(), 0).get("/v2/clock").json().getString("timestamp"))
                 .isEqualTo("2024-06-04T09:31:00-04:00");
-        assertThat(past(Period.DAY)).containsExactly(
-                "2024-05-30T04:00:00Z 120000 110000 100000",
-                "2024-05-31T04:00:00Z 131235 120000 200000",
-                "2024-06-03T04:00:00Z 120000 115040 300000");
+        assertThat(past(Period.DAY))
+                .containsExactly(
+                        "2024-05-30T04:00:00Z 120000 110000 100000",
+                        "2024-05-31T04:00:00Z 131235 120000 200000",
+                        "2024-06-03T04:00:00Z 120000 115040 300000");
         assertThat(past(Period.WEEK)).containsExactly("2024-05-27T04:00:00Z 131235 120000 300000");
         assertThat(past(Period.MINUTE)).hasSize(1_500).last().asString().contains(" 115000 ");
-        assertThat(order("ACME", "sell", "'sellShort':true,'orderType':'market','quantity':'10'")).isEqualTo("filled");
+        assertThat(order("ACME", "sell", "'sellShort':true,'orderType':'market','quantity':'10'"))
+                .isEqualTo("filled");
     }
 
     /** The start, the high, the close and the volume of each candle. */
     private List<String> past(Period period) {
         return sandbox().market().limits().past().of("ACME", period).stream()
-                .map(each -> Instant.ofEpochMilli(each.start() / 1_000) + " " + each.prices().high() + " "
-                        + each.prices().close() + " " + each.volume())
+                .map(each -> Instant.ofEpochMilli(each.start() / 1_000) + " "
+                        + each.prices().high() + " " + each.prices().close() + " " + each.volume())
                 .toList();
     }
 
@@ -138,7 +148,8 @@ class BrokerMarketIT {
     }
 
     private AlpacaCaller.Answer own(String trader, String method, String path, String body) {
-        String token = drive(sandbox(), "session", "{'trader':'" + trader + "'}").getString("accessToken");
+        String token =
+                drive(sandbox(), "session", "{'trader':'" + trader + "'}").getString("accessToken");
         return AlpacaCaller.own(sandbox(), token, method, path, body);
     }
 }

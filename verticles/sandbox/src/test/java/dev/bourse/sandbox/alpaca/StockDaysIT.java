@@ -42,11 +42,14 @@ class StockDaysIT {
         closeAfter("early-close", BUY + "'time_in_force':'day'}");
 
         assertThat(clock().getString("timestamp")).startsWith("2025-07-03T13:10");
-        String queued = alice.send("POST", "/v2/orders", BUY + "'time_in_force':'day'}").json().getString("id");
+        String queued = alice.send("POST", "/v2/orders", BUY + "'time_in_force':'day'}")
+                .json()
+                .getString("id");
         assertThat(alice.get("/v2/orders/" + queued).json().getString("status")).isEqualTo("accepted");
 
         open();
-        assertThat(fields(alice.get("/v2/orders/" + queued).json(), "status filled_qty")).isEqualTo("filled 10");
+        assertThat(fields(alice.get("/v2/orders/" + queued).json(), "status filled_qty"))
+                .isEqualTo("filled 10");
     }
 
     @Test
@@ -77,7 +80,8 @@ class StockDaysIT {
         open();
 
         JsonObject paid = alice.get("/v2/account/activities/DIV").list().getFirst();
-        assertThat(new BigDecimal(paid.getString("net_amount"))).isBetween(BigDecimal.valueOf(-47), BigDecimal.valueOf(-45));
+        assertThat(new BigDecimal(paid.getString("net_amount")))
+                .isBetween(BigDecimal.valueOf(-47), BigDecimal.valueOf(-45));
     }
 
     @Test
@@ -88,7 +92,8 @@ class StockDaysIT {
         String leg = alice.get("/v2/orders").list().getFirst().getString("id");
 
         assertThat(alice.send("DELETE", "/v2/orders/" + leg, "").error()).contains("422", "filled");
-        alice.send("POST", "/v2/orders", BUY.replace("buy", "sell") + "'time_in_force':'day'}").json();
+        alice.send("POST", "/v2/orders", BUY.replace("buy", "sell") + "'time_in_force':'day'}")
+                .json();
 
         assertThat(alice.get("/v2/positions").list()).isEmpty();
     }
@@ -123,7 +128,8 @@ class StockDaysIT {
     /** The market stays closed until {@link #open}. */
     private static void closeAfter(String fault, String order) {
         String item = "{'fault':'" + fault + "','duration':'1h'}";
-        sandbox.resetWithSharedClock(1, 1, read(item).faults(), /* ofBroker= */ true).await();
+        sandbox.resetWithSharedClock(1, 1, read(item).faults(), /* ofBroker= */ true)
+                .await();
         script(item);
         alice.send("POST", "/v2/orders", order).json();
         await().until(() -> !sandbox.front().transcript("alice").await().fired().isEmpty());

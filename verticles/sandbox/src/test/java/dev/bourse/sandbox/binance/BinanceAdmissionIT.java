@@ -301,7 +301,11 @@ class BinanceAdmissionIT {
 
     private String serve(Dialect.Api api) {
         servers.add(DialectServer.start(
-                Map.of("binance", api), sandbox.gateway(), clock, VenueFacts.of(Settings.of(Map.of())), new PrometheusTelemetry()));
+                Map.of("binance", api),
+                sandbox.gateway(),
+                clock,
+                VenueFacts.of(Settings.of(Map.of())),
+                new PrometheusTelemetry()));
         return "http://127.0.0.1:" + servers.getLast().port("binance").await();
     }
 

@@ -607,7 +607,11 @@ type=market&quantity=1 | -1116
         Clock clock = () -> wallMillis.get() * 1_000_000;
         Dialect.Api api = new BinanceDialect().api(settings);
         servers.add(DialectServer.start(
-                Map.of("binance", api), sandbox.gateway(), clock, VenueFacts.of(Settings.of(Map.of())), new PrometheusTelemetry()));
+                Map.of("binance", api),
+                sandbox.gateway(),
+                clock,
+                VenueFacts.of(Settings.of(Map.of())),
+                new PrometheusTelemetry()));
         return alice.at(servers.getLast().port("binance").await(), clock);
     }
 

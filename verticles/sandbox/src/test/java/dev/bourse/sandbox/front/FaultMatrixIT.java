@@ -132,7 +132,8 @@ class FaultMatrixIT {
             await(program.query(id));
             assertThat(answer.isComplete()).isFalse();
         } else {
-            assertThat(await(answer)).contains("\"status\":504", byProtocol("-1007", "unknown-outcome", "", "timed out"));
+            assertThat(await(answer))
+                    .contains("\"status\":504", byProtocol("-1007", "unknown-outcome", "", "timed out"));
         }
         assertThat(openOrders()).isEqualTo(open);
     }
@@ -152,7 +153,8 @@ class FaultMatrixIT {
     void aRefusedRequestSucceedsWhenItIsRepeated() {
         script("{'fault':'refusal'},{'fault':'refusal','on':'cancel'}");
 
-        assertThat(await(program.buy(id, "99.00"))).contains(byProtocol("-1001", "overloaded", "|150=8|", "\"status\":503"));
+        assertThat(await(program.buy(id, "99.00")))
+                .contains(byProtocol("-1001", "overloaded", "|150=8|", "\"status\":503"));
         assertThat(await(program.buy(id, "99.00"))).containsPattern(OPEN);
         assertThat(await(program.cancel(id))).contains(byProtocol("-1001", "overloaded", "|35=9|", "\"status\":503"));
         assertThat(openOrders()).isOne();
@@ -198,7 +200,8 @@ class FaultMatrixIT {
 
         program.awaitReceived(4, FILL, id);
         assertThat(await(program.query(id)))
-                .contains(byProtocol("\"executedQty\":\"10", "\"filledQuantity\":\"10", "|14=10|", "\"filled_qty\":\"10"));
+                .contains(byProtocol(
+                        "\"executedQty\":\"10", "\"filledQuantity\":\"10", "|14=10|", "\"filled_qty\":\"10"));
     }
 
     @ParameterizedTest
@@ -246,7 +249,8 @@ class FaultMatrixIT {
     void aLostReportComesBackOnlyInFix(String fault) {
         fillWith("{'fault':'" + fault + "','on':'fill'}");
         if (fault.equals("stream-close")) {
-            assertThat(program.awaitReceived(1, BROKEN).getFirst()).endsWith(byProtocol("1006", "1006", BROKEN, "1006"));
+            assertThat(program.awaitReceived(1, BROKEN).getFirst())
+                    .endsWith(byProtocol("1006", "1006", BROKEN, "1006"));
             program.connect();
         }
 
@@ -309,7 +313,9 @@ class FaultMatrixIT {
         script("{'fault':'wrong-clock','on':'request','duration':'1h'}");
 
         if (protocol.equals("alpaca")) {
-            assertThat(await(program.buy(id, "99.00"))).as("without a timestamp").containsPattern(OPEN);
+            assertThat(await(program.buy(id, "99.00")))
+                    .as("without a timestamp")
+                    .containsPattern(OPEN);
             return;
         }
         String answer = await(
@@ -477,7 +483,8 @@ class FaultMatrixIT {
         }
 
         if (!by.equals("time")) {
-            assertThat(await(program.cancel(newId()))).contains(byProtocol("-2011", "unknown-order", "|35=9|", "\"status\":404"));
+            assertThat(await(program.cancel(newId())))
+                    .contains(byProtocol("-2011", "unknown-order", "|35=9|", "\"status\":404"));
             assertThat(openOrders()).isZero();
         }
         switch (by) {

@@ -231,7 +231,13 @@ abstract class FaultedJsonProgram extends FaultedProgram {
         @Override
         Future<String> buy(String id, String price) {
             JsonObject order = JsonObject.of("symbol", SYMBOL, "side", "buy", "type", "limit", "time_in_force", "gtc");
-            return call("POST", "", order.put("qty", "20").put("limit_price", price).put("client_order_id", id).encode());
+            return call(
+                    "POST",
+                    "",
+                    order.put("qty", "20")
+                            .put("limit_price", price)
+                            .put("client_order_id", id)
+                            .encode());
         }
 
         @Override
@@ -241,7 +247,10 @@ abstract class FaultedJsonProgram extends FaultedProgram {
 
         @Override
         Future<String> replace(String id, String price) {
-            return call("PATCH", "/" + orderId(id), JsonObject.of("limit_price", price).encode());
+            return call(
+                    "PATCH",
+                    "/" + orderId(id),
+                    JsonObject.of("limit_price", price).encode());
         }
 
         @Override
@@ -256,7 +265,8 @@ abstract class FaultedJsonProgram extends FaultedProgram {
 
         /** Read from the transcript, since a query would meet the faults. It is an unknown one if there is no order. */
         private String orderId(String clientOrderId) {
-            List<TranscriptEntry> entries = await(sandbox.front().transcript(trader.name())).entries();
+            List<TranscriptEntry> entries =
+                    await(sandbox.front().transcript(trader.name())).entries();
             return entries.stream()
                     .flatMap(entry -> entry instanceof TranscriptEntry.Requested order
                                     && order.request().clientOrderId().equals(clientOrderId)

@@ -329,7 +329,12 @@ final class MarketMakers {
             } else {
                 boolean same = slot.rests() && slot.price() == price && slot.open() == lots;
                 latest = slot;
-                slot.quote(now, commands, account, price, same ? stock.instrument().whole(lots + Math.ceilDiv(lots, 4)) : lots);
+                slot.quote(
+                        now,
+                        commands,
+                        account,
+                        price,
+                        same ? stock.instrument().whole(lots + Math.ceilDiv(lots, 4)) : lots);
                 latest = null;
             }
         }

@@ -125,7 +125,9 @@ class CrowdRealismTest {
         CrowdTrial ofCrowd = CrowdTrial.atNoon(BUSIEST, 1);
         FlowStart.Listed listed = new FlowStart.Listed(1, 1, Phase.CONTINUOUS);
         FlowStart start = new FlowStart(CrowdTrial.NOON, CrowdTrial.ALWAYS, List.of(listed), List.of(1, 2, 3, 4, 5, 6));
-        int taker = new CrowdVenue(start, 0, CrowdScenario.standard(1).stocks().getFirst().instrument()).takerAccount(1);
+        int taker = new CrowdVenue(
+                        start, 0, CrowdScenario.standard(1).stocks().getFirst().instrument())
+                .takerAccount(1);
 
         ofCrowd.order(taker, 8_000, Math.round(ofCrowd.mid() * 1.05), TimeInForce.IOC);
 

@@ -5,7 +5,9 @@ import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.WebSocketBase;
 import java.util.Optional;
 
-/** How the JSON messages of a WebSocket travel in binary frames. Text frames from a client are always read as they are. */
+/**
+ * How the JSON messages of a WebSocket travel in binary frames. Text frames from a client are always read as they are.
+ */
 public interface FrameCodec {
     /** Sends text frames, and reads no others. */
     FrameCodec TEXT = new FrameCodec() {

@@ -83,7 +83,8 @@ public final class SocketClients<C> {
     }
 
     /** The same for a WebSocket that can have binary frames. */
-    public void accept(RoutingContext context, Party party, FrameCodec frames, Function<WebSocketConnection, C> opened) {
+    public void accept(
+            RoutingContext context, Party party, FrameCodec frames, Function<WebSocketConnection, C> opened) {
         HttpServerRequest request = context.request();
         Requests.checkHandshake(request);
         request.toWebSocket()

@@ -80,15 +80,22 @@ class QueuedOrderRulesTest {
     @Test
     void stopsAndExitsWaitForTheOpen() {
         at(FRIDAY, 18);
-        exchange.place(BOB, Side.SELL, 1, 0, order -> order.orderType(OrderType.STOP)
-                .stopPrice(1010)
-                .timeInForce(TimeInForce.DAY));
-        exchange.placeWith(BOB, Side.SELL, 2, 0, order -> order.orderType(OrderType.STOP)
-                .trailingDistance(50));
+        exchange.place(
+                BOB,
+                Side.SELL,
+                1,
+                0,
+                order -> order.orderType(OrderType.STOP).stopPrice(1010).timeInForce(TimeInForce.DAY));
+        exchange.placeWith(
+                BOB, Side.SELL, 2, 0, order -> order.orderType(OrderType.STOP).trailingDistance(50));
         exchange.placeWith(BOB, Side.SELL, 3, 1100, order -> order.ocoStopPrice(900));
-        exchange.placeWith(ALICE, Side.BUY, 5, 1000, order -> order.timeInForce(TimeInForce.DAY)
-                .takeProfitPrice(1050)
-                .stopLossPrice(920));
+        exchange.placeWith(
+                ALICE,
+                Side.BUY,
+                5,
+                1000,
+                order ->
+                        order.timeInForce(TimeInForce.DAY).takeProfitPrice(1050).stopLossPrice(920));
         limit(BOB, Side.SELL, 1000, TimeInForce.OPG);
         limit(ALICE, Side.BUY, 990, TimeInForce.GTC);
 
@@ -225,8 +232,8 @@ class QueuedOrderRulesTest {
     }
 
     private List<String> market(int account, Side side, TimeInForce time) {
-        return exchange.place(account, side, 10, 0, order -> order.orderType(OrderType.MARKET)
-                .timeInForce(time));
+        return exchange.place(
+                account, side, 10, 0, order -> order.orderType(OrderType.MARKET).timeInForce(time));
     }
 
     private List<String> limit(int account, Side side, long price, TimeInForce time) {

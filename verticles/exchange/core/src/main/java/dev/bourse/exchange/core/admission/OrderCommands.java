@@ -189,7 +189,10 @@ public final class OrderCommands {
                 .place(intent, subject.clientId, admission.held(), admission.account(), admission.exposure());
         subject.matched = true;
         RejectReason reason = ProtocolReasons.of(book.place(request));
-        if (intent.inAuction && reason == RejectReason.NULL_VAL && book.firstOfNextDay() == 0 && isDayOver(instrument)) {
+        if (intent.inAuction
+                && reason == RejectReason.NULL_VAL
+                && book.firstOfNextDay() == 0
+                && isDayOver(instrument)) {
             book.setFirstOfNextDay(request.orderId);
         }
         return reason;
