@@ -16,6 +16,7 @@ import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.util.Optional;
+import java.util.function.Function;
 
 /** An account and its positions in dollars, at the last prices. */
 final class AccountFigures {
@@ -51,16 +52,11 @@ final class AccountFigures {
     }
 
     JsonObject account(Account account, boolean mayTrade) {
-        BigDecimal longValue = BigDecimal.ZERO;
-        BigDecimal shortValue = BigDecimal.ZERO;
-        BigDecimal dayProfit = BigDecimal.ZERO;
-        for (ListedInstrument stock : assets.of(account).toList()) {
-            BigDecimal value = dollars(stock, account.position(stock).combined().value());
-            longValue = longValue.add(value.max(BigDecimal.ZERO));
-            shortValue = shortValue.add(value.min(BigDecimal.ZERO));
-            dayProfit = dayProfit.add(
-                    dollars(stock, account.position(stock).valuation().dayProfit()));
-        }
+        BigDecimal longValue =
+                sum(account, position -> position.combined().value().max(BigInteger.ZERO));
+        BigDecimal shortValue =
+                sum(account, position -> position.combined().value().min(BigInteger.ZERO));
+        BigDecimal dayProfit = sum(account, position -> position.valuation().dayProfit());
         BigDecimal cash = dollars(
                 assets.dollar().map(dollar -> account.balance(dollar).total()).orElse(0L));
         BigDecimal equity = cash.add(longValue).add(shortValue);
@@ -71,9 +67,7 @@ final class AccountFigures {
         return new JsonObject()
                 .put("id", AlpacaIds.of(AlpacaIds.Kind.ACCOUNT, account.id()))
                 .put("account_number", String.valueOf(account.id()))
-                .put(
-                        "status",
-                        account.isClosed() ? "ACCOUNT_CLOSED" : AccountTrader.isActive(account) ? "ACTIVE" : "INACTIVE")
+                .put("status", status(account))
                 .put("crypto_status", "INACTIVE")
                 .put("options_approved_level", 0)
                 .put("options_trading_level", 0)
@@ -163,6 +157,17 @@ final class AccountFigures {
                 .put("current_price", text(price))
                 .put("lastday_price", text(close))
                 .put("change_today", text(ratio(price.subtract(close), close)));
+    }
+
+    /** The sum of an amount over all positions. */
+    private BigDecimal sum(Account account, Function<Position, BigInteger> amount) {
+        return assets.of(account)
+                .map(stock -> dollars(stock, amount.apply(account.position(stock))))
+                .reduce(BigDecimal.ZERO, BigDecimal::add);
+    }
+
+    private static String status(Account account) {
+        return account.isClosed() ? "ACCOUNT_CLOSED" : AccountTrader.isActive(account) ? "ACTIVE" : "INACTIVE";
     }
 
     /** How much of the stock with the lowest initial margin one dollar of equity buys. */

@@ -61,16 +61,16 @@ final class AlpacaOrders {
     private long micros;
     private int updatesOfOutput;
     private @Nullable SentTerms sent;
+    private Consumer<JsonObject> answer = _ -> {};
 
     /**
      * What a request has said about an order, and the core does not store.
      *
      * @param order the id that the order has at first. For a replace, that of the replaced one
      * @param clientId empty if the request has none
-     * @param answer gets the order as it is at first
      */
     record SentTerms(
-            AlpacaIds order, String clientId, String timeInForce, boolean extendedHours, Consumer<JsonObject> answer) {}
+            AlpacaIds order, String clientId, String timeInForce, boolean extendedHours, BigDecimal notional) {}
 
     /** @param updates gets the data of each message, which it must create at once or not at all */
     AlpacaOrders(MarketHours hours, AccountLedger ledger, Consumer<Supplier<JsonObject>> updates) {
@@ -109,9 +109,14 @@ final class AlpacaOrders {
         return Optional.ofNullable(byClientId.get(coreClientId(clientId)));
     }
 
-    /** Call it before the event that the request has caused is applied. */
-    void expect(SentTerms terms) {
+    /**
+     * Call it before the event that the request has caused is applied.
+     *
+     * @param atFirst gets the order as it is at first
+     */
+    void expect(SentTerms terms, Consumer<JsonObject> atFirst) {
         sent = terms;
+        answer = atFirst;
     }
 
     void apply(AccountEvent event) {
@@ -352,7 +357,8 @@ final class AlpacaOrders {
             order.clientId = terms.clientId().isEmpty() ? order.clientId : terms.clientId();
             order.timeInForce = terms.timeInForce();
             order.extendedHours = terms.extendedHours();
-            terms.answer().accept(order.nested());
+            order.notional = terms.notional();
+            answer.accept(order.nested());
         }
     }
 

@@ -104,14 +104,10 @@ final class Blotter {
                 .compose(_ -> catchUp());
     }
 
-    /**
-     * Applies the events of a request that the exchange has accepted, and returns its order as it was at first.
-     *
-     * @param id see {@link AlpacaOrders.SentTerms}
-     */
-    Future<JsonObject> answer(AlpacaIds id, String clientId, String timeInForce, boolean extendedHours) {
+    /** Applies the events of a request that the exchange has accepted, and returns its order as it was at first. */
+    Future<JsonObject> answer(AlpacaOrders.SentTerms terms) {
         Promise<JsonObject> answer = Promise.promise();
-        orders.expect(new AlpacaOrders.SentTerms(id, clientId, timeInForce, extendedHours, answer::complete));
+        orders.expect(terms, answer::complete);
         return catchUp().compose(_ -> {
             answer.tryFail(Problem.of(
                     ErrorCode.UNKNOWN_OUTCOME, "The command was executed, but its order is no longer stored"));

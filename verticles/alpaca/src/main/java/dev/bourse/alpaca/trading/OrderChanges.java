@@ -160,7 +160,8 @@ final class OrderChanges {
                             return Future.failedFuture(AlpacaError.unprocessable("order is not open"));
                         })
                         : Future.failedFuture(failure))
-                .compose(_ -> blotter.answer(order.key, patch.clientId(), order.timeInForce, order.extendedHours));
+                .compose(_ -> blotter.answer(new AlpacaOrders.SentTerms(
+                        order.key, patch.clientId(), order.timeInForce, order.extendedHours, order.notional)));
     }
 
     private static void requireReplaceable(AlpacaOrder order) {

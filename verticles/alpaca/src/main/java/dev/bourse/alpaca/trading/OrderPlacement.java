@@ -59,11 +59,12 @@ final class OrderPlacement {
         return trader.onMargin()
                 .place(body(ticket, rules.closes(ticket.buy())), Map.of())
                 .recover(failure -> Future.failedFuture(explain(failure, blotter.account, ticket)))
-                .compose(order -> blotter.answer(
+                .compose(order -> blotter.answer(new AlpacaOrders.SentTerms(
                         new AlpacaIds(Kind.ORDER, order.id(), 0),
                         ticket.clientId(),
                         ticket.timeInForce(),
-                        ticket.extendedHours()));
+                        ticket.extendedHours(),
+                        ticket.notional())));
     }
 
     static void requireUnused(Blotter blotter, String clientId) {
@@ -143,8 +144,9 @@ final class OrderPlacement {
         if (!ticket.clientId().isEmpty()) {
             body.put("clientOrderId", AlpacaOrders.coreClientId(ticket.clientId()));
         }
-        put(body, "quantity", terms.quantity());
-        put(body, "amount", ticket.notional());
+        // For an auction, the core would keep a sixth of an amount back in case the price rises.
+        boolean byAmount = ticket.notional().signum() != 0 && ticket.stock().phase() == Phase.CONTINUOUS;
+        body.put(byAmount ? "amount" : "quantity", text(byAmount ? ticket.notional() : ticket.quantity()));
         put(body, "price", terms.limit());
         put(body, "stopPrice", isOco ? ticket.stopLoss().stop() : terms.stop());
         put(

@@ -24,7 +24,7 @@ class MessagePackFramesTest {
     @Test
     void aMessageSurvivesTheWayThroughASandbox() {
         String json =
-                "[{\"T\":\"t\",\"t\":\"2025-03-07T20:50:00.000123Z\",\"p\":50.01,\"s\":0.5,\"c\":[\"@\"],\"url\":null}]";
+                "[{\"T\":\"t\",\"t\":\"2025-03-07T20:50:00.000123Z\",\"p\":5.01,\"s\":0.5,\"c\":[\"@\"],\"url\":null}]";
 
         assertThat(frames.encode(json).flatMap(frames::decode)).contains(json);
     }

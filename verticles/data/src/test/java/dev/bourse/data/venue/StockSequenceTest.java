@@ -97,8 +97,8 @@ class StockSequenceTest {
     void aCorrectionReplacesItsTradeOnceAlthoughTheHistoryTellsItToo() {
         goLive();
         stream(trade(1, "00:10"));
-        stream(
-                "{'T':'c','x':'V','oi':1,'op':10,'os':1,'oc':['@'],'ci':9,'cp':10,'cs':9,'cc':['@'],'t':'2025-03-07T15:00:11Z'}");
+        stream("{'T':'c','x':'V','oi':1,'op':10,'os':1,'oc':['@'],"
+                + "'ci':9,'cp':10,'cs':9,'cc':['@'],'t':'2025-03-07T15:00:11Z'}");
         sequence.subscribed();
         answer("{'bars':[]}");
         answer(trades("null", trade(1, "00:10").replace("'T':'t'", "'u':'incorrect'"), trade(9, "00:10")));

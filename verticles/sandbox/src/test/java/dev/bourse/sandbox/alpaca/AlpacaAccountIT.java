@@ -91,6 +91,37 @@ class AlpacaAccountIT {
     }
 
     @Test
+    void anOrderAfterTheCloseIsAcceptedAndBecomesNewAtTheNextOpen() {
+        MARKET.drive("close", "{}");
+        AlpacaCaller.Socket updates = MARKET.updates();
+
+        JsonObject order = MARKET.order("'side':'buy','notional':1000").json();
+
+        assertThat(fields(order, "status notional expires_at")).isEqualTo("accepted 1000 2025-03-04T21:00:00Z");
+        assertThat(alice.send("PATCH", "/v2/orders/" + order.getString("id"), "{'qty':5}")
+                        .error())
+                .endsWith("in accepted status");
+        assertThat(MARKET.order("'side':'buy','qty':1,'time_in_force':'ioc'").error())
+                .endsWith("only accepted during market hours");
+        assertThat(MARKET.order("'side':'buy','qty':1,'time_in_force':'cls'").status())
+                .isEqualTo(403);
+        MARKET.bob("sell", "10", "101");
+        MARKET.drive("open", "{}");
+        assertThat(next(updates, 3, "filled_qty")).containsExactly("accepted 0", "new 0", "fill 10");
+    }
+
+    @Test
+    void aHaltTakesLimitOrdersButNoMarketOrders() {
+        MARKET.order("'side':'buy','qty':1,'type':'limit','limit_price':90").json();
+        MARKET.drive("halt", "{'symbol':'ACME'}");
+
+        assertThat(MARKET.order("'side':'buy','qty':1").error()).contains("market order rejected due to trading halt");
+        assertThat(MARKET.order("'side':'buy','qty':1,'type':'limit','limit_price':99")
+                        .status())
+                .isEqualTo(200);
+    }
+
+    @Test
     void aShortPositionPaysTheDividend() {
         MARKET.fill("sell", "10", "100");
         action("'type':'dividend','amount':'0.25'");
@@ -148,71 +179,17 @@ class AlpacaAccountIT {
 
     @Test
     void noMalformedRequestGetsStatus500() {
-        List<String> values = List.of(
-                "null",
-                "true",
-                "-1",
-                "0",
-                "1",
-                "99",
-                "0.0000001",
-                "1e18",
-                "1e999",
-                "'1e-19'",
-                "'99999999999999999999'",
-                "''",
-                "'x'",
-                "[]",
-                "{}",
-                "'gtc'",
-                "'cls'",
-                "'oco'",
-                "'oto'",
-                "'stop'",
-                "'trailing_stop'",
-                "{'stop_price':1e17}",
-                "{'limit_price':0.0001}");
-        List<String> names = List.of(
-                "symbol",
-                "qty",
-                "notional",
-                "type",
-                "time_in_force",
-                "limit_price",
-                "stop_price",
-                "trail_price",
-                "trail_percent",
-                "trail",
-                "order_class",
-                "take_profit",
-                "stop_loss",
-                "client_order_id",
-                "extended_hours");
-        List<String> queries = List.of(
-                "orders?after=",
-                "orders?limit=",
-                "orders?before_order_id=",
-                "calendar?start=",
-                "calendar?end=",
-                "account/activities?date=",
-                "account/activities?page_token=",
-                "account/portfolio/history?period=",
-                "account/portfolio/history?start=",
-                "account/portfolio/history?end=",
-                "assets/",
-                "orders/",
-                "positions/");
-        List<String> texts = List.of(
-                "0",
-                "x",
-                "9999A",
-                "9999D",
-                "0001-01-01",
-                "2261-12-31",
-                "9999-12-31",
-                "%00",
-                "-2000-01-01",
-                UUID.randomUUID().toString());
+        String values = """
+                null true -1 0 1 99 0.0000001 1e18 1e999 '1e-19' '99999999999999999999' '' 'x' [] {} 'gtc' 'cls'
+                'oco' 'oto' 'stop' 'trailing_stop' {'stop_price':1e17} {'limit_price':0.0001}""";
+        String names = """
+                symbol qty notional type time_in_force limit_price stop_price trail_price trail_percent trail
+                order_class take_profit stop_loss client_order_id extended_hours""";
+        String queries = """
+                orders?after= orders?limit= orders?before_order_id= calendar?start= calendar?end= assets/ orders/
+                account/activities?date= account/activities?page_token= account/portfolio/history?period=
+                account/portfolio/history?start= account/portfolio/history?end= positions/""";
+        String texts = "0 x 9999A 9999D 0001-01-01 2261-12-31 9999-12-31 %00 -2000-01-01 " + new UUID(1, 1);
         Random random = new Random(Long.getLong("bourse.seed", 1));
         String id = MARKET.order("'side':'buy','qty':1,'type':'limit','limit_price':50")
                 .json()
@@ -242,8 +219,9 @@ class AlpacaAccountIT {
         assertThat(statuses).contains(422);
     }
 
-    private static String pick(Random random, List<String> choices) {
-        return choices.get(random.nextInt(choices.size()));
+    private static String pick(Random random, String words) {
+        String[] choices = words.split("\\s", -1);
+        return choices[random.nextInt(choices.length)];
     }
 
     private static void override(String fields) {

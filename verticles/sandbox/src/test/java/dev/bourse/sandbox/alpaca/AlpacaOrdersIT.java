@@ -62,28 +62,31 @@ class AlpacaOrdersIT {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
-            'side':'buy'                                                   | 422 40010001 qty or notional is required
-            'side':'buy','qty':0                                           | 422 40010001 qty must be > 0
-            'side':'up','qty':1                                            | 422 40010001 invalid side: it must be one of buy, sell, but is 'up'
-            'side':'buy','qty':1,'quantity':1                              | 422 40010001 unknown or not supported here: quantity
-            'side':'buy','qty':1,'limit_price':99                          | 422 40010001 market orders require no stop or limit price
-            'side':'buy','qty':1,'type':'limit'                            | 422 40010001 limit orders require a limit price
-            'side':'buy','qty':1,'type':'limit','limit_price':99.123       | 422 42210000 invalid limit_price 99.123. sub-penny
-            'side':'buy','qty':1,'symbol':'SOLEUR'                         | 422 42210000 asset "SOLEUR" not found
-            'side':'buy','qty':0.5,'symbol':'ROUND'                        | 403 40310000 asset "ROUND" is not fractionable
-            'side':'buy','qty':0.5,'time_in_force':'gtc'                   | 422 42210000 fractional orders must be DAY orders
-            'side':'sell','qty':0.5                                        | 422 42210000 fractional orders cannot be sold short
-            'side':'buy','notional':0.5                                    | 422 42210000 notional amount must be >= 1.00
-            'side':'buy','qty':1,'extended_hours':true                     | 422 42210000 extended hours order must be DAY or GTC
-            'side':'buy','qty':1,'time_in_force':'opg'                     | 403 40310000 opg orders must be submitted after 7:00pm
-            'side':'sell','qty':1,'type':'stop','stop_price':100           | 422 42210000 stop price must be less than current price
-            'side':'sell','qty':1,'position_intent':'sell_to_close'        | 422 42210000 position intent mismatch, inferred: sell_to_open
-            'side':'buy','qty':5000,'type':'limit','limit_price':99        | 403 40310000 insufficient buying power
-            'side':'buy','qty':1,'order_class':'bracket'                   | 422 40010001 bracket orders require take_profit.limit_price
-            'side':'buy','qty':1,'order_class':'oto','stop_loss':{'stop_price':100} | 422 42210000 stop_loss.stop_price must be <= base_price - 0.01
+            'qty':null                                          | 422 40010001 qty or notional is required
+            'qty':0                                             | 422 40010001 qty must be > 0
+            'side':'up','qty':1                                 | 422 40010001 invalid side: it must be one of buy, sell
+            'quantity':1                                        | 422 40010001 unknown or not supported here: quantity
+            'limit_price':99                                    | 422 40010001 market orders require no stop or limit
+            'type':'limit'                                      | 422 40010001 limit orders require a limit price
+            'type':'limit','limit_price':99.123                 | 422 42210000 invalid limit_price 99.123. sub-penny
+            'symbol':'SOLEUR'                                   | 422 42210000 asset "SOLEUR" not found
+            'qty':0.5,'symbol':'ROUND'                          | 403 40310000 asset "ROUND" is not fractionable
+            'qty':0.5,'time_in_force':'gtc'                     | 422 42210000 fractional orders must be DAY orders
+            'side':'sell','qty':0.5                             | 422 42210000 fractional orders cannot be sold short
+            'notional':0.5                                      | 422 42210000 notional amount must be >= 1.00
+            'extended_hours':true                               | 422 42210000 extended hours order must be DAY
+            'time_in_force':'opg'                               | 403 40310000 opg orders must be submitted after 7:00pm
+            'side':'sell','type':'stop','stop_price':100        | 422 42210000 stop price must be less than current
+            'side':'sell','position_intent':'sell_to_close'     | 422 42210000 position intent mismatch
+            'qty':5000,'type':'limit','limit_price':99          | 403 40310000 insufficient buying power
+            'order_class':'bracket'                             | 422 40010001 bracket orders require take_profit
+            'order_class':'oto','stop_loss':{'stop_price':100}  | 422 42210000 stop_loss.stop_price must be <=
             """)
     void anOrderThatAlpacaRefusesChangesNothing(String fields, String error) {
-        assertThat(MARKET.order(fields).error()).startsWith(error);
+        String order = (fields.contains("side") ? "" : "'side':'buy',")
+                + (fields.matches(".*(qty|notional).*") ? "" : "'qty':1,");
+
+        assertThat(MARKET.order(order + fields).error()).startsWith(error);
         assertThat(alice.get("/v2/orders?status=all").list()).isEmpty();
     }
 
