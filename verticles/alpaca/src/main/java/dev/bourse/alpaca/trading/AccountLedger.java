@@ -86,9 +86,19 @@ final class AccountLedger {
         return knownSinceMicros;
     }
 
-    /** The account's shares after the last event. */
+    /** Whether the shares after the last event are known. The gateway forgets balances sooner than orders. */
+    boolean knows(ListedInstrument stock) {
+        return hasAllTotals || totals.containsKey(stock.base().id());
+    }
+
+    /** The account's shares after the last event, or the present ones if those are not known. */
     BigDecimal quantity(ListedInstrument stock) {
-        return stock.base().step().times(totals.getOrDefault(stock.base().id(), 0L));
+        Asset shares = stock.base();
+        return shares.step()
+                .times(
+                        knows(stock)
+                                ? totals.getOrDefault(shares.id(), 0L)
+                                : account.balance(shares).total());
     }
 
     /** Takes the present balances, once all events have been applied. */

@@ -270,7 +270,8 @@ final class AlpacaOrders {
                 () -> JsonObject.of("price", text(price), "qty", text(quantity), "position_qty", text(position)));
         for (AlpacaOrder leg : members.subList(1, members.size())) {
             // An entry that has only closed a position gets no exit.
-            boolean needless = !order.group.awaitsEntry(leg) || position.signum() != (order.buy ? 1 : -1);
+            boolean needless =
+                    !order.group.awaitsEntry(leg) || (ledger.knows(stock) && position.signum() != (order.buy ? 1 : -1));
             if (fill.remaining() == 0 && needless) {
                 change(leg, Status.CANCELED);
             } else if (!order.group.awaitsEntry(leg)) {

@@ -383,9 +383,11 @@ class AlpacaOrdersIT {
         assertThat(updates.next()).isEqualTo("closed");
     }
 
-    @Test
+    /** The gateway forgets the events of balances after 25,000 orders, and those of orders after 100,000. */
+    @ParameterizedTest
+    @CsvSource({"1300, 200", "5100, 404"})
     @Tag("long")
-    void openOrdersOutliveTheirEventsAlsoAtANewServerOfARealMarket() {
+    void openOrdersOutliveTheirEventsAlsoAtANewServerOfARealMarket(int batches, int statusOfEntry) {
         JsonObject entry = MARKET.order(BRACKET).json();
         MARKET.bob("sell", "10", "99");
         JsonObject bid = patch(MARKET.order(BID).json(), "'limit_price':98").json();
@@ -397,7 +399,7 @@ class AlpacaOrdersIT {
                 .timeInForce(TimeInForce.IOC)
                 .build();
         int account = MARKET.sandbox().traders().getFirst().account();
-        for (int round = 0; round < 2_600; round++) {
+        for (int round = 0; round < batches; round++) {
             MARKET.sandbox()
                     .market()
                     .submitTogether(Collections.nCopies(20, flood.command(0, account)))
@@ -415,7 +417,7 @@ class AlpacaOrdersIT {
                     new AlpacaCaller("http://127.0.0.1:" + server.port("alpaca").await(), alice.key(), alice.secret());
             for (AlpacaCaller caller : List.of(alice, again)) {
                 assertThat(caller.get("/v2/orders/" + entry.getString("id")).status())
-                        .isEqualTo(404);
+                        .isEqualTo(statusOfEntry);
                 assertThat(fields(
                                 caller.get("/v2/orders/" + bid.getString("id")).json(),
                                 "status filled_qty limit_price"))
@@ -424,6 +426,7 @@ class AlpacaOrdersIT {
                         .isEqualTo("14 4");
             }
             String stop = objects(entry.getJsonArray("legs")).getLast().getString("id");
+            assertThat(fields(again.get("/v2/orders/" + stop).json(), "status")).isEqualTo("held");
             assertThat(again.send("DELETE", "/v2/orders/" + stop, "").status()).isEqualTo(204);
         } finally {
             server.stop().await();
