@@ -132,9 +132,9 @@ public final class AccountTrader {
         Supplier<Optional<T>> attempt = () -> search.apply(accounts.account(account.id()));
         return exchange.caughtUp().compose(caughtUp -> {
             Optional<T> found = attempt.get();
-            return found.isPresent() || accounts.isOfApplicant(account.id())
+            return found.isPresent()
                     ? Future.succeededFuture(found)
-                    : caller.venue.synchronise().map(current -> attempt.get());
+                    : caller.venue.synchronise(account).map(current -> attempt.get());
         });
     }
 

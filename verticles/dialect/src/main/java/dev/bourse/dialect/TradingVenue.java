@@ -215,6 +215,14 @@ public final class TradingVenue {
         return new MarketBroadcast(gateway, market, streams, clock);
     }
 
+    /**
+     * Waits until the gateway knows all orders of an account, also those in flight and those of other gateways. That
+     * takes a command, which an applicant must not be able to cause.
+     */
+    public Future<Void> synchronise(Account account) {
+        return gateway.accounts().isOfApplicant(account.id()) ? Future.succeededFuture() : synchronise();
+    }
+
     Future<HttpServer> listen(String name, Dialect.Api served) {
         return api.listeners()
                 .apply(name, served.address())
@@ -230,7 +238,7 @@ public final class TradingVenue {
      * Waits for the outputs of all gateways' commands. Callers share one command, so that queries do not crowd out
      * orders.
      */
-    public Future<Void> synchronise() {
+    private Future<Void> synchronise() {
         if (!synchronisingWaits) {
             synchronisingWaits = true;
             synchronising = synchronising.transform(before -> {

@@ -46,7 +46,9 @@ final class AccountFigures {
                     long credit = Math.max(0, margin.creditLimit() - margin.borrowed());
                     BigDecimal bySecurity =
                             dollars(Math.max(0, margin.buyingPower())).multiply(multiplier(account));
-                    return bySecurity.min(available(account).add(dollars(credit)));
+                    return bySecurity
+                            .setScale(margin.asset().decimals(), RoundingMode.DOWN)
+                            .min(available(account).add(dollars(credit)));
                 })
                 .orElseGet(() -> available(account));
     }
@@ -131,12 +133,7 @@ final class AccountFigures {
         BigDecimal value = dollars(stock, shares.value());
         BigDecimal price = StockAssets.lastPrice(stock);
         BigDecimal close = stock.tick().times(stock.previousClose());
-        // Shares that were opened today count from their cost, and the others from the last close.
-        BigDecimal ofDay = account.position(stock).valuation().realisedProfit().signum() == 0
-                ? dollars(stock, account.position(stock).valuation().dayProfit())
-                : price.subtract(close)
-                        .multiply(quantity)
-                        .setScale(stock.quote().decimals(), RoundingMode.HALF_UP);
+        BigDecimal ofDay = dollars(stock, account.position(stock).valuation().dayProfit());
         BigDecimal free = quantity.abs().subtract(held).max(BigDecimal.ZERO);
         return new JsonObject()
                 .put("asset_id", StockAssets.id(stock))
@@ -177,7 +174,7 @@ final class AccountFigures {
                 .mapToInt(stock -> Math.max(1, stock.marginTerms().initialBps()))
                 .min()
                 .orElse(StockAssets.WHOLE_BPS);
-        return BigDecimal.valueOf(StockAssets.WHOLE_BPS / lowest);
+        return BigDecimal.valueOf(StockAssets.WHOLE_BPS).divide(BigDecimal.valueOf(lowest), 4, RoundingMode.DOWN);
     }
 
     private Optional<MarginStatus> margin(Account account) {

@@ -53,8 +53,12 @@ final class AccountLedger {
     /** A change of the total of an asset. */
     record Movement(long sequence, long micros, Asset asset, BigDecimal amount, boolean isTransfer) {}
 
-    /** @param details its fields, or empty if an operator has cancelled its trade */
-    record Activity(String type, long sequence, int row, long micros, Supplier<Optional<JsonObject>> details) {
+    /**
+     * @param orderId empty unless it belongs to a fill
+     * @param details its fields, or empty if an operator has cancelled its trade
+     */
+    record Activity(
+            String type, String orderId, long sequence, int row, long micros, Supplier<Optional<JsonObject>> details) {
         Optional<JsonObject> document() {
             String id = ID_TIME.format(AlpacaValues.instant(micros)) + "::" + new AlpacaIds(Kind.EVENT, sequence, row);
             return details.get().map(JsonObject.of("id", id, "activity_type", type)::mergeIn);
@@ -188,6 +192,7 @@ final class AccountLedger {
         long micros = original.timeMicros();
         add(new Activity(
                 "FILL",
+                orderId,
                 original.sequence(),
                 0,
                 micros,
@@ -207,6 +212,7 @@ final class AccountLedger {
         if (original.fee() != 0) {
             add(new Activity(
                     "FEE",
+                    orderId,
                     original.sequence(),
                     1,
                     micros,
@@ -229,7 +235,7 @@ final class AccountLedger {
 
     private void add(BalanceEvent event, int row, String type, JsonObject details) {
         Optional<JsonObject> dated = Optional.of(dated(details, event.timeMicros()));
-        add(new Activity(type, event.sequence(), row, event.timeMicros(), () -> dated));
+        add(new Activity(type, "", event.sequence(), row, event.timeMicros(), () -> dated));
     }
 
     private void add(Activity activity) {

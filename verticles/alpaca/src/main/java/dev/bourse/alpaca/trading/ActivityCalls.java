@@ -41,9 +41,9 @@ final class ActivityCalls {
             NavigableMap<Long, AccountLedger.Activity> all = blotter.ledger.activities();
             return Future.succeededFuture((ascending ? all : all.descendingMap())
                     .tailMap(after, false).values().stream()
-                            .filter(wanted)
+                            .filter(wanted.and(activity ->
+                                    order.map(activity.orderId()::equals).orElse(true)))
                             .flatMap(activity -> activity.document().stream())
-                            .filter(document -> order.isEmpty() || order.get().equals(document.getString("order_id")))
                             .limit(size)
                             .toList());
         });

@@ -34,6 +34,9 @@ final class AlpacaOrder {
     /** 0 if it does not expire. */
     long expiresMicros;
 
+    /** Whether it was taken as it was at some time, because its earlier events were no longer stored. */
+    boolean adopted;
+
     AlpacaTerms terms;
     Status status = Status.NEW;
     BigDecimal filled = BigDecimal.ZERO;

@@ -98,11 +98,11 @@ final class AlpacaOrders {
                 .toList();
     }
 
-    /** @param forgotten the last output whose event is gone. A replace up to there counts for the present order */
-    Optional<AlpacaOrder> find(AlpacaIds id, long forgotten) {
+    /** The versions of an adopted order are not known, so any of them stands for it. */
+    Optional<AlpacaOrder> find(AlpacaIds id) {
         return Optional.ofNullable(byId.get(id))
                 .or(() -> Optional.ofNullable(byId.get(new AlpacaIds(id.kind(), id.number(), 0)))
-                        .filter(order -> id.version() <= forgotten && order.status != Status.REPLACED));
+                        .filter(order -> order.adopted));
     }
 
     Optional<AlpacaOrder> ofClient(String clientId) {
@@ -117,6 +117,10 @@ final class AlpacaOrders {
     void expect(SentTerms terms, Consumer<JsonObject> atFirst) {
         sent = terms;
         answer = atFirst;
+    }
+
+    void expectNothing() {
+        sent = null;
     }
 
     void apply(AccountEvent event) {
@@ -151,11 +155,18 @@ final class AlpacaOrders {
             triggered(members);
         }
         Step lot = order.instrument().lot();
-        members.forEach(member -> member.terms = member.terms.withQuantity(lot.times(order.quantity())));
+        Step tick = order.tick();
+        for (AlpacaOrder member : members) {
+            member.adopted = true;
+            member.terms = member.terms.withQuantity(lot.times(order.quantity()));
+            if (member.status == Status.HELD && !member.group.awaitsEntry(member)) {
+                member.terms = member.terms.withPrices(
+                        tick.times(order.stopLimitPrice(order.stopPrice())), tick.times(order.stopPrice()));
+            }
+        }
         AlpacaOrder first =
                 members.stream().filter(AlpacaOrder::isOpen).findFirst().orElseThrow();
-        first.terms = first.terms.withPrices(
-                order.tick().times(order.price()), order.tick().times(order.stopPrice()));
+        first.terms = first.terms.withPrices(tick.times(order.price()), tick.times(order.stopPrice()));
         first.filled = lot.times(order.filled());
         first.value = order.instrument().quote().step().times(order.value());
         first.status = order.filled() > 0 ? Status.PARTIALLY_FILLED : first.status;
@@ -199,8 +210,9 @@ final class AlpacaOrders {
         }
         boolean hasBoth = placed.takeProfitPrice() != 0 && placed.stopLossPrice() != 0;
         String orderClass = placed.isOco() ? "oco" : hasBoth ? "bracket" : placed.isBracket() ? "oto" : "";
-        OrderGroup group = new OrderGroup(order.id(), order.instrument(), orderClass);
-        groups.put(group.id, group);
+        // The exit of an adopted bracket can be known before its entry.
+        OrderGroup group = groups.computeIfAbsent(order.id(), id -> new OrderGroup(id, order.instrument(), orderClass));
+        List<AlpacaOrder> added = new ArrayList<>();
         boolean buy = placed.isBuy();
         boolean closes = buy ? ledger.quantity(order.instrument()).signum() < 0 : !placed.sellsShort();
         Interval session = hours.session(AlpacaValues.instant(micros));
@@ -216,14 +228,16 @@ final class AlpacaOrders {
                 member.expiresMicros =
                         member.timeInForce.equals("gtc") ? placed.expireTime() : AlpacaValues.micros(session.end());
             }
-            group.members.put(kind, member);
+            if (group.members.putIfAbsent(kind, member) == null) {
+                added.add(member);
+            }
         });
         AlpacaOrder main = Objects.requireNonNull(group.members.get(Kind.ORDER));
         main.clientId = order.clientOrderId().isEmpty() ? main.clientId : order.clientOrderId();
         main.notional = group.stock.quote().step().times(placed.amount());
         takeSentTerms(main.key, main);
-        group.members.values().forEach(this::add);
-        group.members.values().forEach(member -> publish(member.status.wireName(), member, JsonObject::of));
+        added.forEach(this::add);
+        added.forEach(member -> publish(member.status.wireName(), member, JsonObject::of));
         if (main.status == Status.PENDING_NEW) {
             change(main, Status.NEW);
         }
@@ -269,9 +283,7 @@ final class AlpacaOrders {
                 order,
                 () -> JsonObject.of("price", text(price), "qty", text(quantity), "position_qty", text(position)));
         for (AlpacaOrder leg : members.subList(1, members.size())) {
-            // An entry that has only closed a position gets no exit.
-            boolean needless =
-                    !order.group.awaitsEntry(leg) || (ledger.knows(stock) && position.signum() != (order.buy ? 1 : -1));
+            boolean needless = !order.group.awaitsEntry(leg) || !hasOpened(order);
             if (fill.remaining() == 0 && needless) {
                 change(leg, Status.CANCELED);
             } else if (!order.group.awaitsEntry(leg)) {
@@ -282,8 +294,22 @@ final class AlpacaOrders {
 
     private void cancelled(AccountEvent.Cancelled cancel, List<AlpacaOrder> members) {
         boolean expires = cancel.reason() == CancelReason.END_OF_DAY;
-        members.forEach(member ->
-                change(member, expires && member.timeInForce.equals("day") ? Status.EXPIRED : Status.CANCELED));
+        // The core ends what is left of a market order before it places the exit for its fills.
+        boolean exitFollows = cancel.reason() != CancelReason.REQUESTED
+                && members.stream()
+                        .anyMatch(entry ->
+                                entry.filled.signum() > 0 && entry.updatedMicros == micros && hasOpened(entry));
+        for (AlpacaOrder member : members) {
+            if (!exitFollows || !member.group.awaitsEntry(member)) {
+                change(member, expires && member.timeInForce.equals("day") ? Status.EXPIRED : Status.CANCELED);
+            }
+        }
+    }
+
+    /** False for an entry that has only closed a position, and so gets no exit. */
+    private boolean hasOpened(AlpacaOrder entry) {
+        ListedInstrument stock = entry.group.stock;
+        return !ledger.knows(stock) || ledger.quantity(stock).signum() == (entry.buy ? 1 : -1);
     }
 
     /** The stop leg takes over. A stop alone triggers without an update, as at Alpaca. */

@@ -109,6 +109,7 @@ final class Blotter {
         Promise<JsonObject> answer = Promise.promise();
         orders.expect(terms, answer::complete);
         return catchUp().compose(_ -> {
+            orders.expectNothing();
             answer.tryFail(Problem.of(
                     ErrorCode.UNKNOWN_OUTCOME, "The command was executed, but its order is no longer stored"));
             return answer.future();
@@ -117,7 +118,7 @@ final class Blotter {
 
     /** Also catches up with the orders that are in flight, or that came through another gateway. */
     Future<Void> synchronise() {
-        return venue.synchronise().compose(_ -> catchUp());
+        return venue.synchronise(account).compose(_ -> catchUp());
     }
 
     /** Finds an order during a turn. A client that gets "not found" places it again, so the exchange is asked first. */
@@ -130,7 +131,7 @@ final class Blotter {
         if (!id.matches("\\p{XDigit}{8}(-\\p{XDigit}{4}){3}-\\p{XDigit}{12}")) {
             throw AlpacaError.invalid("invalid order_id: it must be a UUID, but is '" + id + "'");
         }
-        return find(id, _ -> AlpacaIds.parse(id).flatMap(key -> orders.find(key, forgotten())));
+        return find(id, _ -> AlpacaIds.parse(id).flatMap(orders::find));
     }
 
     /** Whether the gateway has dropped events that were not applied yet. */
@@ -140,10 +141,6 @@ final class Blotter {
 
     Set<Listener> listeners() {
         return listeners;
-    }
-
-    private long forgotten() {
-        return Math.max(account.since(), account.forgotten());
     }
 
     private void caughtUp() {

@@ -137,7 +137,7 @@ final class OrderChanges {
         AlpacaTerms terms = patch.applyTo(order);
         rule(!terms.equals(order.terms), "order parameters are not changed");
         BrokerRules rules = BrokerRules.of(blotter, order.group.stock).without(order);
-        if (!terms.quantity().equals(order.terms.quantity())) {
+        if (terms.quantity().compareTo(order.terms.quantity()) != 0) {
             rule(order.group.orderClass.isEmpty(), "qty cannot be changed for advanced orders");
             rule(
                     terms.quantity().scale() <= 0 && order.terms.quantity().scale() <= 0,
@@ -148,7 +148,7 @@ final class OrderChanges {
         if (order.group.orderClass.isEmpty()) {
             rules.checkWashTrade(order.buy, terms);
         }
-        if (!order.group.awaitsEntry(order) && (terms.trails() || !terms.stop().equals(order.terms.stop()))) {
+        if (!order.group.awaitsEntry(order) && (terms.trails() || terms.stop().compareTo(order.terms.stop()) != 0)) {
             rules.checkStop(order.buy, terms);
         }
         Order core = blotter.account.order(order.group.coreId(order)).orElseThrow();
@@ -183,16 +183,16 @@ final class OrderChanges {
         if (order.status == Status.HELD) {
             // The core moves the limit of a stop leg with its stop price.
             BigDecimal moved = old.limit().add(terms.stop()).subtract(old.stop());
-            if (!terms.limit().equals(old.limit()) && terms.limit().compareTo(moved) != 0) {
+            if (terms.limit().compareTo(old.limit()) != 0 && terms.limit().compareTo(moved) != 0) {
                 throw AlpacaError.unprocessable("limit_price of a stop leg moves with its stop_price, so it must be "
                                 + moved.toPlainString())
                         .lacking("another distance between the prices of a stop leg");
             }
         } else {
             put(body, "price", terms.limit());
-            put(body, "quantity", terms.quantity().equals(old.quantity()) ? BigDecimal.ZERO : terms.quantity());
+            put(body, "quantity", terms.quantity().compareTo(old.quantity()) == 0 ? BigDecimal.ZERO : terms.quantity());
         }
-        if (!terms.stop().equals(old.stop())) {
+        if (terms.stop().compareTo(old.stop()) != 0) {
             put(body, "stopPrice", terms.stop());
             if (order.buy && core.type() == OrderType.STOP && core.price() != 0) {
                 put(body, "price", OrderPlacement.collar(order.group.stock, terms.stop()));

@@ -27,12 +27,14 @@ import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongFunction;
-import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -87,10 +89,10 @@ final class PortfolioHistory {
         boolean allDay = query.choice("intraday_reporting", "market_hours", "extended_hours", "continuous")
                 .orElse("")
                 .equals("continuous");
-        boolean resets = minutes > 0
-                & query.choice("pnl_reset", "no_reset", "per_day")
+        boolean resets = query.choice("pnl_reset", "no_reset", "per_day")
                         .orElse("per_day")
-                        .equals("per_day");
+                        .equals("per_day")
+                && minutes > 0;
         if (!query.text("cashflow_types").orElse("NONE").equals("NONE")) {
             throw AlpacaError.invalid("cashflow_types must be NONE").lacking("cashflow_types");
         }
@@ -191,12 +193,10 @@ final class PortfolioHistory {
     /** A copy of the account, for the market's thread. */
     private record Replay(int dollar, BigDecimal cash, List<Holding> holdings, List<AccountLedger.Movement> movements) {
         JsonObject document(PublicMarket market, List<Point> points, boolean resets) {
-            List<BigDecimal> equity = values(points, dollar, cash, _ -> BigDecimal.ONE, _ -> true);
-            List<BigDecimal> paidIn =
-                    values(points, dollar, BigDecimal.ZERO, _ -> BigDecimal.ONE, AccountLedger.Movement::isTransfer);
+            List<BigDecimal> equity = values(points, dollar, cash, _ -> BigDecimal.ONE);
+            List<BigDecimal> paidIn = paidIn(market, points);
             for (Holding holding : holdings) {
-                List<BigDecimal> values =
-                        values(points, holding.asset, holding.quantity, prices(market, holding), _ -> true);
+                List<BigDecimal> values = values(points, holding.asset, holding.quantity, prices(market, holding));
                 for (int at = 0; at < points.size(); at++) {
                     equity.set(at, equity.get(at).add(values.get(at)));
                 }
@@ -225,20 +225,37 @@ final class PortfolioHistory {
                     equity.getFirst().signum() == 0 ? invested : equity.getFirst());
         }
 
+        /** What has been paid in up to each point, less all that has been paid in until now. */
+        private List<BigDecimal> paidIn(PublicMarket market, List<Point> points) {
+            Map<Integer, LongFunction<BigDecimal>> prices = new HashMap<>();
+            prices.put(dollar, _ -> BigDecimal.ONE);
+            holdings.forEach(holding -> prices.put(holding.asset, prices(market, holding)));
+            NavigableMap<Long, BigDecimal> before = new TreeMap<>(Map.of(Long.MAX_VALUE, BigDecimal.ZERO));
+            for (AccountLedger.Movement movement : movements.reversed()) {
+                LongFunction<BigDecimal> price = prices.get(movement.asset().id());
+                if (movement.isTransfer() && price != null) {
+                    BigDecimal value = movement.amount().multiply(price.apply(movement.micros() + 1));
+                    before.put(
+                            movement.micros(),
+                            before.sequencedValues().getFirst().subtract(value.setScale(2, RoundingMode.HALF_UP)));
+                }
+            }
+            return points.stream()
+                    .map(point ->
+                            before.tailMap(point.micros, true).sequencedValues().getFirst())
+                    .toList();
+        }
+
         /** The value of an asset just before each point, in cents. The prices are asked for from the newest on. */
         private List<BigDecimal> values(
-                List<Point> points,
-                int asset,
-                BigDecimal present,
-                LongFunction<BigDecimal> price,
-                Predicate<AccountLedger.Movement> counts) {
+                List<Point> points, int asset, BigDecimal present, LongFunction<BigDecimal> price) {
             List<BigDecimal> values = new ArrayList<>();
             BigDecimal quantity = present;
             int next = movements.size() - 1;
             for (Point point : points.reversed()) {
                 for (; next >= 0 && movements.get(next).micros() >= point.micros; next--) {
                     AccountLedger.Movement movement = movements.get(next);
-                    if (movement.asset().id() == asset && counts.test(movement)) {
+                    if (movement.asset().id() == asset) {
                         quantity = quantity.subtract(movement.amount());
                     }
                 }

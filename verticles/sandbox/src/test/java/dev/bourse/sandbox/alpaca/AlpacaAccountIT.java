@@ -178,6 +178,20 @@ class AlpacaAccountIT {
     }
 
     @Test
+    void sharesThatWereDepositedAreNoProfit() {
+        MARKET.fill("buy", "1", "100");
+        nextDay();
+        MARKET.drive("balance", "{'trader':'alice','asset':'ACME','amount':'11'}");
+        MARKET.drive("close", "{}");
+
+        assertThat(fields(
+                        alice.get("/v2/account/portfolio/history?period=2D&timeframe=1D")
+                                .json(),
+                        "equity profit_loss"))
+                .isEqualTo("[10000.0,11000.0] [0.0,0.0]");
+    }
+
+    @Test
     void noMalformedRequestGetsStatus500() {
         String values = """
                 null true -1 0 1 99 0.0000001 1e18 1e999 '1e-19' '99999999999999999999' '' 'x' [] {} 'gtc' 'cls'

@@ -261,6 +261,18 @@ class AlpacaOrdersIT {
     }
 
     @Test
+    void theLegsOfAMarketOrderThatFindsTooFewSharesProtectThoseThatItHas() {
+        MARKET.bob("sell", "4", "100");
+        JsonObject entry = MARKET.order("'side':'buy','qty':10,'order_class':'bracket'" + LEGS)
+                .json();
+
+        assertThat(objects(entry.getJsonArray("legs")))
+                .extracting(leg -> fields(MARKET.present(leg), "status qty"))
+                .containsExactly("new 4", "held 4");
+        assertThat(fields(MARKET.present(entry), "status filled_qty")).isEqualTo("canceled 4");
+    }
+
+    @Test
     void theTakeProfitOfAShortSaleCancelsItsStop() {
         MARKET.bob("buy", "10", "100");
         JsonObject entry = MARKET.order("'side':'sell','qty':10,'order_class':'bracket'" + SHORT_LEGS)
@@ -390,6 +402,9 @@ class AlpacaOrdersIT {
     void openOrdersOutliveTheirEventsAlsoAtANewServerOfARealMarket(int batches, int statusOfEntry) {
         JsonObject entry = MARKET.order(BRACKET).json();
         MARKET.bob("sell", "10", "99");
+        String stop = patch(objects(entry.getJsonArray("legs")).getLast(), "'stop_price':95")
+                .json()
+                .getString("id");
         JsonObject bid = patch(MARKET.order(BID).json(), "'limit_price':98").json();
         MARKET.bob("sell", "4", "98");
         NewOrder flood = NewOrder.of(1)
@@ -425,8 +440,8 @@ class AlpacaOrdersIT {
                 assertThat(fields(caller.get("/v2/positions/ACME").json(), "qty qty_available"))
                         .isEqualTo("14 4");
             }
-            String stop = objects(entry.getJsonArray("legs")).getLast().getString("id");
-            assertThat(fields(again.get("/v2/orders/" + stop).json(), "status")).isEqualTo("held");
+            assertThat(fields(again.get("/v2/orders/" + stop).json(), "status stop_price"))
+                    .isEqualTo("held 95");
             assertThat(again.send("DELETE", "/v2/orders/" + stop, "").status()).isEqualTo(204);
         } finally {
             server.stop().await();

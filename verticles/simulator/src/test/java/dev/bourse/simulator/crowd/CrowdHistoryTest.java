@@ -48,7 +48,9 @@ class CrowdHistoryTest {
 
         List<Bar> lead = past.lead("AERO01");
 
-        assertThat(lead).isSortedAccordingTo(Comparator.comparingLong(Bar::start)).hasSizeBetween(60, 300);
+        assertThat(lead)
+                .isSortedAccordingTo(Comparator.comparingLong(Bar::start))
+                .hasSizeBetween(60, 300);
         assertThat(lead.getLast().end()).isEqualTo(micros(START));
         assertThat(range(lead.getLast()).close()).isEqualTo("22.32");
         assertThat(lead.get(lead.size() - 2)).isEqualTo(bars("1m", NOW, 1).getLast());
