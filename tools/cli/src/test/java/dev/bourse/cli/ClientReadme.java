@@ -37,6 +37,18 @@ record ClientReadme(String name, Path folder, String address, int binaryPort) {
             npm pack --silent --ignore-scripts ./client
             """;
 
+    /** The first query starts a process, which on a busy machine takes longer than a client waits. */
+    private static final String AWAIT_FIRST_QUERY = """
+        from bourse_client import Bourse, Problem
+        bourse = Bourse.demo("%s")
+        for attempt in range(10):
+            try:
+                bourse.query("SELECT 1")
+                break
+            except Problem as late:
+                print(late)
+        """;
+
     /** Returns the output of the examples. The folder {@code venv} then has the client. */
     String runInPython() throws Exception {
         assumeTrue(System.getenv("PANDAS_PYTHON") != null, "PANDAS_PYTHON is not set; ./bourse test sets it");
@@ -46,7 +58,8 @@ record ClientReadme(String name, Path folder, String address, int binaryPort) {
             "$PANDAS_PYTHON" -m venv --system-site-packages --without-pip venv
             pip() { venv/bin/python -m pip --isolated "$@" --no-index --ignore-installed; }
             """ + examples("bash") + "ls venv/lib/*/site-packages/bourse_client/py.typed");
-        return shell("venv/bin/python trade.py");
+        Files.writeString(folder.resolve("wait.py"), AWAIT_FIRST_QUERY.formatted(address));
+        return shell("venv/bin/python wait.py; venv/bin/python trade.py");
     }
 
     /** Returns the output of the examples, and checks them against the declarations of the package. */
