@@ -126,8 +126,6 @@ test('bars, trades and quotes come in pages', async () => {
   complete('StockQuote', ...(await alpaca.marketData.collectStockQuoteSingle({ symbol: 'SPY', start })));
   assert.ok((await alpaca.marketData.getStockTradesFor('SPY', { start }))[0].timestamp >= start);
   assert.ok((await alpaca.marketData.getStockQuotesFor('SPY', { start }))[0].askPrice > 0);
-  complete('StockAuctionsResp', await stocks.stockAuctions({ symbols: 'SPY' }));
-  complete('StockAuctionsRespSingle', await stocks.stockAuctionSingle({ symbol: 'SPY' }));
 });
 
 test('the latest values agree with the snapshot', async () => {
@@ -141,8 +139,6 @@ test('the latest values agree with the snapshot', async () => {
   assert.equal((await stocks.stockLatestQuotes(many)).quotes.SPY.ap, snapshot.latestQuote.ap);
   assert.equal((await stocks.stockLatestBars(many)).bars.SPY.c, snapshot.minuteBar.c);
   assert.equal((await stocks.stockSnapshots(many)).SPY.prevDailyBar.c, snapshot.prevDailyBar.c);
-  assert.ok((await stocks.stockMetaConditions({ ticktype: 'trade', tape: 'C' }))['@']);
-  assert.ok((await stocks.stockMetaExchanges())[snapshot.latestTrade.x]);
 });
 
 test('a split is listed', async () => {

@@ -54,13 +54,9 @@ public final class MarketDataCalls {
 
     /** Adds all calls and WebSockets. */
     public void addTo(CallTable calls) {
-        JsonObject exchanges = JsonObject.of(StockMessages.EXCHANGE, "Bourse");
-        calls.put(STOCKS + "meta/exchanges", _ -> CallTable.Action.answering(exchanges))
-                .put(STOCKS + "meta/conditions/{}", MarketDataCalls::conditions);
         series(calls, "bars", query -> StockBars.read(query, calendar)::rows);
         series(calls, "trades", _ -> (stock, _, _, _) -> stock.tradeRows());
         series(calls, "quotes", _ -> (stock, _, _, _) -> stock.quoteRows());
-        series(calls, "auctions", _ -> (stock, _, _, _) -> stock.auctionRows(calendar));
         latest(calls, "bar", (stock, now) -> stock.latestBar(now, calendar));
         latest(calls, "trade", (stock, _) -> stock.latestTrade());
         latest(calls, "quote", (stock, _) -> stock.latestQuote());
@@ -230,21 +226,5 @@ public final class MarketDataCalls {
                                     () -> StockMessages.story(story).put("images", List.of()))));
             return JsonObject.of("news", page.found().getOrDefault("", List.of()), DataPage.TOKEN, page.nextToken());
         });
-    }
-
-    private static CallTable.Action conditions(AlpacaRequest request) {
-        request.query()
-                .choice("tape", "A", "B", "C")
-                .orElseThrow(() -> request.query().missing("tape"));
-        return CallTable.Action.answering(
-                switch (request.variable()) {
-                    case "trade" ->
-                        JsonObject.of(
-                                "@", "Regular Sale", "X", "Cross Trade", "O", "Opening Prints", "6", "Closing Prints");
-                    case "quote" -> JsonObject.of("R", "Regular");
-                    default ->
-                        throw AlpacaError.invalid(
-                                "invalid ticktype: it must be trade or quote, but is '" + request.variable() + "'");
-                });
     }
 }

@@ -35,6 +35,12 @@ final class MarketSockets {
     /** Alpaca has these, but Bourse has no such data. */
     private static final List<String> OTHER_PATHS = List.of("/v2/delayed_sip", "/v1beta1/boats", "/v1beta1/overnight");
 
+    /** Those of all of Alpaca's streams. */
+    private static final List<String> CHANNELS = Stream.concat(
+                    StockChannel.NAMES.stream(),
+                    Stream.of(NEWS, "lulds", "imbalances", "orderbooks", "corrections", "cancelErrors"))
+            .toList();
+
     private static final int MAX_SUBSCRIPTIONS = 1_024;
     private static final int SECONDS_TO_AUTHENTICATE = 10;
     private static final short TRY_AGAIN_LATER = 1013;
@@ -175,11 +181,15 @@ final class MarketSockets {
                     if (!symbol.equals(StockChannel.ALL) && !MarketDataCalls.isSymbol(symbol)) {
                         throw AlpacaError.invalid("invalid symbol: " + symbol);
                     }
-                    var _ = adds ? symbols.add(symbol) : symbols.remove(symbol);
+                    if (adds) {
+                        symbols.add(symbol);
+                    } else {
+                        symbols.remove(symbol);
+                    }
                 }
                 changed.put(channel, symbols);
             });
-            for (String other : List.of("lulds", "imbalances", "orderbooks", "corrections", "cancelErrors", NEWS)) {
+            for (String other : CHANNELS) {
                 if (!changed.containsKey(other) && !message.list(other).isEmpty()) {
                     answer(error(410, "invalid subscribe action for this feed")
                             .put("detail", "This stream has no channel " + other));

@@ -79,7 +79,9 @@ record StockBars(int count, Period unit, boolean forSplits, boolean forDividends
         StockHistory history = stock.history();
         // The first date can begin on the evening before.
         long from = span.from() - (isIntraday() ? 0 : DAY);
-        long until = unit == Period.MINUTE && count == 1 ? minuteOf(now) : Long.MAX_VALUE;
+        // The last bar can end after the span. Twice its nominal length is enough for any day or month.
+        long reach = Math.min(span.until(), now) + 2 * count * (unit.seconds() * 1_000_000L);
+        long until = unit == Period.MINUTE && count == 1 ? Math.min(reach, minuteOf(now)) : reach;
         long stored = history.storedSince(parts());
         Map<Long, List<Candle>> bars =
                 history.candles(parts(), from, until).stream().collect(Collectors.groupingBy(this::startOf));

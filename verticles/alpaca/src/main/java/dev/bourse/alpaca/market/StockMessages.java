@@ -14,7 +14,6 @@ import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -23,7 +22,7 @@ record StockMessages(SymbolData data, StockHistory history) {
     /**
      * Clients know only the letters of real exchanges. These are Nasdaq's, whose codes of conditions and halts apply.
      */
-    static final String EXCHANGE = "Q";
+    private static final String EXCHANGE = "Q";
 
     private static final String TAPE = "C";
     private static final List<String> REGULAR = List.of("@");
@@ -61,24 +60,6 @@ record StockMessages(SymbolData data, StockHistory history) {
 
     Stream<DataPage.Row> quoteRows() {
         return history.quotes().stream().map(quote -> new DataPage.Row(quote.time(), 0, () -> quote(quote)));
-    }
-
-    /** A row for each date, at the time of its first auction. */
-    Stream<DataPage.Row> auctionRows(TradingCalendar calendar) {
-        return history.auctions().stream()
-                .collect(Collectors.groupingBy(auction -> calendar.dateOf(AlpacaValues.instant(auction.time()))))
-                .entrySet()
-                .stream()
-                .map(day -> new DataPage.Row(
-                        day.getValue().getFirst().time(),
-                        0,
-                        () -> JsonObject.of(
-                                "d",
-                                day.getKey().toString(),
-                                "o",
-                                auctions(day.getValue(), false),
-                                "c",
-                                auctions(day.getValue(), true))));
     }
 
     Optional<JsonObject> latestTrade() {
@@ -164,16 +145,6 @@ record StockMessages(SymbolData data, StockHistory history) {
             case REOPENING_AUCTION -> json.put("sc", "Q").put("sm", "Quotation Resumption");
             case RESUMED -> json.put("sc", "T").put("sm", "Trading Resumption");
         };
-    }
-
-    private List<JsonObject> auctions(List<StockHistory.AuctionPrint> ofDay, boolean closing) {
-        return ofDay.stream()
-                .filter(auction -> auction.closing() == closing)
-                .map(auction -> JsonObject.of(
-                                "t", AlpacaValues.time(auction.time()), "x", EXCHANGE, "c", closing ? "6" : "O")
-                        .put("p", price(auction.price()))
-                        .put("s", size(auction.quantity())))
-                .toList();
     }
 
     private static JsonObject record(long time) {

@@ -6,7 +6,6 @@ import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.files.format.JsonValue;
 import dev.bourse.files.format.SaleConditions;
 import dev.bourse.market.message.TickFlags;
-import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.time.DateTimeException;
 import java.time.Duration;
@@ -35,7 +34,6 @@ public record AlpacaProtocol(String source) {
             Duration.ofMillis(400));
 
     private static final Pattern UNSAFE = Pattern.compile("\\W");
-    private static final Level NOTHING = new Level(BigDecimal.ZERO, BigDecimal.ZERO);
 
     /** A page of trades, with the token of the next one, which is empty on the last. */
     record Sales(List<Sale> sales, String next) {}
@@ -63,10 +61,20 @@ public record AlpacaProtocol(String source) {
                 switch (item.get("T").text()) {
                     case "t" -> sale(item);
                     case "q" -> new StockEvent.BestLevels(nanos(item), side(item, "bp", "bs"), side(item, "ap", "as"));
-                    case "x" -> new StockEvent.Revision(id(item, "i"), id(item, "i"), NOTHING, TickFlags.TRADE);
+                    case "x" ->
+                        new StockEvent.Revision(
+                                id(item, "i"),
+                                id(item, "i"),
+                                level(item, "p", "s"),
+                                StockEvent.NOTHING,
+                                TickFlags.TRADE);
                     case "c" ->
                         new StockEvent.Revision(
-                                id(item, "oi"), id(item, "ci"), level(item, "cp", "cs"), flags(item.get("cc")));
+                                id(item, "oi"),
+                                id(item, "ci"),
+                                level(item, "op", "os"),
+                                level(item, "cp", "cs"),
+                                flags(item.get("cc")));
                     case "error" ->
                         throw new IllegalArgumentException("error %.10s, %.100s"
                                 .formatted(
@@ -119,7 +127,8 @@ public record AlpacaProtocol(String source) {
 
     private static Sale sale(JsonValue trade) {
         boolean stands = !trade.get("u").is("canceled") && !trade.get("u").is("incorrect");
-        return new Sale(id(trade, "i"), nanos(trade), stands ? level(trade, "p", "s") : NOTHING, flags(trade.get("c")));
+        Level terms = stands ? level(trade, "p", "s") : StockEvent.NOTHING;
+        return new Sale(id(trade, "i"), nanos(trade), terms, flags(trade.get("c")));
     }
 
     /** Each exchange numbers its own trades. */

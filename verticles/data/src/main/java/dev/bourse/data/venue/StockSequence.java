@@ -43,8 +43,6 @@ public final class StockSequence {
     private static final long MINUTE = 60_000 * MILLI;
     /** Exchanges report with different delays, so the stream is not quite in the order of time. */
     private static final long OVERLAP = 5_000 * MILLI;
-    /** Exchanges use the same ids again on the next day. */
-    private static final long SAME_DAY = 12 * 60 * MINUTE;
 
     private static final TradingCalendar HOURS = TradingCalendar.of(TradingCalendar.US_EQUITIES);
 
@@ -54,7 +52,7 @@ public final class StockSequence {
     private final VenueTicks ticks;
     private final Deque<StockEvent> waiting = new ArrayDeque<>();
     private final Deque<Due> due = new ArrayDeque<>();
-    private final SequencedMap<String, Sale> recent = new LinkedHashMap<>();
+    private final SequencedMap<SaleKey, Sale> recent = new LinkedHashMap<>();
     private Place passed;
     private Place translated;
     /** All trades up to here were translated, although they are not among the recent ones. */
@@ -71,6 +69,9 @@ public final class StockSequence {
 
     /** A time, and the number of trades at exactly that time which are included. */
     public record Place(long time, long trades) {}
+
+    /** Ids come again on the next day. Also, all facilities for trades off the exchanges have the same letter. */
+    private record SaleKey(String id, long time) {}
 
     /** @param tick null if only the place moves */
     private record Due(@Nullable LiveTick tick, Place after) {}
@@ -127,7 +128,13 @@ public final class StockSequence {
     /** Adds an event of the stream. */
     public void add(StockEvent event) {
         if (waiting.size() == MAX_WAITING) {
+            // The history is only asked for the newest trades, so it would not tell the amendments of older ones.
+            List<StockEvent> revisions = waiting.stream()
+                    .filter(StockEvent.Revision.class::isInstance)
+                    .limit(MAX_RECENT)
+                    .toList();
             waiting.clear();
+            waiting.addAll(revisions);
             subscribed();
         }
         waiting.add(event);
@@ -192,10 +199,11 @@ public final class StockSequence {
             long left = known;
             int missing = 0;
             for (Sale sale : answer.sales()) {
+                Sale seen = recent.get(keyOf(sale));
                 if (sale.time() == floor.time && left-- > 0) {
-                    recent.putIfAbsent(sale.id(), sale);
-                } else if (isKnown(sale)) {
-                    revise(new StockEvent.Revision(sale.id(), sale.id(), sale.terms(), sale.flags()));
+                    recent.putIfAbsent(keyOf(sale), sale);
+                } else if (seen != null) {
+                    replace(seen, sale);
                 } else if (sale.time() >= floor.time) {
                     sale(sale);
                     missing++;
@@ -221,16 +229,12 @@ public final class StockSequence {
         overlapping -= overlaps ? 1 : 0;
         switch (event) {
             case Sale sale
-            when isKnown(sale) || (overlaps && sale.time() < floor.time) -> ticks.count(RecordVerdict.REPEATED, "");
+            when recent.containsKey(keyOf(sale)) || (overlaps && sale.time() < floor.time) ->
+                ticks.count(RecordVerdict.REPEATED, "");
             case Sale sale -> sale(sale);
             case StockEvent.Revision revision -> revise(revision);
             case StockEvent.BestLevels best -> queue(ticks.quote(best.time() / MILLI, best.bid(), best.ask()));
         }
-    }
-
-    private boolean isKnown(Sale sale) {
-        Sale known = recent.get(sale.id());
-        return known != null && Math.abs(known.time() - sale.time()) < SAME_DAY;
     }
 
     private void sale(Sale sale) {
@@ -247,21 +251,27 @@ public final class StockSequence {
 
     /** A cancellation needs the time and the conditions of its trade, which only the trade itself has told. */
     private void revise(StockEvent.Revision revision) {
-        Sale old = recent.get(revision.id());
-        if (old == null || !stands(old)) {
+        recent.sequencedValues().reversed().stream()
+                .filter(old -> old.id().equals(revision.id()) && old.terms().equals(revision.before()))
+                .findFirst()
+                .ifPresent(old ->
+                        replace(old, new Sale(revision.newId(), old.time(), revision.after(), revision.flags())));
+    }
+
+    private void replace(Sale old, Sale revised) {
+        if (!stands(old)) {
             return;
         }
-        Sale revised = new Sale(revision.newId(), old.time(), revision.terms(), revision.flags());
         if (!revised.terms().equals(old.terms()) || revised.flags() != old.flags()) {
             queue(tick(old, TickFlags.CANCEL));
             queue(tick(revised, TickFlags.CORRECTION));
         }
-        recent.put(old.id(), new Sale(old.id(), old.time(), new Level(BigDecimal.ZERO, BigDecimal.ZERO), old.flags()));
+        remember(new Sale(old.id(), old.time(), StockEvent.NOTHING, old.flags()));
         remember(revised);
     }
 
     private void remember(Sale sale) {
-        recent.put(sale.id(), sale);
+        recent.put(keyOf(sale), sale);
         while (recent.size() > MAX_RECENT) {
             long forgotten = recent.pollFirstEntry().getValue().time();
             floor = forgotten < floor.time ? floor : new Place(forgotten + 1, 0);
@@ -295,6 +305,10 @@ public final class StockSequence {
 
     private void queue(@Nullable LiveTick tick) {
         due.add(new Due(tick, translated));
+    }
+
+    private static SaleKey keyOf(Sale sale) {
+        return new SaleKey(sale.id(), sale.time());
     }
 
     private static boolean stands(Sale sale) {

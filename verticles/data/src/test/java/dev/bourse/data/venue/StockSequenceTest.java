@@ -23,6 +23,8 @@ import org.junit.jupiter.api.Test;
 class StockSequenceTest {
     private static final Instrument AAPL =
             new Listing("AAPL", new BigDecimal("0.01"), BigDecimal.ONE).draft().withId(1);
+    private static final String CANCEL_OF_FIRST =
+            "{'T':'x','x':'V','i':1,'p':10,'s':1,'a':'C','t':'2025-03-07T15:01:00Z'}";
 
     private final List<LiveTick> passed = new ArrayList<>();
     private StockSequence sequence = after(new StockSequence.Place(0, 0));
@@ -114,6 +116,41 @@ class StockSequenceTest {
         assertThat(passed)
                 .extracting(LiveTick::time)
                 .containsOnly(passed.getFirst().time());
+    }
+
+    @Test
+    void tradesWithTheSameIdCountAndAreCancelledEachByItself() {
+        String twin = trade(1, "00:11").replace("'s':1", "'s':7");
+        goLive();
+        stream(trade(1, "00:10"));
+        stream(twin);
+
+        sequence.subscribed();
+        answer("{'bars':[]}");
+        answer(trades("null", trade(1, "00:10"), twin));
+        stream(CANCEL_OF_FIRST);
+
+        assertThat(passed)
+                .extracting(LiveTick::size, LiveTick::flags)
+                .containsExactly(tuple(1L, TickFlags.TRADE), tuple(7L, TickFlags.TRADE), tuple(1L, TickFlags.CANCEL));
+    }
+
+    @Test
+    void aCancellationIsNotDroppedWithTheEventsThatFindNoRoom() {
+        goLive();
+        stream(trade(1, "00:10"));
+        stream(trade(2, "01:00"));
+
+        sequence.add(event(CANCEL_OF_FIRST));
+        StockEvent third = event(trade(3, "01:01"));
+        IntStream.range(0, StockSequence.MAX_WAITING).forEach(_ -> sequence.add(third));
+        answer("{'bars':[]}");
+        answer(trades("null", trade(2, "01:00"), trade(3, "01:01")));
+
+        assertThat(passed)
+                .extracting(LiveTick::size, LiveTick::flags)
+                .endsWith(tuple(3L, TickFlags.TRADE), tuple(1L, TickFlags.CANCEL))
+                .hasSize(4);
     }
 
     @Test

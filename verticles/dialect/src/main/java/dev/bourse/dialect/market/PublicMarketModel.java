@@ -129,11 +129,6 @@ final class PublicMarketModel implements ExchangeModel, MarketListener {
     }
 
     @Override
-    public void uncrossed(long number, long time, int instrumentId, long price, long quantity) {
-        ifStock(instrumentId, stock -> stock.uncrossed(price, quantity));
-    }
-
-    @Override
     public void tradeAmended(int instrumentId, AmendedTrade amended) {
         ifStock(instrumentId, stock -> stock.amend(amended, model.completeSince()));
     }

@@ -21,7 +21,7 @@ import java.util.SequencedCollection;
 
 /**
  * What the API of a stock broker tells about an instrument, beyond its book and its trades: candles of the market's
- * calendar in the shares of their time, and the recent quotes, halts and auctions. Prices are in ticks, quantities in
+ * calendar in the shares of their time, and the recent quotes and halts. Prices are in ticks, quantities in
  * lots, and times in microseconds. Use it on the market's thread.
  */
 public final class StockHistory {
@@ -34,14 +34,12 @@ public final class StockHistory {
 
     private static final int MAX_QUOTES = 2_000;
     private static final int MAX_PAUSES = 64;
-    private static final int MAX_AUCTIONS = 500;
 
     private final InstrumentMarket market;
     private final CandleBackfill past;
     private final Candles candles;
     private final Deque<BestPrices> quotes = new ArrayDeque<>();
     private final Deque<StatusChange> statuses = new ArrayDeque<>();
-    private final Deque<AuctionPrint> auctions = new ArrayDeque<>();
 
     /**
      * The best levels in continuous trading. An empty side has the price 0.
@@ -60,9 +58,6 @@ public final class StockHistory {
         REOPENING_AUCTION,
         RESUMED
     }
-
-    /** The result of an opening or a closing auction. */
-    public record AuctionPrint(long time, long price, long quantity, boolean closing) {}
 
     StockHistory(InstrumentMarket market, TradingCalendar calendar, CandleBackfill past) {
         this.market = market;
@@ -108,11 +103,6 @@ public final class StockHistory {
     /** The recent changes of the status, oldest first. */
     public SequencedCollection<StatusChange> statuses() {
         return Collections.unmodifiableSequencedCollection(statuses);
-    }
-
-    /** The recent auctions, oldest first. */
-    public SequencedCollection<AuctionPrint> auctions() {
-        return Collections.unmodifiableSequencedCollection(auctions);
     }
 
     /** The recent cancellations and corrections of trades, oldest first. */
@@ -166,13 +156,6 @@ public final class StockHistory {
         quote();
     }
 
-    void uncrossed(long price, long quantity) {
-        boolean closing = market.phase() == TradingPhase.CLOSING_AUCTION;
-        if (quantity > 0 && (closing || market.phase() == TradingPhase.OPENING_AUCTION)) {
-            keep(auctions, new AuctionPrint(market.time(), price, quantity, closing), MAX_AUCTIONS);
-        }
-    }
-
     /** A candle cannot have two kinds of shares, so one that a split falls into is converted. */
     void split(Adjustment split) {
         candles.splitUnfinished(split, market.time());
@@ -185,17 +168,12 @@ public final class StockHistory {
             quotes.add(
                     new BestPrices(old.number, old.time, old.bid * factor, old.bidSize, old.ask * factor, old.askSize));
         }
-        for (int left = auctions.size(); left > 0; left--) {
-            AuctionPrint old = auctions.removeFirst();
-            auctions.add(new AuctionPrint(old.time, old.price * factor, old.quantity, old.closing));
-        }
     }
 
     void transfer(Snapshot snapshot) {
         candles.transfer(snapshot);
         snapshot.values("quotes", quotes, BestPrices.class, quotes::add);
         snapshot.values("statuses", statuses, StatusChange.class, statuses::add);
-        snapshot.values("auctions", auctions, AuctionPrint.class, auctions::add);
     }
 
     private List<Candle> invented(Period period, long count) {

@@ -81,6 +81,8 @@ class AlpacaDataIT {
                         + sum(trades, "s") + " " + trades.size());
         assertThat(each(bars("1Week&start=2025-02-24&end=2025-02-24"), "t v"))
                 .containsExactly("2025-02-24T05:00:00Z " + sum(bars("1D&start=2025-02-24&end=2025-02-28"), "v"));
+        assertThat(each(bars("12Month&start=2024-01-01&end=2024-01-01T05:00:00Z"), "t v"))
+                .containsExactly("2024-01-01T05:00:00Z " + sum(bars("1D&start=2024-01-01&end=2024-12-31"), "v"));
         assertThat(each(bars("3Month&start=2024-07-01"), "t"))
                 .containsExactly("2024-07-01T04:00:00Z", "2024-10-01T04:00:00Z", "2025-01-01T05:00:00Z");
         assertThat(each(bars("4Hour&start=2025-03-06&end=2025-03-06"), "t"))
@@ -139,9 +141,6 @@ class AlpacaDataIT {
         JsonObject snapshot = alice.get("/v2/stocks/ACME/snapshot").json();
         assertThat(snapshot.getJsonObject("prevDailyBar")).isEqualTo(before.getLast());
         assertThat(snapshot.getJsonObject("dailyBar")).isEqualTo(raw.getLast());
-        JsonObject friday =
-                rows("/v2/stocks/ACME/auctions?start=2025-03-07", "auctions").getFirst();
-        assertThat(each(objects(friday.getJsonArray("c")), "p")).containsExactly(fields(before.getLast(), "c"));
     }
 
     @Test
@@ -233,7 +232,9 @@ class AlpacaDataIT {
     @Test
     void newsComesByStreamAndByRest() {
         AlpacaCaller.Socket socket = authenticated("/v1beta1/news");
-        subscribe(socket, "'news':['ACME']");
+        assertThat(socket.send("{'action':'subscribe','trades':['ACME']}").next())
+                .contains(":410");
+        subscribe(socket, "'news':['ACME'],'trades':[]");
 
         drive(sandbox, "news", "{'symbol':'BOLT','headline':'Bolt tightens'}");
         drive(sandbox, "news", "{'symbol':'ACME','headline':'Acme wins'}");
