@@ -75,7 +75,7 @@ def compare_with_bourse():
         "positions",
         {each.symbol: [*map(Decimal, (each.qty, each.cost_basis, each.market_value, each.unrealized_pl))] for each in trading.get_all_positions()},
         {each["symbol"]: [Decimal(each[name]) for name in ("quantity", "cost", "value", "unrealisedProfit")]
-         for each in positions["positions"] if Decimal(each["quantity"])})
+         for each in positions["positions"] if each["symbol"] in TARGETS})
 
     rows = activities()
     fills = [row for row in rows if row["activity_type"] == "FILL"]

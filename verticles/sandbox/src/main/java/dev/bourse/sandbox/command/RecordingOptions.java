@@ -31,7 +31,7 @@ public final class RecordingOptions {
     @Option(
             names = "--symbol",
             paramLabel = "SYMBOL",
-            description = "Symbol of a recording of Bitstamp or LOBSTER (default: from the file's name).")
+            description = "Symbol of a file that has none, such as one of Bitstamp (default: from the file's name).")
     private @Nullable String symbol;
 
     @Option(
@@ -48,8 +48,17 @@ public final class RecordingOptions {
         return !files.isEmpty();
     }
 
+    /** Whether there is a recording, for a command in which other files can have the options too. */
+    boolean hasFiles() {
+        return !files.isEmpty();
+    }
+
     /** Reads and checks the files. */
     public MarketRecording open(List<String> symbols) throws IOException {
+        return ReplayFiles.open(files, Set.copyOf(symbols), fileOptions());
+    }
+
+    FileOptions fileOptions() {
         Map<String, String> given = new HashMap<>();
         given.compute(FileOptions.PREFIX + "date", (_, _) -> date);
         given.compute(FileOptions.PREFIX + "symbol", (_, _) -> symbol);
@@ -60,6 +69,6 @@ public final class RecordingOptions {
             throw new IllegalArgumentException(
                     String.join("\n", settings.faults()).replace(FileOptions.PREFIX, "--"));
         }
-        return ReplayFiles.open(files, Set.copyOf(symbols), options);
+        return options;
     }
 }

@@ -69,20 +69,16 @@ public final class SandboxMarketOptions implements AutoCloseable {
     public SandboxOptions read() throws IOException {
         SandboxOptions options = withSpeed();
         if (!bars.isEmpty()) {
-            if (exchangeInfo != null || recorded.isGiven()) {
+            if (exchangeInfo != null || recorded.hasFiles()) {
                 throw new IllegalArgumentException(
                         "--bars is not allowed with --exchange-info or --replay, give one of them");
             }
-            options = options.withScenario(
-                    SandboxScenario.ofBars(UserBars.read(bars, symbols), Optional.ofNullable(scenario)));
+            UserBars read = UserBars.read(bars, recorded.fileOptions(), symbols, this::tell);
+            options = options.withScenario(SandboxScenario.ofBars(read, Optional.ofNullable(scenario)));
             return empty ? options.withEmptyMarket() : options;
         }
         VenuePairs pairs = exchangeInfo == null ? VenuePairs.USUAL : VenuePairs.read(exchangeInfo, symbols);
-        for (String note : pairs.notes()) {
-            PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
-            err.println("bourse: " + note);
-            err.flush();
-        }
+        pairs.notes().forEach(this::tell);
         if (scenario != null || exchangeInfo != null) {
             options = options.withScenario(
                     scenario == null ? SandboxScenario.of(pairs) : SandboxScenario.read(scenario, pairs));
@@ -99,6 +95,12 @@ public final class SandboxMarketOptions implements AutoCloseable {
         }
         recording = recorded.open(symbols);
         return options.withRecording(recording);
+    }
+
+    private void tell(String note) {
+        PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
+        err.println("bourse: " + note);
+        err.flush();
     }
 
     private SandboxOptions withSpeed() {

@@ -231,6 +231,15 @@ public final class DrivenMarket {
         }
     }
 
+    /** Lets the instruments that nobody has asked for so far be idle until somebody does. */
+    void tradeOnDemand() {
+        if (flow instanceof Crowd crowd) {
+            remember(DrivenMarket::tradeOnDemand);
+            crowd.tradeOnDemand(now());
+            finishWork();
+        }
+    }
+
     /** Notes a step that is to happen only once. False if it has happened, also before a save. */
     boolean isFirst(String step) {
         boolean first = done.add(step);

@@ -253,6 +253,13 @@ public final class MarketBlueprint {
         return onDemand;
     }
 
+    /** Those symbols, and the ones that join them when a broker's client arrives. */
+    Set<String> mayBeIdle() {
+        return hasCrowd() && !brokerStocks.isEmpty()
+                ? instruments.stream().map(FlowInstrument::symbol).collect(Collectors.toUnmodifiableSet())
+                : onDemand;
+    }
+
     List<byte[]> listing() {
         return listing;
     }

@@ -114,7 +114,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         anchorNanos = wall.monotonicNanos();
         log = new OutputStore(Math.max(
                 STORED_OUTPUTS, STORED_FOR_INSTRUMENT * blueprint.instruments().size()));
-        unrequested.addAll(blueprint.onDemand());
+        unrequested.addAll(blueprint.mayBeIdle());
         try {
             market = new DrivenMarket(blueprint, inputLog, log, wall, this::tell);
         } catch (RuntimeException refused) {
@@ -253,10 +253,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
 
     /** Lists a broker's stocks, and makes the account, if there is one, like a new one at that broker. Only once. */
     public Future<Void> welcome(Dialect.Brokerage brokerage, OptionalInt account) {
-        return change(() -> {
-            StockBroker broker = new StockBroker(market);
-            account.ifPresentOrElse(id -> broker.open(id, brokerage), broker::listStocks);
-        });
+        return change(() -> new StockBroker(market).welcome(brokerage, account));
     }
 
     /** Sets what an account has available of an asset. */

@@ -14,6 +14,7 @@ import dev.bourse.simulator.crowd.CrowdStock;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalInt;
 import java.util.stream.IntStream;
 
 /** Sets a running market up for the clients of a stock broker. Each step does nothing the second time. */
@@ -82,9 +83,18 @@ final class StockBroker {
         }
     }
 
-    /** Makes an account like a new one at the broker. What a scenario or a test has chosen for it stays. */
-    void open(int account, Dialect.Brokerage brokerage) {
+    /** Prepares the market for a client, and its account if it has one. */
+    void welcome(Dialect.Brokerage brokerage, OptionalInt account) {
         listStocks();
+        // The usual coins would take most of the processor time, although a broker's client never sees them.
+        if (!market.blueprint().brokerStocks().isEmpty() && market.isFirst("on demand")) {
+            market.tradeOnDemand();
+        }
+        account.ifPresent(id -> open(id, brokerage));
+    }
+
+    /** Makes an account like a new one at the broker. What a scenario or a test has chosen for it stays. */
+    private void open(int account, Dialect.Brokerage brokerage) {
         int dollar = assetId(UsStocks.CURRENCY);
         if (dollar < 0 || !market.isFirst("account " + account)) {
             return;

@@ -5,6 +5,7 @@ import dev.bourse.files.FileOptions;
 import dev.bourse.files.ReadListener;
 import dev.bourse.files.Recording;
 import dev.bourse.files.layout.FileTick;
+import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.LocalInstruments;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
@@ -14,7 +15,6 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.platform.config.Settings;
 import dev.bourse.simulator.crowd.CrowdScenario;
 import dev.bourse.simulator.crowd.CrowdStock;
 import dev.bourse.simulator.crowd.DayShape;
@@ -34,6 +34,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -60,13 +61,20 @@ public final class UserBars {
      * Reads files, folders or archives. Blocks.
      *
      * @param symbols the stocks to list, or none for all
+     * @param notes gets a line for the stocks that were found, and one for the rows that were left out
      * @throws IllegalArgumentException if they have no bars, or a stock that the sandbox cannot list
      */
-    public static UserBars read(List<Path> files, Collection<String> symbols) throws IOException {
+    public static UserBars read(
+            List<Path> files, FileOptions options, Collection<String> symbols, Consumer<String> notes)
+            throws IOException {
         LocalInstruments instruments = new LocalInstruments(Universe.EMPTY, /* adding= */ true);
         Map<String, List<Bar>> bySymbol = new TreeMap<>();
-        try (Recording recording =
-                Recording.read(files, FileOptions.from(Settings.of(Map.of())), instruments, ReadListener.NONE)) {
+        try (Recording recording = Recording.read(files, options, instruments, ReadListener.NONE)) {
+            FeedReport report = recording.report();
+            if (report.rejections() > 0) {
+                notes.accept("--bars: " + report.rejections() + " of " + report.records() + " rows are left out, such as "
+                        + report.newestRejections().getLast());
+            }
             Map<Integer, Series> wanted = new HashMap<>();
             recording.universe().instruments().stream()
                     .filter(each -> symbols.isEmpty() || symbols.contains(each.symbol()))
@@ -77,16 +85,17 @@ public final class UserBars {
                     .filter(series -> !series.bars.isEmpty())
                     .forEach(series -> bySymbol.put(series.instrument.symbol(), series.after(recording)));
         }
-        if (bySymbol.isEmpty() || bySymbol.size() > CrowdScenario.MAX_STOCKS) {
-            throw new IllegalArgumentException("--bars must have the bars of 1 to " + CrowdScenario.MAX_STOCKS
-                    + " stocks, but has those of " + bySymbol.size());
-        }
         for (String symbol : symbols) {
             if (!bySymbol.containsKey(symbol)) {
                 throw new IllegalArgumentException("--symbols must be those of --bars, but include " + symbol);
             }
         }
+        if (bySymbol.isEmpty() || bySymbol.size() > CrowdScenario.MAX_STOCKS) {
+            throw new IllegalArgumentException("--bars must have the bars of 1 to " + CrowdScenario.MAX_STOCKS
+                    + " stocks, but has those of " + bySymbol.size());
+        }
         bySymbol.forEach(UserBars::check);
+        notes.accept("--bars lists " + VenuePairs.some(bySymbol.keySet()));
         return new UserBars(bySymbol);
     }
 

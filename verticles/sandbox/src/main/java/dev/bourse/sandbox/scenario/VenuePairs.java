@@ -247,7 +247,7 @@ public final class VenuePairs {
                 cross);
     }
 
-    private static String some(Collection<String> names) {
+    static String some(Collection<String> names) {
         return names.stream().limit(NAMED_IN_NOTE).collect(Collectors.joining(", "))
                 + (names.size() > NAMED_IN_NOTE ? " and " + (names.size() - NAMED_IN_NOTE) + " more" : "");
     }

@@ -33,13 +33,8 @@ class AlpacaClientsIT {
 
     private static final SandboxOptions WEDNESDAY = PAUSED.withScenario(SandboxScenario.parse("wednesday", START));
 
-    private static final SandboxOptions WEEK = PAUSED.withScenario(SandboxScenario.parse("week", START + """
-            calendar: us-equities
-            instruments:
-              - {symbol: AAPL, price: 230, usStock: true, activity: 0.02, levels: 10}
-              - {symbol: MSFT, price: 420, usStock: true, activity: 0.02, levels: 10}
-              - {symbol: KO, price: 62, usStock: true, activity: 0.02, levels: 10}
-            """));
+    private static final SandboxOptions WEEK =
+            PAUSED.withScenario(SandboxScenario.parse("week", START + "calendar: us-equities"));
 
     @TempDir
     Path folder;

@@ -4,7 +4,10 @@ import static dev.bourse.sandbox.alpaca.AlpacaCaller.drive;
 import static dev.bourse.sandbox.alpaca.AlpacaCaller.fields;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.exchange.matching.Side;
+import dev.bourse.files.FileOptions;
 import dev.bourse.market.bar.Period;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.scenario.SandboxScenario;
@@ -14,9 +17,12 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -76,6 +82,22 @@ class BrokerMarketIT {
     }
 
     @Test
+    void theFirstRequestLeavesTheInstrumentsIdleThatNobodyHasAskedFor() {
+        started = Sandbox.start(PAUSED).await();
+        own("bob", "GET", "/api/v3/depth?symbol=ETHUSDT", "");
+        int full = bids("BTCUSDT");
+
+        AlpacaCaller.of(sandbox(), 0).get("/v2/clock");
+
+        assertThat(bids("BTCUSDT")).isEqualTo(5).isLessThan(full);
+        assertThat(bids("ETHUSDT")).isGreaterThan(20);
+
+        JsonObject depth = own("bob", "GET", "/api/v3/depth?symbol=BTCUSDT", "").json();
+
+        assertThat(depth.getJsonArray("bids").size()).isGreaterThan(30);
+    }
+
+    @Test
     void theStocksOfAScenarioCanBeSoldShortAndSplitEvenInAnEmptyMarket() {
         started = Sandbox.start(PAUSED.withEmptyMarket().withScenario(SandboxScenario.parse("stocks.yaml", """
                         calendar: us-equities
@@ -105,14 +127,20 @@ class BrokerMarketIT {
                 2024-05-30,ACME,10,12,9,11,100
                 2024-05-31,ACME,11,13.123456,10,12,200
                 2024-06-03,ACME,12,12,11,11.504,300
+                2024-06-31,ACME,12,12,11,11,300
                 """);
         Path calendar = Files.writeString(folder.resolve("hours.yaml"), "calendar: us-equities");
-        UserBars read = UserBars.read(List.of(bars), List.of());
+        List<String> notes = new ArrayList<>();
+        UserBars read = UserBars.read(List.of(bars), FileOptions.from(Settings.of(Map.of())), List.of(), notes::add);
         started = Sandbox.start(PAUSED.withScenario(SandboxScenario.ofBars(read, Optional.of(calendar))))
                 .await();
 
         assertThat(AlpacaCaller.of(sandbox(), 0).get("/v2/clock").json().getString("timestamp"))
                 .isEqualTo("2024-06-04T09:31:00-04:00");
+        assertThat(notes)
+                .satisfiesExactly(
+                        note -> assertThat(note).startsWith("--bars: 1 of 4 rows are left out, such as record 5"),
+                        note -> assertThat(note).isEqualTo("--bars lists ACME"));
         assertThat(past(Period.DAY))
                 .containsExactly(
                         "2024-05-30T04:00:00Z 120000 110000 100000",
@@ -130,6 +158,18 @@ class BrokerMarketIT {
                 .map(each -> Instant.ofEpochMilli(each.start() / 1_000) + " "
                         + each.prices().high() + " " + each.prices().close() + " " + each.volume())
                 .toList();
+    }
+
+    /** The orders on one side of a book. Unlike a request, this does not ask for the instrument. */
+    private int bids(String symbol) {
+        AtomicInteger orders = new AtomicInteger();
+        return sandbox()
+                .market()
+                .call(market -> {
+                    market.view().book(market.instrument(symbol)).visitOrders(Side.BUY, _ -> orders.incrementAndGet());
+                    return orders.get();
+                })
+                .await();
     }
 
     private Sandbox sandbox() {

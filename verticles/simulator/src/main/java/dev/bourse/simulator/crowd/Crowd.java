@@ -132,16 +132,21 @@ public final class Crowd extends OrderFlow implements BookListener {
      * Lets a stock that is traded on demand trade in earnest, and the stocks that it follows. Call it between two
      * actions.
      *
-     * @return false if it did so already
+     * @return false if it has been asked for before
      */
     public boolean activate(int instrumentId, long now) {
         StockCrowd crowd = find(instrumentId);
-        if (crowd == null || !crowd.isIdle()) {
+        if (crowd == null || crowd.isDemanded()) {
             return false;
         }
         crowd.activate(now);
         crowd.stock.legs().forEach(leg -> named(leg).activate(now));
         return true;
+    }
+
+    /** From now on, all stocks are traded on demand. Call it between two actions. */
+    public void tradeOnDemand(long now) {
+        stocks.forEach(crowd -> crowd.idleUnlessDemanded(now));
     }
 
     private StockCrowd named(String symbol) {

@@ -103,6 +103,11 @@ final class MarketMakers {
         review();
     }
 
+    /** From the next {@link #quote} on, only one maker is in the book, with few levels. Withdraw the orders before. */
+    void thinBook() {
+        idle = true;
+    }
+
     /** A unit of the book's shape in ticks. */
     long unitTicks() {
         return (long) Math.ceil(centre * shape.unit());

@@ -50,6 +50,7 @@ final class StockCrowd extends ActorQueue.Actor {
     private boolean mustWithdraw;
     private boolean hasSlept;
     private boolean idle;
+    private boolean demanded;
     private boolean restless;
     private int forcedSide;
     private long forcedUntil;
@@ -83,12 +84,26 @@ final class StockCrowd extends ActorQueue.Actor {
         return leg.isPresent() ? leg.get().valuation.growth() : 1;
     }
 
-    boolean isIdle() {
-        return idle;
+    boolean isDemanded() {
+        return demanded;
     }
 
-    /** Fills the book of an idle stock, and lets it trade at its own pace. */
+    /** Leaves few levels and a rare trade, unless somebody has asked for the stock. */
+    void idleUnlessDemanded(long now) {
+        if (!idle && !demanded) {
+            idle = true;
+            economy.idleStocks++;
+            makers.thinBook();
+            mustWithdraw = true;
+            restless = false;
+            nextTrade = now + tradePause();
+            actors.wake(this, now);
+        }
+    }
+
+    /** Fills the book of an idle stock, and lets it trade at its own pace from now on. */
     void activate(long now) {
+        demanded = true;
         if (idle) {
             idle = false;
             economy.idleStocks--;
