@@ -41,6 +41,8 @@ final class AlpacaRoutes {
     private final WindowCounts marketData = new WindowCounts(60_000);
     private final Counter answered;
     private final Counter refused;
+    private long minuteEndMillis;
+    private long marketMicrosAtRenewal;
 
     AlpacaRoutes(
             TradingVenue venue, CallTable calls, SocketClients<DialectSocket> sockets, Dialect.SandboxRules rules) {
@@ -124,6 +126,7 @@ final class AlpacaRoutes {
     /** Counts a request as Alpaca does. A real market has the gateway's limits instead. */
     private void limit(WindowCounts counts, Party party, HttpServerResponse response) {
         long now = venue.clock().millis();
+        renewCounts(now);
         counts.add(party, 1, now);
         int left = limit - counts.used(party, now);
         response.putHeader("X-RateLimit-Limit", String.valueOf(limit))
@@ -131,6 +134,19 @@ final class AlpacaRoutes {
                 .putHeader("X-RateLimit-Reset", String.valueOf(counts.endMillis(now) / 1_000));
         if (left < 0) {
             throw AlpacaError.tooManyRequests();
+        }
+    }
+
+    /**
+     * A minute of either clock renews the limits, so that a program keeps within them while the sandbox steps ahead.
+     */
+    private void renewCounts(long nowMillis) {
+        long market = venue.marketMicros();
+        if (trading.endMillis(nowMillis) != minuteEndMillis || Math.abs(market - marketMicrosAtRenewal) >= 60_000_000) {
+            minuteEndMillis = trading.endMillis(nowMillis);
+            marketMicrosAtRenewal = market;
+            trading.renew();
+            marketData.renew();
         }
     }
 

@@ -33,6 +33,11 @@ public final class WindowCounts {
         return counts.getOrDefault(party, 0);
     }
 
+    /** Forgets all counts before the window ends. */
+    public void renew() {
+        counts.clear();
+    }
+
     /** When the present window ends. */
     public long endMillis(long nowMillis) {
         return (nowMillis / lengthMillis + 1) * lengthMillis;

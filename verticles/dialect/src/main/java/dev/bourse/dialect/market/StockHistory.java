@@ -21,8 +21,8 @@ import java.util.SequencedCollection;
 
 /**
  * What the API of a stock broker tells about an instrument, beyond its book and its trades: candles of the market's
- * calendar in the shares of their time, and the recent quotes and halts. Prices are in ticks, quantities in
- * lots, and times in microseconds. Use it on the market's thread.
+ * calendar in the shares of their time, and the recent quotes and halts. Prices are in ticks, quantities in lots, and
+ * times in microseconds. Use it on the market's thread.
  */
 public final class StockHistory {
     /** Only instruments that are quoted in this asset have a history, so that a market of coins pays nothing for it. */

@@ -72,8 +72,9 @@ public final class UserBars {
         try (Recording recording = Recording.read(files, options, instruments, ReadListener.NONE)) {
             FeedReport report = recording.report();
             if (report.rejections() > 0) {
-                notes.accept("--bars: " + report.rejections() + " of " + report.records() + " rows are left out, such as "
-                        + report.newestRejections().getLast());
+                notes.accept(
+                        "--bars: " + report.rejections() + " of " + report.records() + " rows are left out, such as "
+                                + report.newestRejections().getLast());
             }
             Map<Integer, Series> wanted = new HashMap<>();
             recording.universe().instruments().stream()

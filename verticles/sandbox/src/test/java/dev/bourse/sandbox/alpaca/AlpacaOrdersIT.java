@@ -449,7 +449,7 @@ class AlpacaOrdersIT {
     }
 
     @Test
-    void anAccountCanSend200RequestsInAMinute() {
+    void anAccountCanSend200RequestsInAMinuteOfEitherClock() {
         Answer refusal = Stream.generate(() -> alice.get("/v2/clock"))
                 .limit(2_000)
                 .filter(answer -> answer.status() != 200)
@@ -460,6 +460,10 @@ class AlpacaOrdersIT {
         assertThat(refusal.headers().firstValue("X-RateLimit-Limit")).contains("200");
         assertThat(AlpacaCaller.of(MARKET.sandbox(), 1).get("/v2/clock").status())
                 .isEqualTo(200);
+
+        AlpacaCaller.drive(MARKET.sandbox(), "step", "{'duration':'1m'}");
+
+        assertThat(alice.get("/v2/clock").status()).isEqualTo(200);
     }
 
     private Answer patch(JsonObject order, String fields) {
