@@ -11,7 +11,9 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Finds and lists orders. */
 final class OrderQueries {
@@ -44,33 +46,46 @@ final class OrderQueries {
         Predicate<AlpacaOrder> filter = filter(query);
         Optional<String> before = query.text("before_order_id");
         Optional<String> after = query.text("after_order_id");
-        Predicate<AlpacaOrder> hasStatus = order -> switch (status) {
-            // A stop leg is held until it triggers, so a list of open orders lacks it unless it is nested.
-            case "open" -> order.isWorking();
-            case "closed" -> !order.isOpen();
-            default -> true;
-        };
+        UnaryOperator<AlpacaOrder> row =
+                order -> nested && !order.isMain() ? order.group.members.getOrDefault(Kind.ORDER, order) : order;
+        Predicate<AlpacaOrder> isListed = filter.and(order -> !status.equals("closed") || !order.isOpen());
         return blotters.reading(
                 request,
                 blotter -> serial(blotter, after, 0)
                         .compose(first -> serial(blotter, before, Long.MAX_VALUE)
                                 .map(last -> {
-                                    NavigableMap<Long, AlpacaOrder> orders = blotter.orders
-                                            .orders(status.equals("open"))
-                                            .subMap(first, false, Math.max(first, last), false);
+                                    NavigableMap<Long, AlpacaOrder> all = candidates(blotter, status, row);
+                                    NavigableMap<Long, AlpacaOrder> orders =
+                                            all.subMap(first, false, Math.max(first, last), false);
                                     return (ascending ? orders : orders.descendingMap())
                                             .values().stream()
-                                                    .filter(hasStatus)
-                                                    .map(order -> nested && !order.isMain()
-                                                            ? order.group.members.getOrDefault(Kind.ORDER, order)
-                                                            : order)
-                                                    .filter(order -> filter.test(order)
-                                                            && (status.equals("open") || hasStatus.test(order)))
-                                                    .distinct()
+                                                    // A leg stands alone once its entry is no longer stored.
+                                                    .filter(order -> row.apply(order).equals(order)
+                                                            || !all.containsKey(row.apply(order).serial))
+                                                    .filter(isListed)
                                                     .limit(limit)
                                                     .map(nested ? AlpacaOrder::nested : AlpacaOrder::document)
                                                     .toList();
                                 })));
+    }
+
+    /**
+     * The orders that a list can show, by their serial numbers.
+     *
+     * @param row gives the order under which another one is shown
+     */
+    private static NavigableMap<Long, AlpacaOrder> candidates(
+            Blotter blotter, String status, UnaryOperator<AlpacaOrder> row) {
+        if (!status.equals("open")) {
+            return blotter.orders.orders(/* onlyOpen= */ false);
+        }
+        NavigableMap<Long, AlpacaOrder> open = new TreeMap<>();
+        // A stop leg is held until it triggers, so a list of open orders lacks it unless it is nested.
+        blotter.orders.orders(/* onlyOpen= */ true).values().stream()
+                .filter(AlpacaOrder::isWorking)
+                .map(row)
+                .forEach(order -> open.put(order.serial, order));
+        return open;
     }
 
     private static Future<Long> serial(Blotter blotter, Optional<String> id, long fallback) {

@@ -202,6 +202,23 @@ class AlpacaOrdersIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"open", "all"})
+    void aBracketIsOnOnlyOnePageOfANestedList(String status) {
+        String bracket = MARKET.order(BRACKET).json().getString("id");
+        String bid = MARKET.order(BID).json().getString("id");
+        MARKET.bob("sell", "10", "99");
+        String list = "/v2/orders?nested=true&status=" + status;
+        patch(objects(alice.get("/v2/orders/" + bracket).json().getJsonArray("legs")).getFirst(), "'limit_price':111")
+                .json();
+
+        assertThat(each(alice.get(list).list(), "id")).containsExactly(bid, bracket);
+        assertThat(each(alice.get(list + "&after_order_id=" + bracket).list(), "id"))
+                .containsExactly(bid);
+        assertThat(each(alice.get(list + "&before_order_id=" + bid).list(), "id"))
+                .containsExactly(bracket);
+    }
+
     @Test
     void aReplaceGivesANewOrderAndEndsTheOldOne() {
         JsonObject old = MARKET.order(BID).json();
@@ -440,6 +457,9 @@ class AlpacaOrdersIT {
                 assertThat(fields(caller.get("/v2/positions/ACME").json(), "qty qty_available"))
                         .isEqualTo("14 4");
             }
+            assertThat(alice.get("/v2/orders?status=all&nested=true&direction=asc")
+                            .text())
+                    .contains(stop);
             assertThat(fields(again.get("/v2/orders/" + stop).json(), "status stop_price"))
                     .isEqualTo("held 95");
             assertThat(again.send("DELETE", "/v2/orders/" + stop, "").status()).isEqualTo(204);
