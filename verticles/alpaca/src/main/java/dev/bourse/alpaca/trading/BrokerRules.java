@@ -4,9 +4,11 @@ import static dev.bourse.alpaca.protocol.AlpacaValues.text;
 import static dev.bourse.alpaca.trading.OrderTicket.rule;
 
 import dev.bourse.alpaca.protocol.AlpacaError;
+import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.gateway.model.ListedInstrument;
 import java.math.BigDecimal;
 import java.util.List;
+import java.util.Set;
 
 /**
  * What Alpaca refuses because of the position, the other orders or the last price, although the exchange would accept
@@ -52,6 +54,7 @@ record BrokerRules(ListedInstrument stock, BigDecimal position, List<AlpacaOrder
             checkLegs(ticket);
         }
         checkQuantity(buy, ticket.quantity());
+        checkAuction(ticket);
         if (!closes(buy) && working.stream().anyMatch(other -> other.buy != buy && !other.closes)) {
             throw AlpacaError.forbidden(
                     buy
@@ -97,10 +100,30 @@ record BrokerRules(ListedInstrument stock, BigDecimal position, List<AlpacaOrder
             } else {
                 continue;
             }
-            throw AlpacaError.forbidden("potential wash trade detected. use complex orders")
-                    .with("existing_order_id", other.id)
-                    .with("reject_reason", reason);
+            throw washTrade(other, reason);
         }
+    }
+
+    /**
+     * Refuses a market order that would wait for an auction opposite an own limit, although Alpaca exempts orders with
+     * legs. The exchange would cancel that limit, and a take-profit leg takes its stop with it.
+     */
+    private void checkAuction(OrderTicket ticket) {
+        boolean waits =
+                stock.phase() != Phase.CONTINUOUS || Set.of("opg", "cls").contains(ticket.timeInForce());
+        if (waits && ticket.terms().type().equals("market")) {
+            for (AlpacaOrder other : working) {
+                if (other.buy != ticket.buy() && other.terms.type().equals("limit")) {
+                    throw washTrade(other, "opposite side limit order would be in the same auction. use a limit order");
+                }
+            }
+        }
+    }
+
+    private static AlpacaError washTrade(AlpacaOrder other, String reason) {
+        return AlpacaError.forbidden("potential wash trade detected. use complex orders")
+                .with("existing_order_id", other.id)
+                .with("reject_reason", reason);
     }
 
     /** Refuses a stop price that the market has reached, and a trail that the next tick would reach. */

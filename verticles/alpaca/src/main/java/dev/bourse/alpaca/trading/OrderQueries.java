@@ -60,8 +60,9 @@ final class OrderQueries {
                                     return (ascending ? orders : orders.descendingMap())
                                             .values().stream()
                                                     // A leg stands alone once its entry is no longer stored.
-                                                    .filter(order -> row.apply(order).equals(order)
-                                                            || !all.containsKey(row.apply(order).serial))
+                                                    .filter(order ->
+                                                            row.apply(order).equals(order)
+                                                                    || !all.containsKey(row.apply(order).serial))
                                                     .filter(isListed)
                                                     .limit(limit)
                                                     .map(nested ? AlpacaOrder::nested : AlpacaOrder::document)

@@ -179,6 +179,16 @@ class AlpacaOrdersIT {
     }
 
     @Test
+    void aMarketOrderForAnAuctionDoesNotCancelTheLegsOfABracket() {
+        MARKET.order(BRACKET).json();
+        MARKET.bob("sell", "10", "99");
+
+        assertThat(MARKET.order("'side':'buy','qty':1,'time_in_force':'cls'").text())
+                .contains("potential wash trade detected", "in the same auction");
+        assertThat(MARKET.order(BID + ",'time_in_force':'cls'").status()).isEqualTo(200);
+    }
+
+    @Test
     void aShortSaleIsRefusedWhileABuyWouldOpenAPosition() {
         MARKET.order(BID).json();
 
@@ -209,7 +219,10 @@ class AlpacaOrdersIT {
         String bid = MARKET.order(BID).json().getString("id");
         MARKET.bob("sell", "10", "99");
         String list = "/v2/orders?nested=true&status=" + status;
-        patch(objects(alice.get("/v2/orders/" + bracket).json().getJsonArray("legs")).getFirst(), "'limit_price':111")
+        patch(
+                        objects(alice.get("/v2/orders/" + bracket).json().getJsonArray("legs"))
+                                .getFirst(),
+                        "'limit_price':111")
                 .json();
 
         assertThat(each(alice.get(list).list(), "id")).containsExactly(bid, bracket);
