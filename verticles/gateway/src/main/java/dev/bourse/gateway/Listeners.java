@@ -81,7 +81,7 @@ final class Listeners {
             socketServer.accept(handshake, Party.of(address), connection -> sockets.open(connection, address));
         });
         binary = new BinaryServer.Services(
-                new BinaryCalls(calls, service, gateway.accounts()),
+                new BinaryCalls(calls, service, gateway.accounts(), rateLimiter),
                 service,
                 events,
                 authentication,

@@ -10,7 +10,6 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.net.NetServer;
-import io.vertx.core.parsetools.RecordParser;
 import java.util.Arrays;
 import java.util.concurrent.Executor;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -25,13 +24,16 @@ final class NullBinaryServer {
         Buffer trade = trade();
         return vertx.createNetServer()
                 .connectHandler(socket -> {
-                    RecordParser input = RecordParser.newFixed(1, socket).exceptionHandler(reset -> socket.close());
                     BinaryFraming.FrameListener orders = (template, block) -> {
                         if (template == PlaceOrderEncoder.TEMPLATE_ID) {
                             journal.execute(() -> socket.write(trade));
                         }
                     };
-                    new BinaryFraming(input, orders, fault -> socket.close()).start();
+                    BinaryFraming input = new BinaryFraming(orders, fault -> socket.close());
+                    socket.exceptionHandler(reset -> socket.close()).handler(bytes -> {
+                        input.add(bytes);
+                        input.drain();
+                    });
                 })
                 .listen(0, "127.0.0.1")
                 .map(NetServer::actualPort);

@@ -116,7 +116,7 @@ final class StrategyOrders {
                     fields.steps("price", tick),
                     fields.steps("quantity", own.instrument().step(OrderField.QUANTITY)),
                     fields.steps("stopPrice", tick),
-                    OrderReader.change(fields, own.instrument()));
+                    OrderReader.change(OrderReader.values(fields, Fields.ABSENT, own.instrument())));
         } catch (Problem problem) {
             refuse(name, own.instrument().listed().symbol(), CHANGE_REJECTED, problem);
         }

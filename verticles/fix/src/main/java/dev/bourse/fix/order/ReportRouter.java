@@ -110,7 +110,9 @@ public final class ReportRouter implements OrderListener, TradeListener, Request
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
         if (event.hasOptions() == Flag.NO) {
-            accept(event, NewOrder.of(event), /* suspended= */ false);
+            if (!byStream.isEmpty()) {
+                accept(event, NewOrder.of(event), /* suspended= */ false);
+            }
         } else {
             acceptedBytes.putBytes(0, event.buffer(), event.offset(), OrderAcceptedDecoder.BLOCK_LENGTH);
             withoutOptions = new OrderAcceptedDecoder()

@@ -12,9 +12,9 @@ import dev.bourse.client.protocol.PlaceOrderDecoder;
 import dev.bourse.client.protocol.ReplaceOrderDecoder;
 import dev.bourse.client.protocol.SubscribeDecoder;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.parsetools.RecordParser;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.ExpandableArrayBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Cuts the bytes of a connection into requests. After a wrong header, it ignores all further bytes. */
@@ -24,10 +24,13 @@ public final class BinaryFraming {
     /** Later versions can append fields to a message. */
     private static final int MAX_BLOCK = 1_024;
 
-    private final RecordParser parser;
     private final FrameListener listener;
     private final Consumer<String> malformed;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
+    private final ExpandableArrayBuffer received = new ExpandableArrayBuffer();
+    private int start;
+    private int end;
+    private boolean failed;
 
     /** Receives complete requests. */
     @FunctionalInterface
@@ -37,42 +40,58 @@ public final class BinaryFraming {
     }
 
     /** @param malformed called once with the fault of a header */
-    public BinaryFraming(RecordParser parser, FrameListener listener, Consumer<String> malformed) {
-        this.parser = parser;
+    public BinaryFraming(FrameListener listener, Consumer<String> malformed) {
         this.listener = listener;
         this.malformed = malformed;
     }
 
-    /** Begins to read, with the header of a request. */
-    public void start() {
-        parser.fixedSizeMode(HEADER);
-        parser.handler(this::onHeader);
-    }
-
-    private void onHeader(Buffer bytes) {
-        header.wrap(new UnsafeBuffer(bytes.getBytes()), 0);
-        int shortest = header.version() == 0 ? firstBlockLength(header.templateId()) : blockLength(header.templateId());
-        if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
-            fail("schemaId must be " + MessageHeaderDecoder.SCHEMA_ID + ", but is " + header.schemaId());
-        } else if (shortest == 0) {
-            fail("templateId must be 1 to 8, 10 or 34, but is " + header.templateId());
-        } else if (header.blockLength() < shortest || header.blockLength() > MAX_BLOCK) {
-            fail("blockLength must be from %d to %d, but is %d".formatted(shortest, MAX_BLOCK, header.blockLength()));
-        } else {
-            parser.fixedSizeMode(header.blockLength());
-            parser.handler(this::onBlock);
+    /** Takes the next bytes of the connection. Stop reading it while you do not ask for the {@link #next} request. */
+    public void add(Buffer bytes) {
+        if (!failed) {
+            received.putBytes(0, received.byteArray(), start, end - start);
+            end -= start;
+            start = 0;
+            received.checkLimit(end + bytes.length());
+            bytes.getBytes(received.byteArray(), end);
+            end += bytes.length();
         }
     }
 
-    private void onBlock(Buffer bytes) {
-        start();
-        byte[] block = new byte[Math.max(bytes.length(), blockLength(header.templateId()))];
-        bytes.getBytes(block);
-        listener.onRequest(header.templateId(), new UnsafeBuffer(block));
+    /** Passes all complete requests to the listener. */
+    public void drain() {
+        boolean more = true;
+        while (more) {
+            more = next();
+        }
+    }
+
+    /** Passes the next request to the listener. Returns false if no complete one is left. */
+    public boolean next() {
+        if (failed || end - start < HEADER) {
+            return false;
+        }
+        header.wrap(received, start);
+        int template = header.templateId();
+        int length = header.blockLength();
+        int shortest = header.version() == 0 ? firstBlockLength(template) : blockLength(template);
+        if (header.schemaId() != MessageHeaderDecoder.SCHEMA_ID) {
+            fail("schemaId must be " + MessageHeaderDecoder.SCHEMA_ID + ", but is " + header.schemaId());
+        } else if (shortest == 0) {
+            fail("templateId must be 1 to 8, 10 or 34, but is " + template);
+        } else if (length < shortest || length > MAX_BLOCK) {
+            fail("blockLength must be from %d to %d, but is %d".formatted(shortest, MAX_BLOCK, length));
+        } else if (end - start >= HEADER + length) {
+            byte[] block = new byte[Math.max(length, blockLength(template))];
+            received.getBytes(start + HEADER, block, 0, length);
+            start += HEADER + length;
+            listener.onRequest(template, new UnsafeBuffer(block));
+            return true;
+        }
+        return false;
     }
 
     private void fail(String fault) {
-        parser.handler(ignored -> {});
+        failed = true;
         malformed.accept(fault);
     }
 

@@ -1,10 +1,6 @@
 package dev.bourse.gateway.binary;
 
 import dev.bourse.client.ApiCredentials;
-import dev.bourse.client.protocol.BatchDecoder;
-import dev.bourse.client.protocol.CancelAfterDecoder;
-import dev.bourse.client.protocol.CancelOrderDecoder;
-import dev.bourse.client.protocol.CancelOrdersDecoder;
 import dev.bourse.client.protocol.HeartbeatDecoder;
 import dev.bourse.client.protocol.LogonDecoder;
 import dev.bourse.client.protocol.LogoutReason;
@@ -13,7 +9,7 @@ import dev.bourse.client.protocol.SubscribeDecoder;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.binary.BinaryCalls.BinaryAnswer;
-import dev.bourse.gateway.binary.BinaryCalls.BinaryCaller;
+import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.EventCursor;
@@ -27,9 +23,9 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
-import io.vertx.core.json.JsonObject;
 import io.vertx.core.net.NetSocket;
-import io.vertx.core.parsetools.RecordParser;
+import java.math.BigDecimal;
+import java.util.Map;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 
@@ -49,20 +45,22 @@ final class BinarySession implements EventSink {
     private final BinaryServer.Services services;
     private final NetSocket socket;
     private final ConnectionGuard.Guarded connection;
-    private final RecordParser input;
+    private final BinaryFraming input;
     private final BinaryWriter output;
     private final TradingSession session;
     private long timeoutMillis;
     private long receivedMillis;
     private int inFlight;
     private int unmetered;
+    private boolean paused;
 
     BinarySession(BinaryServer server, Context context, NetSocket socket, ConnectionGuard.Guarded connection) {
         this.server = server;
         this.socket = socket;
         this.connection = connection;
         services = server.services();
-        input = RecordParser.newFixed(MessageHeaderDecoder.ENCODED_LENGTH, socket);
+        Consumer<String> malformed = fault -> logOut(LogoutReason.MALFORMED, fault);
+        input = new BinaryFraming(new BatchCollector(this::onRequest, malformed), malformed);
         output = new BinaryWriter(() -> context.runOnContext(next -> flush()));
         session = new TradingSession(connection.client(), services.exchange(), services.events(), services.clock());
         timeoutMillis = services.logonTimeout().toMillis();
@@ -71,9 +69,11 @@ final class BinarySession implements EventSink {
 
     void start() {
         socket.drainHandler(drained -> resume());
-        input.exceptionHandler(failed -> socket.close());
-        Consumer<String> malformed = fault -> logOut(LogoutReason.MALFORMED, fault);
-        new BinaryFraming(input, new BatchCollector(this::onRequest, malformed), malformed).start();
+        socket.exceptionHandler(failed -> socket.close());
+        socket.handler(bytes -> {
+            input.add(bytes);
+            read();
+        });
     }
 
     /** Ends a silent session, and sends a heartbeat to any other. Call it each second. */
@@ -133,22 +133,32 @@ final class BinarySession implements EventSink {
         logOut(LogoutReason.TOO_SLOW, "The gateway no longer has the events after sequence " + sequence);
     }
 
+    /** Executes the requests that have arrived, as long as there is room for their answers. */
+    private void read() {
+        checkKey();
+        boolean more = true;
+        while (more && mayRead()) {
+            more = input.next();
+        }
+        if (paused != more) {
+            paused = more;
+            if (paused) {
+                socket.pause();
+            } else {
+                socket.resume();
+            }
+        }
+    }
+
     private void onRequest(BinaryRequest request) {
         int template = request.template();
         receivedMillis = services.clock().monotonicMillis();
-        checkKey();
-        if (session.hasEnded()) {
-            return;
-        }
         if (!session.isLoggedIn() && template != LogonDecoder.TEMPLATE_ID) {
             logOut(LogoutReason.NOT_LOGGED_ON, "The first message must be Logon");
         } else if (template == HeartbeatDecoder.TEMPLATE_ID) {
             countUnmetered();
         } else {
             answer(request);
-        }
-        if (!mayRead()) {
-            input.pause();
         }
     }
 
@@ -158,7 +168,7 @@ final class BinarySession implements EventSink {
             inFlight--;
             server.countAnswer(result.succeeded());
             if (result.succeeded()) {
-                result.result().writeTo(output);
+                result.result().writeTo(output, request.id());
                 return;
             }
             Problem problem = Responses.problem(result.cause(), 0);
@@ -178,49 +188,31 @@ final class BinarySession implements EventSink {
         Principal principal = session.principal();
         try {
             if (session.isLoggedIn()) {
-                services.rates().admit(principal, session.address(), cancels(request));
+                services.rates().admit(principal, session.address(), request.cancels());
             }
             services.exchange().requireCurrent();
             return switch (request.template()) {
-                case LogonDecoder.TEMPLATE_ID ->
-                    logOn(new LogonDecoder().wrap(block, 0, block.capacity(), VERSION))
-                            .map(reply -> BinaryAnswer.confirming(request, reply));
+                case LogonDecoder.TEMPLATE_ID -> logOn(new LogonDecoder().wrap(block, 0, block.capacity(), VERSION));
                 case SubscribeDecoder.TEMPLATE_ID ->
-                    subscribe(new SubscribeDecoder().wrap(block, 0, block.capacity(), VERSION))
-                            .map(reply -> BinaryAnswer.confirming(request, reply));
-                default ->
-                    services.calls()
-                            .answer(
-                                    new BinaryCaller(
-                                            principal,
-                                            session.address(),
-                                            session.connectionId(),
-                                            () -> services.rates().admit(principal, false)),
-                                    request);
+                    subscribe(new SubscribeDecoder().wrap(block, 0, block.capacity(), VERSION));
+                default -> services.calls().answer(caller(), request);
             };
         } catch (RuntimeException fault) {
             return Future.failedFuture(fault);
         }
     }
 
-    private static boolean cancels(BinaryRequest request) {
-        return switch (request.template()) {
-            case CancelOrderDecoder.TEMPLATE_ID, CancelOrdersDecoder.TEMPLATE_ID, CancelAfterDecoder.TEMPLATE_ID ->
-                true;
-            case BatchDecoder.TEMPLATE_ID -> request.parts().stream().allMatch(BinarySession::cancels);
-            default -> false;
-        };
+    private Request caller() {
+        return new Request(principal(), session.address(), Fields.ABSENT, Fields.ABSENT, session.connectionId(), "");
     }
 
-    private Future<JsonObject> logOn(LogonDecoder logon) {
+    private Future<BinaryAnswer> logOn(LogonDecoder logon) {
         if (session.isLoggedIn()) {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "A connection can log on only once");
         }
-        Fields fields = new BinaryFields()
-                .whole("timeoutSeconds", logon.timeoutSeconds())
-                .flag("cancelOnDisconnect", logon.cancelOnDisconnectRaw())
-                .build();
-        long seconds = fields.whole("timeoutSeconds", 5, 300);
+        long seconds = new Fields(Map.of("timeoutSeconds", BigDecimal.valueOf(logon.timeoutSeconds())))
+                .whole("timeoutSeconds", 5, 300);
+        boolean cancelOnDisconnect = BinaryOrder.flag("cancelOnDisconnect", logon.cancelOnDisconnectRaw());
         Signed signed = new Signed(logon.key(), String.valueOf(logon.timestamp()), logon.nonce(), logon.signature());
         Address address = session.address();
         Principal principal = services.rates()
@@ -231,23 +223,20 @@ final class BinarySession implements EventSink {
         session.logIn(principal);
         connection.usedBy(services.rates().party(principal, address));
         timeoutMillis = seconds * 1_000;
-        if (!fields.flag("cancelOnDisconnect")) {
-            return Future.succeededFuture(new JsonObject());
+        if (!cancelOnDisconnect) {
+            return Future.succeededFuture(BinaryAnswer.confirming(0, 0));
         }
         Call.CANCEL_AFTER.check(principal);
-        return session.cancelOnDisconnect(seconds).map(new JsonObject());
+        return session.cancelOnDisconnect(seconds).map(BinaryAnswer.confirming(0, 0));
     }
 
-    private Future<JsonObject> subscribe(SubscribeDecoder request) {
+    private Future<BinaryAnswer> subscribe(SubscribeDecoder request) {
         Call.EVENTS.check(principal());
         Account account = services.events().account(principal());
         long after = request.after() < 0 ? services.exchange().model().applied() : request.after();
-        boolean balances = new BinaryFields()
-                .flag("balances", request.balancesRaw())
-                .build()
-                .flag("balances");
+        boolean balances = BinaryOrder.flag("balances", request.balancesRaw());
         return session.subscribe(account, after, request.after() < 0 ? 0 : request.timeline(), balances, this)
-                .map(JsonObject.of("sequence", after));
+                .map(BinaryAnswer.confirming(after, 0));
     }
 
     private void countUnmetered() {
@@ -264,8 +253,8 @@ final class BinarySession implements EventSink {
     }
 
     private void resume() {
-        if (mayRead()) {
-            input.resume();
+        if (paused) {
+            read();
         }
         session.sendEvents();
     }

@@ -66,15 +66,15 @@ final class BinaryWriter {
         return length;
     }
 
-    /** Adds the answer to a request, from the body of the REST API's reply. */
-    void confirmed(long requestId, JsonObject reply) {
+    /** Adds the answer to a request that was executed. What does not apply is 0. */
+    void confirmed(long requestId, long sequence, long orderId, int cancelledOrders, boolean repeated) {
         new ConfirmedEncoder()
                 .wrapAndApplyHeader(buffer, append(ConfirmedEncoder.BLOCK_LENGTH), header)
                 .requestId(requestId)
-                .sequence(reply.getLong("sequence", 0L))
-                .orderId(Long.parseLong(reply.getString("id", "0")))
-                .cancelledOrders(reply.getInteger("cancelledOrders", 0))
-                .repeated(flag(reply.containsKey("repeated")));
+                .sequence(sequence)
+                .orderId(orderId)
+                .cancelledOrders(cancelledOrders)
+                .repeated(flag(repeated));
     }
 
     /** Adds the answer to a dry run. */
@@ -106,15 +106,6 @@ final class BinaryWriter {
         List<TickTable.Range> ranges = instrument.grid().ranges();
         for (int row = 0; row < ranges.size(); row++) {
             message.from(row, ranges.get(row).from()).step(row, ranges.get(row).step());
-        }
-    }
-
-    /** Adds the answer to a request of a batch. */
-    void result(long requestId, JsonObject result) {
-        if (result.containsKey("problem")) {
-            rejected(requestId, result.getJsonObject("problem"));
-        } else {
-            confirmed(requestId, result.getJsonObject("order"));
         }
     }
 
@@ -316,7 +307,7 @@ final class BinaryWriter {
                 .account(order.account())
                 .symbol(order.instrument().symbol())
                 .clientOrderId(order.clientOrderId())
-                .side(Side.valueOf(order.side().name()));
+                .side(order.placed().isBuy() ? Side.BUY : Side.SELL);
     }
 
     /** Makes room for a message, and returns its offset. */

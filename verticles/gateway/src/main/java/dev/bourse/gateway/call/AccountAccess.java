@@ -30,7 +30,8 @@ import org.jspecify.annotations.Nullable;
  * firm. Rights can change at any time, so callers must not store the answers.
  */
 public final class AccountAccess {
-    private static final int MAX_ACCOUNT = (1 << 22) - 1;
+    /** The highest number of an account. */
+    public static final int MAX_ACCOUNT = (1 << 22) - 1;
 
     private final Users users;
     private final ExchangeService exchange;

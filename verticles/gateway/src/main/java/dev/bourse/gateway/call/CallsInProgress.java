@@ -65,9 +65,19 @@ public final class CallsInProgress {
             return answer.get();
         }
         FairPool pool = call.cancels(request.body().all()) ? cancels : OF_DATABASE.contains(call) ? database : calls;
-        int places = call == Call.ORDER_BATCH && request.body().all().get("commands") instanceof List<?> commands
-                ? Math.clamp(commands.size(), 1, Math.min(share, ExchangeClient.MAX_TOGETHER))
+        int commands = call == Call.ORDER_BATCH && request.body().all().get("commands") instanceof List<?> batch
+                ? batch.size()
                 : 1;
+        return execute(pool, request, commands, answer);
+    }
+
+    /** The same for a call that sends commands for orders. */
+    <T> Future<T> trade(Request request, int commands, boolean onlyCancels, Supplier<Future<T>> answer) {
+        return execute(onlyCancels ? cancels : calls, request, commands, answer);
+    }
+
+    private <T> Future<T> execute(FairPool pool, Request request, int commands, Supplier<Future<T>> answer) {
+        int places = Math.clamp(commands, 1, Math.min(share, ExchangeClient.MAX_TOGETHER));
         try {
             return during(pool, users.party(request.principal(), request.address()), places, answer);
         } catch (Problem refused) {
@@ -75,7 +85,7 @@ public final class CallsInProgress {
         }
     }
 
-    private static Future<Reply> during(FairPool pool, Party party, int places, Supplier<Future<Reply>> answer) {
+    private static <T> Future<T> during(FairPool pool, Party party, int places, Supplier<Future<T>> answer) {
         return PoolPermits.during(pool, party, places == 1 ? answer : () -> during(pool, party, places - 1, answer));
     }
 }

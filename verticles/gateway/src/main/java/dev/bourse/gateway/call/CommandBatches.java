@@ -23,24 +23,36 @@ public final class CommandBatches {
      * @param field the name of a successful item's reply in its result
      */
     public static Future<Reply> execute(
-            ExchangeService exchange, List<Fields> items, Function<Fields, PreparedCommand> prepare, String field) {
+            ExchangeService exchange,
+            List<Fields> items,
+            Function<Fields, PreparedCommand<Reply>> prepare,
+            String field) {
+        return results(exchange, items, prepare)
+                .map(replies ->
+                        replies.stream().map(reply -> result(reply, field)).toList())
+                .map(results -> Reply.ok(new JsonObject().put("results", new JsonArray(results))));
+    }
+
+    /** As {@link #execute}, and returns a completed future for each item. */
+    public static <I, T> Future<List<Future<T>>> results(
+            ExchangeService exchange, List<I> items, Function<I, PreparedCommand<T>> prepare) {
         List<byte[]> sent = new ArrayList<>();
-        List<Function<List<CommittedAnswer>, Future<Reply>>> replies = new ArrayList<>();
-        for (Fields item : items) {
+        List<Function<List<CommittedAnswer>, Future<T>>> readers = new ArrayList<>();
+        for (I item : items) {
             try {
-                PreparedCommand prepared = prepare.apply(item);
+                PreparedCommand<T> prepared = prepare.apply(item);
                 int position = sent.size();
                 sent.add(prepared.command());
-                replies.add(answers -> prepared.reply().apply(answers.get(position)));
+                readers.add(answers -> prepared.result().apply(answers.get(position)));
             } catch (Problem invalid) {
-                replies.add(answers -> Future.failedFuture(invalid));
+                readers.add(answers -> Future.failedFuture(invalid));
             }
         }
         Future<List<CommittedAnswer>> answered = submit(exchange, sent, new ArrayList<>());
-        return answered.compose(committed -> Future.all(replies.stream()
-                        .map(reply -> result(answered.compose(reply), field))
-                        .toList()))
-                .map(results -> Reply.ok(new JsonObject().put("results", new JsonArray(results.list()))));
+        return answered.compose(_ -> {
+            List<Future<T>> results = readers.stream().map(answered::compose).toList();
+            return Future.join(results).transform(_ -> Future.succeededFuture(results));
+        });
     }
 
     private static Future<List<CommittedAnswer>> submit(
@@ -59,13 +71,13 @@ public final class CommandBatches {
                 });
     }
 
-    private static Future<JsonObject> result(Future<Reply> reply, String field) {
-        return reply.map(done -> new JsonObject().put("status", done.status()).put(field, done.body()))
-                .otherwise(failure -> {
-                    JsonObject problem = Responses.document(Responses.problem(failure, 0));
-                    return new JsonObject()
-                            .put("status", problem.getValue("status"))
-                            .put("problem", problem);
-                });
+    private static JsonObject result(Future<Reply> reply, String field) {
+        if (reply.succeeded()) {
+            return new JsonObject()
+                    .put("status", reply.result().status())
+                    .put(field, reply.result().body());
+        }
+        JsonObject problem = Responses.document(Responses.problem(reply.cause(), 0));
+        return new JsonObject().put("status", problem.getValue("status")).put("problem", problem);
     }
 }

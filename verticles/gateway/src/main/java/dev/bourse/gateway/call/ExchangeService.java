@@ -52,6 +52,7 @@ public final class ExchangeService implements Outputs.Owner {
     private final Vertx vertx;
     private final Exchange exchange;
     private final Limits limits;
+    private final Timeouts timeouts;
     private volatile ReadModel model;
     private LastOutput last = new LastOutput();
     private final Commands commands = new Commands();
@@ -85,6 +86,7 @@ public final class ExchangeService implements Outputs.Owner {
         this.vertx = vertx;
         this.exchange = exchange;
         this.limits = limits;
+        timeouts = new Timeouts(vertx, limits.timeout());
         model = newModel();
         unanswered = telemetry.counter("gateway.commands.unanswered", "commands whose outcome is unknown");
         overloaded = telemetry.counter("gateway.commands.refused", "commands rejected because too many were in flight");
@@ -252,11 +254,10 @@ public final class ExchangeService implements Outputs.Owner {
         }
         inFlight += count;
         Promise<T> promise = Promise.promise();
-        long timer = vertx.setTimer(limits.timeout().toMillis(), fired -> fail(promise, unknownOutcome()));
+        timeouts.watch(promise.future(), () -> fail(promise, unknownOutcome()));
         sending.get()
                 .onComplete(result -> context.runOnContext(called -> {
                     inFlight -= count;
-                    vertx.cancelTimer(timer);
                     if (result.succeeded()) {
                         answered = Math.max(answered, lastOutput.applyAsLong(result.result()));
                         promise.tryComplete(result.result());
@@ -286,11 +287,11 @@ public final class ExchangeService implements Outputs.Owner {
         }
         Promise<Void> promise = Promise.promise();
         OutputWaiters.Waiter entry = waiting.add(number, promise::tryComplete);
-        long timer = vertx.setTimer(limits.timeout().toMillis(), fired -> {
+        timeouts.watch(promise.future(), () -> {
             waiting.remove(entry);
             promise.tryFail(behind());
         });
-        return promise.future().onComplete(reached -> vertx.cancelTimer(timer));
+        return promise.future();
     }
 
     /** Waits until the model has the outputs of all answered commands, so that clients see their own changes. */

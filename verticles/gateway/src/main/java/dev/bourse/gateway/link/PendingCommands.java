@@ -7,10 +7,10 @@ import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.ExchangeFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.io.ByteArrayOutputStream;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /** Commands without an answer, by correlation id, and the state of the connection to the leader. Thread-safe. */
@@ -125,17 +125,13 @@ final class PendingCommands implements AnswerListener {
     }
 
     private static CommittedAnswer copy(dev.bourse.exchange.client.ExchangeAnswer answer) {
-        ByteArrayOutputStream messages = new ByteArrayOutputStream();
-        int copied = answer.forEach((buffer, offset, length) -> {
-            byte[] output = new byte[length];
-            buffer.getBytes(offset, output);
-            messages.writeBytes(output);
-        });
+        MutableInteger length = new MutableInteger();
+        answer.forEach((_, _, bytes) -> length.addAndGet(bytes));
+        byte[] messages = new byte[length.get()];
+        length.set(0);
+        int copied = answer.forEach(
+                (buffer, offset, bytes) -> buffer.getBytes(offset, messages, length.getAndAdd(bytes), bytes));
         return new CommittedAnswer(
-                answer.commandNumber(),
-                answer.firstOutput(),
-                answer.outputs(),
-                messages.toByteArray(),
-                copied == answer.outputs());
+                answer.commandNumber(), answer.firstOutput(), answer.outputs(), messages, copied == answer.outputs());
     }
 }

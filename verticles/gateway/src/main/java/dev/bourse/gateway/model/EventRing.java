@@ -31,8 +31,13 @@ public final class EventRing<T extends Sequenced> {
 
     /** The position of the first event above a sequence, {@link #size} if there is none. */
     public int firstAfter(long sequence) {
-        int low = 0;
+        // A connection that keeps up asks for the newest event, so the search begins at the end.
         int high = size;
+        int low = size;
+        for (int step = 1; low > 0 && sequence(low - 1) > sequence; step *= 2) {
+            high = low - 1;
+            low = Math.max(0, low - step);
+        }
         while (low < high) {
             int middle = (low + high) >>> 1;
             if (sequence(middle) <= sequence) {

@@ -262,7 +262,7 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
      * divisor.
      */
     public boolean countsInTickSize() {
-        return !ticks.isRefined() && grid.smallestStep() == 1;
+        return !ticks.isRefined() && (grid.allowsEveryTick() || grid.smallestStep() == 1);
     }
 
     /** Fails if the price of a request is not allowed. The problem names the step at that price. */

@@ -8,10 +8,11 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Optional;
 import org.agrona.collections.Long2LongHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The orders that the model or an event refers to. The row of an open order has the order itself. An order that has
- * ended no longer changes, so it is stored as a row of numbers, and each reader gets a copy. Not thread-safe.
+ * ended no longer changes, so it is stored as a row of numbers, and later readers get a copy. Not thread-safe.
  */
 final class OrderRows {
     private static final int ID_WORDS = 5;
@@ -37,6 +38,8 @@ final class OrderRows {
 
     private final FlatRows rows;
     private final Long2LongHashMap byId = new Long2LongHashMap(NONE);
+    /** Connections ask for it at once, to send the event that has ended it. */
+    private @Nullable Order lastEnded;
 
     OrderRows() {
         this(new FlatRows(PROGRESS + Order.PROGRESS_NUMBERS, 2));
@@ -93,6 +96,7 @@ final class OrderRows {
             rows.set(order.row, TERMS, Arrays.copyOf(values, count));
             rows.set(order.row, CLIENT_ID, words(order.clientOrderId()));
             order.transferProgress(rows.columns(order.row, PROGRESS, false));
+            lastEnded = order;
             rows.setObject(order.row, SUBJECT, order.instrument);
             rows.setObject(order.row, OUTCOME, order.cancelReason == null ? order.status : order.cancelReason);
         }
@@ -102,6 +106,9 @@ final class OrderRows {
         Object subject = rows.object(row, SUBJECT);
         if (subject instanceof Order order) {
             return order;
+        }
+        if (lastEnded != null && lastEnded.id() == id(row)) {
+            return lastEnded;
         }
         ListedInstrument instrument = (ListedInstrument) subject;
         NewOrder placed = new NewOrder(instrument.id(), clientOrderId(row), terms(row));

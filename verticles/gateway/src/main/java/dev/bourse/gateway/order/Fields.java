@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.function.Function;
-import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +21,16 @@ public final class Fields {
     /** No object was sent, as opposed to an object without fields. */
     public static final Fields ABSENT = new Fields(Map.of());
 
-    private static final Pattern CLIENT_ID = Pattern.compile("[ -~]{1,36}");
+    private static final int MAX_CLIENT_ID = 36;
+
+    private static final ClassValue<List<String>> WIRE_NAMES = new ClassValue<>() {
+        @Override
+        protected List<String> computeValue(Class<?> type) {
+            return Stream.of((Enum<?>[]) type.getEnumConstants())
+                    .map(constant -> constant.name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                    .toList();
+        }
+    };
 
     private final Map<String, @Nullable Object> values;
 
@@ -61,7 +70,7 @@ public final class Fields {
     public Object value(String name) {
         Object value = values.get(name);
         if (value == null) {
-            throw Problem.of(ErrorCode.MISSING_FIELD, name + " is missing").field(name);
+            throw missing(name);
         }
         return value;
     }
@@ -126,11 +135,21 @@ public final class Fields {
     String clientId(String name, String prefix) {
         if (value(name) instanceof String text) {
             String id = text.substring(prefix.length());
-            if (CLIENT_ID.matcher(id).matches()) {
+            if (isClientId(id)) {
                 return id;
             }
         }
         throw invalid(name, prefix + "a text of 1 to 36 printable ASCII characters");
+    }
+
+    /** Returns true for 1 to 36 printable ASCII characters. */
+    public static boolean isClientId(String id) {
+        for (int i = 0; i < id.length(); i++) {
+            if (id.charAt(i) < ' ' || id.charAt(i) > '~') {
+                return false;
+            }
+        }
+        return !id.isEmpty() && id.length() <= MAX_CLIENT_ID;
     }
 
     /** A decimal number. */
@@ -218,8 +237,14 @@ public final class Fields {
     }
 
     /** The name of a constant in the API, in lower case with hyphens. */
+    @SuppressWarnings("EnumOrdinal") // The list has the order of the constants.
     public static String wireName(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return WIRE_NAMES.get(constant.getDeclaringClass()).get(constant.ordinal());
+    }
+
+    /** The error for a required field that was not sent. */
+    static Problem missing(String name) {
+        return Problem.of(ErrorCode.MISSING_FIELD, name + " is missing").field(name);
     }
 
     /** The error for a field with a value that is not allowed. */

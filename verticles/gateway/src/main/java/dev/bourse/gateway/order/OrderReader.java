@@ -3,21 +3,43 @@ package dev.bourse.gateway.order;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Sides;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.gateway.model.OrderSteps;
 import java.util.List;
+import java.util.stream.Stream;
 
-/** Reads a new order from the fields of a call, for REST, WebSocket and the binary gateway. */
+/** Reads a new order, or the change of one, for REST, WebSocket and the binary gateway. */
 public final class OrderReader {
     /** The type of a one-cancels-other order in the API. For the exchange, it is a limit order with options. */
     public static final String OCO = "oco";
 
-    /** The options that the API of another market can derive from its own order types. */
-    private static final List<OrderField> DERIVED = List.of(
-            OrderField.OCO_STOP_PRICE, OrderField.ACTIVATION_PRICE, OrderField.IF_TOUCHED, OrderField.FIXED_LIMIT);
+    /** Those of clients, and the options that the API of another market can derive from its own order types. */
+    private static final OrderField[] FIELDS = Stream.concat(
+                    OrderField.OF_CLIENTS.stream(),
+                    Stream.of(
+                            OrderField.OCO_STOP_PRICE,
+                            OrderField.ACTIVATION_PRICE,
+                            OrderField.IF_TOUCHED,
+                            OrderField.FIXED_LIMIT))
+            .toArray(OrderField[]::new);
 
     private OrderReader() {}
+
+    /**
+     * The fields of a call in JSON.
+     *
+     * @param derived options that no client can send
+     */
+    public static OrderValues values(Fields body, Fields derived, OrderSteps instrument) {
+        return new DecimalValues(body, derived, instrument);
+    }
+
+    /** Reads an order from JSON, as {@link #read(OrderValues, int, long)} does. */
+    public static NewOrder read(Fields body, OrderSteps instrument, long connectionId) {
+        return read(values(body, Fields.ABSENT, instrument), instrument.id(), connectionId);
+    }
 
     /**
      * Reads an order, or throws a problem that names the wrong field. The exchange checks whether the fields fit
@@ -25,50 +47,38 @@ public final class OrderReader {
      *
      * @param connectionId the connection whose end cancels the order, or 0
      */
-    public static NewOrder read(Fields body, OrderSteps instrument, long connectionId) {
-        return read(body, Fields.ABSENT, instrument, connectionId);
-    }
-
-    /** Reads an order together with options that no client can send. */
-    public static NewOrder read(Fields body, Fields derived, OrderSteps instrument, long connectionId) {
-        boolean oco = OCO.equals(body.value("orderType"));
-        body.require("side");
-        if (!body.has("amount") && !body.flag("closePosition")) {
-            body.require("quantity");
+    public static NewOrder read(OrderValues values, int instrumentId, long connectionId) {
+        require(values, OrderField.ORDER_TYPE);
+        require(values, OrderField.SIDE);
+        if (!values.has(OrderField.AMOUNT) && values.valueOrZero(OrderField.CLOSE_POSITION) == 0) {
+            require(values, OrderField.QUANTITY);
         }
-        NewOrder.Builder order = NewOrder.of(instrument.id())
-                .clientOrderId(body.has("clientOrderId") ? body.clientId("clientOrderId") : "")
+        NewOrder.Builder order = NewOrder.of(instrumentId)
+                .clientOrderId(values.clientOrderId())
                 .set(OrderField.CONNECTION_ID, connectionId);
-        if (body.value("orderType").equals("market") || body.value("orderType").equals("stop")) {
+        long type = values.value(OrderField.ORDER_TYPE);
+        if (type == OrderField.code(OrderType.MARKET) || type == OrderField.code(OrderType.STOP)) {
             // An order without a limit cannot rest.
             order.timeInForce(TimeInForce.IOC);
         }
-        for (OrderField field : OrderField.OF_CLIENTS) {
-            if (body.has(field.wireName()) && !(oco && field == OrderField.ORDER_TYPE)) {
-                order.set(field, value(body, field, instrument));
+        for (OrderField field : FIELDS) {
+            if (values.has(field)) {
+                order.set(field, values.value(field));
             }
         }
-        for (OrderField field : DERIVED) {
-            String name = field.wireName();
-            if (derived.has(name) && field.isPrice()) {
-                order.set(field, derived.steps(name, instrument.step(OrderField.PRICE)));
-            } else if (derived.flag(name)) {
-                order.set(field, 1);
-            }
-        }
-        if (oco) {
-            body.require("stopPrice");
+        if (values.isOneCancelsOther()) {
+            require(values, OrderField.STOP_PRICE);
             order.oneCancelsOther();
         }
         return order.build();
     }
 
     /** Reads what a replace changes besides the price, the quantity and the stop price. */
-    public static OrderChange change(Fields body, OrderSteps instrument) {
+    public static OrderChange change(OrderValues values) {
         OrderChange change = OrderChange.NONE;
         for (OrderField field : OrderChange.FIELDS) {
-            if (body.has(field.wireName())) {
-                change = change.with(field, value(body, field, instrument));
+            if (values.has(field)) {
+                change = change.with(field, values.value(field));
             }
         }
         return change;
@@ -79,17 +89,48 @@ public final class OrderReader {
         return parameters.choice("side", List.of(Sides.BUY, Sides.SELL), Sides.BOTH);
     }
 
-    private static long value(Fields body, OrderField field, OrderSteps instrument) {
-        String name = field.wireName();
-        if (field.isPrice()) {
-            instrument.requireOnGrid(name, body.value(name));
+    private static void require(OrderValues values, OrderField field) {
+        if (!values.has(field)) {
+            throw Fields.missing(field.wireName());
         }
-        return switch (field.unit()) {
-            case TICKS, LOTS, MONEY -> body.steps(name, instrument.step(field));
-            case TIME, NUMBER -> body.whole(name, 1, Long.MAX_VALUE);
-            case FLAG -> body.flag(name) ? 1 : 0;
-            case CHOICE -> OrderField.code(body.choice(name, field.choices()));
-            case INTERNAL -> throw new IllegalArgumentException("no client sends " + name);
-        };
+    }
+
+    private record DecimalValues(Fields body, Fields derived, OrderSteps instrument) implements OrderValues {
+        @Override
+        public boolean has(OrderField field) {
+            return (field.unit() == OrderField.Unit.INTERNAL ? derived : body).has(field.wireName());
+        }
+
+        @Override
+        public long value(OrderField field) {
+            String name = field.wireName();
+            if (field.isPrice() && field.unit() == OrderField.Unit.TICKS) {
+                instrument.requireOnGrid(name, body.value(name));
+            }
+            return switch (field.unit()) {
+                case TICKS, LOTS, MONEY -> body.steps(name, instrument.step(field));
+                case TIME, NUMBER -> body.whole(name, 1, Long.MAX_VALUE);
+                case FLAG -> body.flag(name) ? 1 : 0;
+                case CHOICE ->
+                    OrderField.code(
+                            field == OrderField.ORDER_TYPE && isOneCancelsOther()
+                                    ? OrderType.LIMIT
+                                    : body.choice(name, field.choices()));
+                case INTERNAL ->
+                    field.isPrice()
+                            ? derived.steps(name, instrument.step(OrderField.PRICE))
+                            : derived.flag(name) ? 1 : 0;
+            };
+        }
+
+        @Override
+        public boolean isOneCancelsOther() {
+            return OCO.equals(body.all().get("orderType"));
+        }
+
+        @Override
+        public String clientOrderId() {
+            return body.has("clientOrderId") ? body.clientId("clientOrderId") : "";
+        }
     }
 }

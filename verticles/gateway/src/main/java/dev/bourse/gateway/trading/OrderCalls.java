@@ -1,12 +1,7 @@
 package dev.bourse.gateway.trading;
 
 import dev.bourse.exchange.client.ExchangeClient;
-import dev.bourse.exchange.order.NewOrder;
-import dev.bourse.exchange.order.OrderChange;
-import dev.bourse.exchange.order.OrderKey;
-import dev.bourse.exchange.order.SpotFlags;
 import dev.bourse.exchange.protocol.CancelTimerSetDecoder;
-import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.call.AccountAccess;
@@ -20,17 +15,14 @@ import dev.bourse.gateway.call.SpotTerms;
 import dev.bourse.gateway.json.OrderDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
-import dev.bourse.gateway.model.Step;
 import dev.bourse.gateway.order.CommandOutcome;
-import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.OrderReference;
-import dev.bourse.gateway.order.Rejections;
+import dev.bourse.gateway.order.OrderValues;
+import dev.bourse.gateway.trading.OrderService.Confirmation;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
-import dev.bourse.platform.http.problem.ErrorCode;
-import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import java.util.List;
 import java.util.Optional;
@@ -40,11 +32,13 @@ final class OrderCalls {
     private final ExchangeService exchange;
     private final AccountAccess accounts;
     private final RateLimiter rateLimiter;
+    private final OrderService orders;
 
     OrderCalls(ExchangeService exchange, AccountAccess accounts, RateLimiter rateLimiter) {
         this.rateLimiter = rateLimiter;
         this.exchange = exchange;
         this.accounts = accounts;
+        orders = new OrderService(exchange);
     }
 
     /** Registers the handlers of these calls. */
@@ -68,19 +62,15 @@ final class OrderCalls {
                                         OrderReader.sides(request.parameters()))));
     }
 
-    private Future<Reply> execute(PreparedCommand prepared) {
-        return exchange.submit(prepared.command()).compose(prepared.reply());
+    private Future<Reply> execute(PreparedCommand<Reply> prepared) {
+        return prepared.execute(exchange);
     }
 
     private Future<Reply> preview(Request request) {
         int account = accounts.trading(request);
         ListedInstrument instrument = instrument(request.body());
-        NewOrder order = read(request, request.body(), instrument);
-        OrderKey key = AccountAccess.keyLimits(request.principal(), instrument);
-        return exchange.submit(
-                        key.limit(instrument.withDivisor(exchange.commands().preview(account, order))))
-                .map(answer -> Reply.ok(OrderDocuments.preview(
-                        instrument, order, answer, exchange.model().loans(), account)));
+        return orders.preview(request, account, instrument, values(request, request.body(), instrument))
+                .map(Reply::ok);
     }
 
     private Future<Reply> cancelAfter(Request request) {
@@ -94,73 +84,28 @@ final class OrderCalls {
                 });
     }
 
-    /** Rejects auction orders before version 3 with a clear error. The core would only call the command malformed. */
-    private NewOrder read(Request request, Fields body, ListedInstrument instrument) {
-        Fields derived = request.spot().orElse(SpotTerms.PLAIN).options();
-        NewOrder order = OrderReader.read(body, derived, instrument, request.connectionId());
-        if (order.isForAuction() && exchange.model().version() < 3) {
-            throw Problem.of(
-                            ErrorCode.INVALID_TIME_IN_FORCE,
-                            "timeInForce is " + Fields.wireName(order.timeInForce())
-                                    + ", which is allowed once the exchange has version 3")
-                    .field("timeInForce");
-        }
-        return order;
+    private static OrderValues values(Request request, Fields body, ListedInstrument instrument) {
+        return OrderReader.values(body, request.spot().orElse(SpotTerms.PLAIN).options(), instrument);
     }
 
-    private PreparedCommand place(Request request, Fields body) {
+    private PreparedCommand<Reply> place(Request request, Fields body) {
         int account = accounts.named(request, body, FirmRight.TRADE);
         ListedInstrument instrument = instrument(body);
-        NewOrder order = read(request, body, instrument);
-        OrderKey key = AccountAccess.keyLimits(request.principal(), instrument);
-        byte[] strict = paid(request, account, exchange.commands().place(account, order));
-        byte[] command = request.spot().orElse(SpotTerms.PLAIN).lenient() ? SpotFlags.lenient(strict) : strict;
-        return new PreparedCommand(key.limit(instrument.withDivisor(command)), answer -> {
-            boolean duplicate = CommandOutcome.of(answer, 0)
-                    .rejection()
-                    .filter(reason -> reason == RejectReason.DUPLICATE_CLIENT_ORDER_ID)
-                    .isPresent();
-            return duplicate
-                    ? exchange.reached(answer.lastOutput()).map(reached -> repeated(account, order, answer))
-                    : created(instrument, order, answer);
-        });
+        return orders.place(request, account, instrument, values(request, body, instrument))
+                .then(placed -> created(instrument, placed));
     }
 
-    /** Forbids a command to borrow if its caller must not. A cash account cannot anyway. */
-    private byte[] paid(Request request, int account, byte[] command) {
-        return request.spot().filter(terms -> !terms.borrows()).isPresent()
-                        && exchange.model().loans().credits().containsKey(account)
-                ? SpotFlags.cashOnly(command)
-                : command;
-    }
-
-    /**
-     * An order that is sent again gets the answer of the first one, with its current state. Another order with the same
-     * client order id is rejected, and so is one that can no longer be compared.
-     */
-    private Reply repeated(int account, NewOrder order, CommittedAnswer answer) {
-        Order existing = exchange.model()
-                .account(account)
-                .flatMap(found -> found.orderOfClient(order.clientOrderId()))
-                .filter(Order::isComplete)
-                .orElseThrow(() -> Rejections.problem(RejectReason.DUPLICATE_CLIENT_ORDER_ID));
-        if (!order.repeats(existing.placed())) {
-            throw Problem.of(
-                            ErrorCode.DUPLICATE_CLIENT_ORDER_ID,
-                            "The account used the client order id for another order, " + existing.id())
-                    .field("clientOrderId");
+    /** An order that is sent again gets the answer of the first one, with its current state. */
+    private Future<Reply> created(ListedInstrument instrument, Confirmation placed) {
+        Order repeated = placed.repeated();
+        if (repeated != null) {
+            return Future.succeededFuture(
+                    Reply.ok(OrderDocuments.answer(repeated, placed.sequence()).repeated(true)));
         }
-        return Reply.ok(OrderDocuments.answer(existing, answer.lastOutput()).repeated(true));
-    }
-
-    private Future<Reply> created(ListedInstrument instrument, NewOrder order, CommittedAnswer answer) {
-        CommandOutcome outcome = CommandOutcome.of(answer, 0);
-        // A take profit waits on the other side of the last price.
-        boolean mirrored = order.isIfTouched() && outcome.rejection().orElse(null) == RejectReason.STOP_WOULD_TRIGGER;
-        throwIfRejected(outcome, instrument, order.isBuy() != mirrored);
-        return answer.complete()
-                ? Future.succeededFuture(Reply.created(OrderDocuments.order(outcome, instrument, answer.lastOutput())))
-                : fromModel(outcome.orderId(), answer).map(Reply::created);
+        return placed.answer().complete()
+                ? Future.succeededFuture(
+                        Reply.created(OrderDocuments.order(placed.outcome(), instrument, placed.sequence())))
+                : fromModel(placed).map(Reply::created);
     }
 
     private ListedInstrument instrument(Fields fields) {
@@ -168,51 +113,30 @@ final class OrderCalls {
     }
 
     /** The answer comes from the read model, which also has earlier executions of the order. */
-    private PreparedCommand replace(Request request, Fields parameters, Fields body) {
+    private PreparedCommand<Reply> replace(Request request, Fields parameters, Fields body) {
         int account = accounts.named(request, parameters, FirmRight.TRADE);
         Order order = accounts.order(account, OrderReference.of(parameters, "id"));
-        Step tick = order.instrument().tick();
-        for (String price : List.of("price", "stopPrice")) {
-            order.instrument().requireOnGrid(price, body.all().get(price));
-        }
-        byte[] command = exchange.commands()
-                .replace(
-                        account,
-                        order.id(),
-                        body.steps("price", tick),
-                        body.steps("quantity", order.instrument().lot()),
-                        body.steps("stopPrice", tick));
-        OrderChange change = OrderReader.change(body, order.instrument());
-        OrderKey key = AccountAccess.keyLimits(request.principal(), order.instrument());
-        byte[] whole = paid(request, account, change.addTo(command));
-        return new PreparedCommand(key.limit(order.instrument().withDivisor(whole)), answer -> {
-            throwIfRejected(
-                    CommandOutcome.of(answer, order.id()),
-                    order.instrument(),
-                    order.terms().isBuy());
-            return fromModel(order.id(), answer).map(Reply::ok);
-        });
+        return orders.replace(request, account, order, values(request, body, order.instrument()))
+                .then(replaced -> fromModel(replaced).map(Reply::ok));
     }
 
     private Future<Reply> cancelAsOperator(Request request) {
         return execute(cancel(accounts.named(request, Fields.ABSENT, FirmRight.MANAGE), request.parameters()));
     }
 
-    private PreparedCommand cancel(Request request, Fields parameters) {
+    private PreparedCommand<Reply> cancel(Request request, Fields parameters) {
         return cancel(accounts.named(request, parameters, FirmRight.CANCEL), parameters);
     }
 
     /** Does not wait for the read model, because a cancellation is final. */
-    private PreparedCommand cancel(int account, Fields parameters) {
-        OrderReference name = OrderReference.of(parameters, "id");
-        return new PreparedCommand(exchange.commands().cancel(account, name), answer -> {
-            CommandOutcome outcome = CommandOutcome.of(answer, name.id());
-            throwIfRejected(outcome);
-            Optional<ListedInstrument> instrument = exchange.model().instrument(outcome.instrumentId());
+    private PreparedCommand<Reply> cancel(int account, Fields parameters) {
+        return orders.cancel(account, OrderReference.of(parameters, "id")).then(done -> {
+            Optional<ListedInstrument> instrument =
+                    exchange.model().instrument(done.outcome().instrumentId());
             return instrument.isEmpty()
-                    ? fromModel(outcome.orderId(), answer).map(Reply::ok)
+                    ? fromModel(done).map(Reply::ok)
                     : Future.succeededFuture(
-                            Reply.ok(OrderDocuments.cancelled(outcome, instrument.get(), answer.lastOutput())));
+                            Reply.ok(OrderDocuments.cancelled(done.outcome(), instrument.get(), done.sequence())));
         });
     }
 
@@ -223,36 +147,21 @@ final class OrderCalls {
     }
 
     private Future<Reply> cancelAll(byte[] command) {
-        return exchange.submit(command).map(answer -> {
-            CommandOutcome outcome = CommandOutcome.of(answer, 0);
-            throwIfRejected(outcome);
-            return Reply.ok(new Api.Cancelled()
-                    .cancelledOrders(outcome.ordersCancelled())
-                    .sequence(answer.lastOutput()));
-        });
+        return exchange.execute(command)
+                .map(answer -> Reply.ok(new Api.Cancelled()
+                        .cancelledOrders(CommandOutcome.of(answer, 0).ordersCancelled())
+                        .sequence(answer.lastOutput())));
     }
 
     /** The order in the read model, once the model has all outputs of the answer. */
-    private Future<Api.OrderAnswer> fromModel(long orderId, CommittedAnswer answer) {
-        return exchange.reached(answer.lastOutput())
-                .map(reached -> exchange.model()
-                        .order(orderId)
-                        .map(order -> OrderDocuments.answer(order, answer.lastOutput()))
+    private Future<Api.OrderAnswer> fromModel(Confirmation done) {
+        return exchange.reached(done.sequence())
+                .map(_ -> exchange.model()
+                        .order(done.orderId())
+                        .map(order -> OrderDocuments.answer(order, done.sequence()))
                         .orElseGet(() -> new Api.OrderAnswer()
-                                .id(String.valueOf(orderId))
-                                .sequence(answer.lastOutput())));
-    }
-
-    private void throwIfRejected(CommandOutcome outcome, ListedInstrument instrument, boolean buy) {
-        outcome.problem(instrument, buy, exchange.model().loans()).ifPresent(problem -> {
-            throw problem;
-        });
-    }
-
-    private static void throwIfRejected(CommandOutcome outcome) {
-        if (outcome.rejection().isPresent()) {
-            throw Rejections.problem(outcome.rejection().get());
-        }
+                                .id(String.valueOf(done.orderId()))
+                                .sequence(done.sequence())));
     }
 
     /** A batch is one entry of the log. Each command has the result that its single call would have. */
@@ -274,7 +183,7 @@ final class OrderCalls {
         return CommandBatches.execute(exchange, commands, command -> prepare(request, command), "order");
     }
 
-    private PreparedCommand prepare(Request request, Fields command) {
+    private PreparedCommand<Reply> prepare(Request request, Fields command) {
         if (command.has("replace")) {
             Fields change = command.fields("replace");
             return replace(request, change, change);

@@ -6,12 +6,10 @@ import dev.bourse.client.protocol.Liquidity;
 import dev.bourse.client.protocol.RejectedEncoder;
 import dev.bourse.platform.http.problem.ErrorCode;
 import io.vertx.core.buffer.Buffer;
-import io.vertx.core.parsetools.RecordParser;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -20,13 +18,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 class BinaryFramingTest {
 
     private final List<String> seen = new ArrayList<>();
-    private final RecordParser parser = RecordParser.newFixed(1);
-
-    @BeforeEach
-    void start() {
-        new BinaryFraming(parser, (template, block) -> seen.add(template + " with " + block.capacity()), seen::add)
-                .start();
-    }
+    private final BinaryFraming framing =
+            new BinaryFraming((template, block) -> seen.add(template + " with " + block.capacity()), seen::add);
 
     @ParameterizedTest
     @ValueSource(ints = {1, 7, 9, 1_000})
@@ -34,7 +27,7 @@ class BinaryFramingTest {
         Buffer bytes = message(20, 2, 22).appendBuffer(message(40, 10, 22));
 
         for (int at = 0; at < bytes.length(); at += piece) {
-            parser.handle(bytes.getBuffer(at, Math.min(bytes.length(), at + piece)));
+            receive(bytes.getBuffer(at, Math.min(bytes.length(), at + piece)));
         }
 
         assertThat(seen)
@@ -51,7 +44,7 @@ class BinaryFramingTest {
         "20, 2, 21, schemaId 21"
     })
     void nothingIsReadAfterAWrongHeader(int length, int template, int schema, String fault) {
-        parser.handle(message(length, template, schema).appendBuffer(message(20, 2, 22)));
+        receive(message(length, template, schema).appendBuffer(message(20, 2, 22)));
 
         assertThat(seen).singleElement().asString().matches(fault.replace(" ", " must be .*, but is "));
     }
@@ -62,6 +55,11 @@ class BinaryFramingTest {
         assertThat(dev.bourse.exchange.protocol.Liquidity.values())
                 .extracting(Enum::name)
                 .isSubsetOf(Stream.of(Liquidity.values()).map(Enum::name).toList());
+    }
+
+    private void receive(Buffer bytes) {
+        framing.add(bytes);
+        framing.drain();
     }
 
     private static Buffer message(int length, int template, int schema) {

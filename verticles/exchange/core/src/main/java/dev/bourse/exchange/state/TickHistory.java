@@ -56,7 +56,9 @@ public record TickHistory(int listed, List<Change> changes) {
 
     /** Returns whether a divisor is the present one or an earlier one. */
     public boolean had(int divisor) {
-        return divisor == listed || changes.stream().anyMatch(change -> change.divisor == divisor);
+        return divisor == divisor()
+                || divisor == listed
+                || changes.stream().anyMatch(change -> change.divisor == divisor);
     }
 
     /** Returns the present divisor. */

@@ -63,12 +63,12 @@ final class AllocationCalls {
         int block = accounts.named(request, body, FirmRight.ALLOCATE);
         ListedInstrument instrument = exchange.model().listed(body.text("symbol", 16));
         Side side = body.choice("side", List.of(Side.BUY, Side.SELL));
-        Function<Fields, PreparedCommand> prepare = item -> {
+        Function<Fields, PreparedCommand<Reply>> prepare = item -> {
             String reference = item.clientId("reference");
             long lots = item.steps("quantity", instrument.lot());
             int receiver = receiver(request, item);
             byte[] command = exchange.commands().allocate(block, reference, instrument.id(), side, lots, receiver);
-            return new PreparedCommand(
+            return new PreparedCommand<>(
                     command,
                     answer -> result(answer, block, reference, instrument, receiver, side == Side.BUY)
                             .map(done -> done.repeated().isPresent() ? Reply.ok(done) : Reply.created(done)));

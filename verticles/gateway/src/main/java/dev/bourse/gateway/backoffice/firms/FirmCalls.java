@@ -71,10 +71,10 @@ final class FirmCalls {
     }
 
     /** A repeated request returns the account that has the name. */
-    private PreparedCommand open(int firm, Fields item) {
+    private PreparedCommand<Reply> open(int firm, Fields item) {
         String name = item.clientId("name");
         boolean block = item.flag("block");
-        return new PreparedCommand(
+        return new PreparedCommand<>(
                 exchange.commands().openInFirm(firm, name, block),
                 answer -> exchange.reached(answer.lastOutput()).map(reached -> {
                     Optional<RejectReason> reason = CommandOutcome.of(answer, 0).rejection();

@@ -1,0 +1,176 @@
+package dev.bourse.gateway.trading;
+
+import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.order.SpotFlags;
+import dev.bourse.exchange.protocol.RejectReason;
+import dev.bourse.gateway.call.AccountAccess;
+import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.call.PreparedCommand;
+import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.call.SpotTerms;
+import dev.bourse.gateway.json.OrderDocuments;
+import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.Order;
+import dev.bourse.gateway.order.CommandOutcome;
+import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.OrderReader;
+import dev.bourse.gateway.order.OrderReference;
+import dev.bourse.gateway.order.OrderValues;
+import dev.bourse.gateway.order.Rejections;
+import dev.bourse.platform.api.Api;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.Future;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Turns a request for one order into its command, and the exchange's answer into a confirmation. It counts in ticks and
+ * lots, and the caller has checked the right to the account. REST, WebSocket and the binary gateway read their own
+ * requests and write their own answers. Runs on the gateway's context.
+ */
+public final class OrderService {
+    private final ExchangeService exchange;
+
+    /**
+     * A command that the exchange has accepted.
+     *
+     * @param repeated the order with its present state, if the same request has placed it before
+     */
+    public record Confirmation(
+            CommandOutcome outcome,
+            CommittedAnswer answer,
+            @Nullable Order repeated) {
+        public long orderId() {
+            return repeated == null ? outcome.orderId() : repeated.id();
+        }
+
+        /** The number of the command's last output. */
+        public long sequence() {
+            return answer.lastOutput();
+        }
+    }
+
+    public OrderService(ExchangeService exchange) {
+        this.exchange = exchange;
+    }
+
+    /** Asks the exchange what a new order would do. */
+    public Future<Api.OrderPreview> preview(
+            Request request, int account, ListedInstrument instrument, OrderValues values) {
+        NewOrder order = read(request, instrument, values);
+        byte[] command = exchange.commands().preview(account, order);
+        return exchange.submit(limited(request, instrument, command))
+                .map(answer -> OrderDocuments.preview(
+                        instrument, order, answer, exchange.model().loans(), account));
+    }
+
+    /** Prepares a new order. */
+    public PreparedCommand<Confirmation> place(
+            Request request, int account, ListedInstrument instrument, OrderValues values) {
+        NewOrder order = read(request, instrument, values);
+        byte[] strict = paid(request, account, exchange.commands().place(account, order));
+        byte[] command = request.spot().orElse(SpotTerms.PLAIN).lenient() ? SpotFlags.lenient(strict) : strict;
+        return new PreparedCommand<>(limited(request, instrument, command), answer -> {
+            CommandOutcome outcome = CommandOutcome.of(answer, 0);
+            return outcome.rejection().isEmpty()
+                    ? confirmed(outcome, answer)
+                    : repeatedOrRejected(account, instrument, order, outcome, answer);
+        });
+    }
+
+    /** Prepares the change of an order. */
+    public PreparedCommand<Confirmation> replace(Request request, int account, Order order, OrderValues values) {
+        byte[] command = exchange.commands()
+                .replace(
+                        account,
+                        order.id(),
+                        values.valueOrZero(OrderField.PRICE),
+                        values.valueOrZero(OrderField.QUANTITY),
+                        values.valueOrZero(OrderField.STOP_PRICE));
+        byte[] whole = paid(request, account, OrderReader.change(values).addTo(command));
+        return new PreparedCommand<>(limited(request, order.instrument(), whole), answer -> {
+            CommandOutcome outcome = CommandOutcome.of(answer, order.id());
+            return outcome.rejection().isEmpty()
+                    ? confirmed(outcome, answer)
+                    : rejected(outcome, order.instrument(), order.terms().isBuy());
+        });
+    }
+
+    /** Prepares the cancellation of an order. */
+    public PreparedCommand<Confirmation> cancel(int account, OrderReference name) {
+        return new PreparedCommand<>(exchange.commands().cancel(account, name), answer -> {
+            CommandOutcome outcome = CommandOutcome.of(answer, name.id());
+            return outcome.rejection().isEmpty()
+                    ? confirmed(outcome, answer)
+                    : Future.failedFuture(Rejections.problem(outcome.rejection().get()));
+        });
+    }
+
+    /** Rejects auction orders before version 3 with a clear error. The core would only call the command malformed. */
+    private NewOrder read(Request request, ListedInstrument instrument, OrderValues values) {
+        NewOrder order = OrderReader.read(values, instrument.id(), request.connectionId());
+        if (order.isForAuction() && exchange.model().version() < 3) {
+            throw Problem.of(
+                            ErrorCode.INVALID_TIME_IN_FORCE,
+                            "timeInForce is " + Fields.wireName(order.timeInForce())
+                                    + ", which is allowed once the exchange has version 3")
+                    .field("timeInForce");
+        }
+        return order;
+    }
+
+    /** Adds the ticks in which a command counts, and the limits of the caller's key. */
+    private static byte[] limited(Request request, ListedInstrument instrument, byte[] command) {
+        return AccountAccess.keyLimits(request.principal(), instrument).limit(instrument.withDivisor(command));
+    }
+
+    /** Forbids a command to borrow if its caller must not. A cash account cannot anyway. */
+    private byte[] paid(Request request, int account, byte[] command) {
+        return request.spot().filter(terms -> !terms.borrows()).isPresent()
+                        && exchange.model().loans().credits().containsKey(account)
+                ? SpotFlags.cashOnly(command)
+                : command;
+    }
+
+    private static Future<Confirmation> confirmed(CommandOutcome outcome, CommittedAnswer answer) {
+        return Future.succeededFuture(new Confirmation(outcome, answer, null));
+    }
+
+    private Future<Confirmation> repeatedOrRejected(
+            int account, ListedInstrument instrument, NewOrder order, CommandOutcome outcome, CommittedAnswer answer) {
+        RejectReason reason = outcome.rejection().orElseThrow();
+        if (reason == RejectReason.DUPLICATE_CLIENT_ORDER_ID) {
+            return exchange.reached(answer.lastOutput())
+                    .map(_ -> new Confirmation(outcome, answer, repeated(account, order)));
+        }
+        // A take profit waits on the other side of the last price.
+        boolean mirrored = order.isIfTouched() && reason == RejectReason.STOP_WOULD_TRIGGER;
+        return rejected(outcome, instrument, order.isBuy() != mirrored);
+    }
+
+    private Future<Confirmation> rejected(CommandOutcome outcome, ListedInstrument instrument, boolean buy) {
+        return Future.failedFuture(
+                outcome.problem(instrument, buy, exchange.model().loans()).orElseThrow());
+    }
+
+    /**
+     * Finds the order that a request repeats. Another order with the same client order id is rejected, and so is one
+     * that can no longer be compared.
+     */
+    private Order repeated(int account, NewOrder order) {
+        Order existing = exchange.model()
+                .account(account)
+                .flatMap(found -> found.orderOfClient(order.clientOrderId()))
+                .filter(Order::isComplete)
+                .orElseThrow(() -> Rejections.problem(RejectReason.DUPLICATE_CLIENT_ORDER_ID));
+        if (!order.repeats(existing.placed())) {
+            throw Problem.of(
+                            ErrorCode.DUPLICATE_CLIENT_ORDER_ID,
+                            "The account used the client order id for another order, " + existing.id())
+                    .field("clientOrderId");
+        }
+        return existing;
+    }
+}
