@@ -61,7 +61,7 @@ public record SandboxScenario(
 
         /** Whether makers and takers pay what they pay under other terms. */
         public boolean hasFeesOf(Terms other) {
-            return makerFeeBps.equals(other.makerFeeBps) && takerFeeBps.equals(other.takerFeeBps);
+            return makerFeeBps.compareTo(other.makerFeeBps) == 0 && takerFeeBps.compareTo(other.takerFeeBps) == 0;
         }
     }
 
