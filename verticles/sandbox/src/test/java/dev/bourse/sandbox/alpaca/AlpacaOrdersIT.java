@@ -437,19 +437,7 @@ class AlpacaOrdersIT {
                 .getString("id");
         JsonObject bid = patch(MARKET.order(BID).json(), "'limit_price':98").json();
         MARKET.bob("sell", "4", "98");
-        NewOrder flood = NewOrder.of(1)
-                .side(Side.BUY)
-                .price(1)
-                .quantity(1)
-                .timeInForce(TimeInForce.IOC)
-                .build();
-        int account = MARKET.sandbox().traders().getFirst().account();
-        for (int round = 0; round < batches; round++) {
-            MARKET.sandbox()
-                    .market()
-                    .submitTogether(Collections.nCopies(20, flood.command(0, account)))
-                    .await();
-        }
+        flood(batches);
         Settings settings = Settings.of(Map.of("alpaca.port", "0"));
         DialectServer server = DialectServer.start(
                 Map.of("alpaca", new AlpacaDialect().api(settings)),
@@ -497,6 +485,22 @@ class AlpacaOrdersIT {
         AlpacaCaller.drive(MARKET.sandbox(), "step", "{'duration':'1m'}");
 
         assertThat(alice.get("/v2/clock").status()).isEqualTo(200);
+    }
+
+    private static void flood(int batches) {
+        NewOrder flood = NewOrder.of(1)
+                .side(Side.BUY)
+                .price(1)
+                .quantity(1)
+                .timeInForce(TimeInForce.IOC)
+                .build();
+        int account = MARKET.sandbox().traders().getFirst().account();
+        for (int round = 0; round < batches; round++) {
+            MARKET.sandbox()
+                    .market()
+                    .submitTogether(Collections.nCopies(20, flood.command(0, account)))
+                    .await();
+        }
     }
 
     private Answer patch(JsonObject order, String fields) {
