@@ -11,6 +11,7 @@ import dev.bourse.bench.page.PageBench;
 import dev.bourse.bench.pipeline.PipelineBench;
 import dev.bourse.bench.sequencer.SequencerBench;
 import dev.bourse.bench.simulate.SimulateBench;
+import dev.bourse.bench.weeks.WeeksBench;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.CommandLines;
 import java.util.concurrent.Callable;
@@ -29,6 +30,7 @@ import picocli.CommandLine.ScopeType;
             SequencerBench.class,
             ProtocolsBench.class,
             DayBench.class,
+            WeeksBench.class,
             PipelineBench.class,
             BrowsersBench.class,
             PageBench.class,

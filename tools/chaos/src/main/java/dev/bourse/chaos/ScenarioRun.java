@@ -125,6 +125,7 @@ final class ScenarioRun implements AutoCloseable {
                 options,
                 ProcessIdentity.ofThisProcess(Optional.of("observer"), List.of("observer")),
                 new PrometheusTelemetry(),
+                Clock.SYSTEM,
                 UnaryOperator.identity()));
     }
 

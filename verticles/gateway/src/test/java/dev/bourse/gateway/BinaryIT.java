@@ -12,6 +12,7 @@ import dev.bourse.client.protocol.HeartbeatEncoder;
 import dev.bourse.client.protocol.LogonDecoder;
 import dev.bourse.client.protocol.LogonEncoder;
 import dev.bourse.client.protocol.MessageHeaderDecoder;
+import dev.bourse.client.protocol.OrderType;
 import dev.bourse.client.protocol.PlaceOrderEncoder;
 import dev.bourse.client.protocol.Side;
 import dev.bourse.client.protocol.SubscribeEncoder;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -132,6 +134,26 @@ class BinaryIT extends BinaryVenue {
         assertThat(place(member, order -> buy(order, "a").side(Side.NULL_VAL))).isEqualTo("400 invalid-field side");
         assertThat(place(member, order -> buy(order, "a").account(sellerAccount)))
                 .isEqualTo("403 not-allowed account");
+    }
+
+    @Test
+    void aWrongFieldIsNamed() throws Exception {
+        BinaryMember member = loggedOn(logon -> {});
+        Map<String, UnaryOperator<PlaceOrderEncoder>> faults = Map.of(
+                "missing-field quantity", order -> order.quantity(0),
+                "missing-field stopPrice", order -> order.orderType(OrderType.OCO),
+                "invalid-field orderType", order -> order.orderType(OrderType.NULL_VAL),
+                "invalid-field postOnly", order -> order.postOnly(Flag.NULL_VAL),
+                "invalid-field trailingBps", order -> order.trailingBps(5_001),
+                "invalid-field account", order -> order.account(-1),
+                "invalid-field clientOrderId", order -> order.clientOrderId("a\nb"));
+
+        for (Map.Entry<String, UnaryOperator<PlaceOrderEncoder>> fault : faults.entrySet()) {
+            assertThat(place(member, order -> fault.getValue().apply(buy(order, "a"))))
+                    .isEqualTo("400 " + fault.getKey());
+        }
+        member.client.cancel(order -> {});
+        assertThat(member.answer()).isEqualTo("400 invalid-field orderId");
     }
 
     @Test

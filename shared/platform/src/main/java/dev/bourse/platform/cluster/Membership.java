@@ -94,11 +94,12 @@ public final class Membership {
     /**
      * Starts a Hazelcast member and a Vert.x that uses it. Call it from a thread that may block.
      *
+     * @param clock that of the groups
      * @param vertx adds options to Vert.x's builder, such as its metrics
      * @throws StartFailure if the configuration is wrong or a port is taken
      */
     public static Future<Membership> join(
-            ClusterOptions options, ProcessIdentity identity, Telemetry telemetry, UnaryOperator<VertxBuilder> vertx) {
+            ClusterOptions options, ProcessIdentity identity, Telemetry telemetry, Clock clock, UnaryOperator<VertxBuilder> vertx) {
         QuorumCheck quorumCheck =
                 new QuorumCheck(options.quorum().minimum(), options.quorum().size());
         PauseDetector pauseDetector = new PauseDetector();
@@ -125,7 +126,7 @@ public final class Membership {
                 .onFailure(failure -> end(Optional.empty(), hazelcast::shutdown, () -> joined.fail(failure)))
                 .onSuccess(started -> Future.succeededFuture(started)
                         .compose(running -> assemble(
-                                options, options.logs(), identity, telemetry, quorum, hazelcast, running, Clock.SYSTEM))
+                                options, options.logs(), identity, telemetry, quorum, hazelcast, running, clock))
                         .onSuccess(joined::complete)
                         .onFailure(
                                 failure -> end(Optional.of(started), hazelcast::shutdown, () -> joined.fail(failure))));

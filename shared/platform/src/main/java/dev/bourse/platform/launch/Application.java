@@ -60,8 +60,10 @@ public final class Application {
     private final Group[] groups;
     private final PrintStream out;
     private final PrintStream err;
+    private final Clock clock;
 
-    Application(PrintStream out, PrintStream err, Group... groups) {
+    Application(PrintStream out, PrintStream err, Clock clock, Group... groups) {
+        this.clock = clock;
         this.groups = groups;
         this.out = out;
         this.err = err;
@@ -77,8 +79,13 @@ public final class Application {
 
     /** Starts groups in this process, and returns {@link #RUNNING} or an exit code. Blocks. */
     public static int start(List<String> arguments, Group... groups) {
+        return start(arguments, Clock.SYSTEM, groups);
+    }
+
+    /** The same with another clock for the groups, such as one whose days are short. */
+    public static int start(List<String> arguments, Clock clock, Group... groups) {
         prepareLibraries();
-        return new Application(System.out, System.err, groups).run(arguments.toArray(String[]::new), System.getenv());
+        return new Application(System.out, System.err, clock, groups).run(arguments.toArray(String[]::new), System.getenv());
     }
 
     /** Call it before Vert.x or Hazelcast is used. */
@@ -190,7 +197,7 @@ public final class Application {
         Logger log = LoggerFactory.getLogger(Application.class);
         logSettings(options, settings, log);
         configuration.ifPresent(shared -> log.info("configuration: {}", shared.source()));
-        RunningProcess process = new RunningProcess(options, settings, groups);
+        RunningProcess process = new RunningProcess(options, settings, clock, groups);
         Watchdog.watchThreads(process.health());
         Optional<Supervision> supervision = options.supervised() ? Optional.of(supervise()) : Optional.empty();
         try {

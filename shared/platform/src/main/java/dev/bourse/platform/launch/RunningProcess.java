@@ -12,6 +12,7 @@ import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.LatencyMonitor;
 import dev.bourse.platform.telemetry.LatencyThresholds;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import io.vertx.core.VertxBuilder;
 import io.vertx.core.http.HttpServer;
@@ -41,6 +42,7 @@ final class RunningProcess {
 
     private final ProcessOptions options;
     private final Settings settings;
+    private final Clock clock;
     private final List<Group> groups;
     private final PrometheusTelemetry telemetry;
     private final List<Group> deployed = new ArrayList<>();
@@ -50,7 +52,8 @@ final class RunningProcess {
     private volatile Optional<SurveyResponder> responder = Optional.empty();
     private volatile boolean up;
 
-    RunningProcess(ProcessOptions options, Settings settings, Group... groups) {
+    RunningProcess(ProcessOptions options, Settings settings, Clock clock, Group... groups) {
+        this.clock = clock;
         this.options = options;
         this.settings = settings;
         this.groups = Arrays.asList(groups);
@@ -62,7 +65,7 @@ final class RunningProcess {
         ProcessIdentity identity = ProcessIdentity.ofThisProcess(
                 options.cluster().node(), groups.stream().map(Group::name).toList());
         telemetry.health().ready("started", () -> up ? up("all groups are deployed") : down("still starting"));
-        return Membership.join(options.cluster(), identity, telemetry, this::withMetrics)
+        return Membership.join(options.cluster(), identity, telemetry, clock, this::withMetrics)
                 .compose(joined -> {
                     membership = joined;
                     watchMembership(joined.node());

@@ -10,6 +10,7 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
+import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -95,6 +96,7 @@ public final class TestNode implements AutoCloseable {
                                 options,
                                 ProcessIdentity.ofThisProcess(options.node(), List.of(groups)),
                                 telemetry,
+                                Clock.SYSTEM,
                                 UnaryOperator.identity())
                         .compose(joined ->
                                 dataMembers(joined) < options.quorum().minimum()

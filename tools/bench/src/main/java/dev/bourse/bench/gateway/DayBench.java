@@ -1,6 +1,7 @@
 package dev.bourse.bench.gateway;
 
 import dev.bourse.bench.gateway.OrderRequests.Trader;
+import dev.bourse.bench.process.LauncherFlags;
 import dev.bourse.cli.Bourse;
 import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.exchange.client.NodePorts;
@@ -98,7 +99,7 @@ public final class DayBench implements Callable<Integer> {
     }
 
     private GroupProcess start(Path folder) throws IOException {
-        List<String> command = JavaCommand.of(Bourse.class, "-Xmx3g", "-XX:+UseCompactObjectHeaders");
+        List<String> command = JavaCommand.of(Bourse.class, LauncherFlags.of("run", "3g"));
         command.addAll(List.of(
                 "run",
                 "--log.console=true",

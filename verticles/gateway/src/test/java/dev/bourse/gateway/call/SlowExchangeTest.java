@@ -26,6 +26,8 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
@@ -80,6 +82,24 @@ class SlowExchangeTest {
                             .isComplete())
                     .isFalse();
         }
+    }
+
+    @Test
+    void ofWorkThatSharesATimerOnlyThatWhichIsStillOpenTimesOut(Vertx vertx) {
+        Timeouts timeouts = new Timeouts(vertx, Duration.ofMillis(20));
+        List<Promise<String>> work = Stream.generate(Promise::<String>promise).limit(3).toList();
+        List<Integer> expired = new CopyOnWriteArrayList<>();
+
+        vertx.getOrCreateContext().runOnContext(now -> {
+            IntStream.range(0, 3).forEach(each -> timeouts.watch(work.get(each).future(), () -> {
+                expired.add(each);
+                work.get(each).complete("late");
+            }));
+            work.get(1).complete("in time");
+        });
+        work.getLast().future().await();
+
+        assertThat(expired).containsExactly(0, 2);
     }
 
     @Test
