@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * fees of the exchange. Not thread-safe.
  */
 final class BalanceChanges {
-    private final List<Amounts> before = new ArrayList<>();
+    private final List<Touched> before = new ArrayList<>();
     private final Consumer<BalanceEvent> events;
     private @Nullable Account owner;
     /** The number of the output that is being applied, or 0. */
@@ -21,6 +21,9 @@ final class BalanceChanges {
 
     private long timeMicros;
     BalanceEvent.Cause cause = BalanceEvent.Cause.ORDER;
+
+    /** A balance, with the amounts that it had before the output. */
+    private record Touched(Asset asset, Balance now, long available, long held) {}
 
     BalanceChanges(Consumer<BalanceEvent> events) {
         this.events = events;
@@ -39,12 +42,12 @@ final class BalanceChanges {
         }
         assert owner == null || owner.equals(account) : "an output changes the balances of one account";
         owner = account;
-        for (Amounts known : before) {
+        for (Touched known : before) {
             if (known.asset().id() == asset.id()) {
                 return;
             }
         }
-        before.add(new Amounts(asset, balance.available, balance.held));
+        before.add(new Touched(asset, balance, balance.available, balance.held));
     }
 
     /** Passes on the margin of an account, whose limit or state the output has changed. */
@@ -57,8 +60,8 @@ final class BalanceChanges {
     void end() {
         if (owner != null) {
             List<Amounts> changed = new ArrayList<>(before.size());
-            for (Amounts old : before) {
-                Balance now = owner.balance(old.asset());
+            for (Touched old : before) {
+                Balance now = old.now();
                 if (now.available != old.available() || now.held != old.held()) {
                     owner.model.loans.changed(old.asset().id(), old.available(), now.available);
                     changed.add(new Amounts(old.asset(), now.available, now.held));

@@ -64,7 +64,8 @@ final class FairHistory<T> {
             return aged;
         }
         Holder holder = byId.computeIfAbsent(holderOf.applyAsInt(aged), Holder::new);
-        if (older == maxOlder && holder.items.size() >= bySize.last().items.size()) {
+        // A holder that would have as many items as the largest one loses its own, so the order of holders stays.
+        if (older == maxOlder && !holder.items.isEmpty() && holder.items.size() + 1 >= bySize.last().items.size()) {
             holder.items.add(aged);
             return holder.items.remove();
         }
