@@ -26,6 +26,13 @@ public record ArchiveRecording(long id, long start, long stop, int termLength, i
         return found;
     }
 
+    /** Returns all recordings that were not deleted. */
+    public static List<ArchiveRecording> all(AeronArchive archive) {
+        List<ArchiveRecording> found = new ArrayList<>();
+        archive.listRecordings(0, ALL, into(found));
+        return found;
+    }
+
     /** Returns the recording with this number. */
     public static Optional<ArchiveRecording> find(AeronArchive archive, long id) {
         List<ArchiveRecording> found = new ArrayList<>();

@@ -9,7 +9,10 @@ import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.RecordingLog;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -55,9 +58,11 @@ final class Purge {
         }
         long keepFrom = positions.get(positions.size() - options.journal().retainedSnapshots());
         purgeBefore(journal, keepFrom);
+        // The log lists every snapshot that was ever taken, so asking for each would take longer from day to day.
+        Set<Long> stored =
+                ArchiveRecording.all(archive).stream().map(ArchiveRecording::id).collect(Collectors.toCollection(HashSet::new));
         for (RecordingLog.Entry entry : snapshots) {
-            if (entry.logPosition < keepFrom
-                    && ArchiveRecording.find(archive, entry.recordingId).isPresent()) {
+            if (entry.logPosition < keepFrom && stored.remove(entry.recordingId)) {
                 archive.purgeRecording(entry.recordingId);
             }
         }
