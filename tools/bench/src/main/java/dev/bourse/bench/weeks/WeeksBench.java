@@ -138,9 +138,9 @@ public final class WeeksBench implements Callable<Integer> {
         }
     }
 
-    private static long entries(ProcessHandle process, String folder) throws IOException {
+    private static int entries(ProcessHandle process, String folder) throws IOException {
         try (Stream<Path> entries = Files.list(Path.of("/proc/" + process.pid(), folder))) {
-            return entries.count();
+            return (int) entries.count();
         }
     }
 
