@@ -117,6 +117,16 @@ public record InstrumentDefinition(
 
     /** The size of one tick: quote asset for one unit of the base asset, rounded to 34 digits if necessary. */
     public BigDecimal tickSize() {
+        // Each published price needs it, and a division to 34 digits takes microseconds. Most quotients are short.
+        if (lotBaseUnits <= Long.MAX_VALUE / ticks.divisor()) {
+            long divisor = lotBaseUnits * ticks.divisor();
+            int scale = quote.decimals() - base.decimals();
+            for (long units = tickQuoteUnits; units <= Long.MAX_VALUE / 10; units *= 10, scale++) {
+                if (units % divisor == 0) {
+                    return plain(BigDecimal.valueOf(units / divisor, scale));
+                }
+            }
+        }
         return plain(BigDecimal.valueOf(tickQuoteUnits, quote.decimals())
                 .divide(lotSize().multiply(BigDecimal.valueOf(ticks.divisor())), MathContext.DECIMAL128));
     }
