@@ -14,6 +14,7 @@ import dev.bourse.history.table.HistoryTable;
 import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.Map;
@@ -34,6 +35,7 @@ public final class MarketRecorder extends ModelHost<RecordedMarket> {
     /** The name of the model in metrics and snapshots. */
     static final String NAME = "history";
 
+    private static final Duration REST = Duration.ofMillis(20);
     private static final Logger LOG = LoggerFactory.getLogger(MarketRecorder.class);
 
     private final FollowedOutputs.Source outputs;
@@ -77,6 +79,7 @@ public final class MarketRecorder extends ModelHost<RecordedMarket> {
         this.books = books;
         this.corrections = corrections;
         this.acceptedGap = acceptedGap;
+        restBetweenOutputs(REST);
     }
 
     /** The first output that the recorder would read again after a restart. Safe for all threads. */

@@ -96,6 +96,7 @@ public final class ReportingGroup extends ServiceGroup {
         Clock clock = node.clock();
         ModelSnapshots snapshots = new ModelSnapshots(LIVE, options.snapshots());
         ModelHost<Replica> replica = new ModelHost<>(outputs, snapshots, Replica::new, clock, MAX_QUERIES);
+        replica.restBetweenOutputs(ReportingReader.REST);
         closeOnStop(node, replica);
         Promise<Void> listening = Promise.promise();
         Optional<StoredReports> stored = options.database()

@@ -14,7 +14,7 @@ import dev.bourse.reporting.model.ReportingModel;
 import dev.bourse.reporting.model.Rewind;
 import dev.bourse.reporting.model.StoredState;
 import dev.bourse.reporting.storage.ReportWriter;
-import java.util.concurrent.TimeUnit;
+import java.time.Duration;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -23,19 +23,17 @@ import org.jspecify.annotations.Nullable;
  * one is full, the reader waits, and the exchange keeps the outputs.
  */
 public final class ReportingReader extends ModelHost<ReportingModel> {
+    /** The rest of both readers of the group between outputs. */
+    static final Duration REST = Duration.ofMillis(20);
+
     private static final String NAME = "reporting";
     private static final int MAX_ROWS = 100_000;
-    /** Time between two transactions, unless there are many rows. */
-    private static final long INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
-
-    private static final int MANY_ROWS = 2_000;
-
     private final FollowedOutputs.Source outputs;
     private final ReportWriter writer;
     private final long acceptedGap;
     private final Start start;
+    private final BatchPace pace;
     private @Nullable ReportingModel current;
-    private long writtenAt;
     private volatile boolean catchesUp = true;
 
     /** The state from which the next model continues. Used by the model's thread. */
@@ -55,7 +53,8 @@ public final class ReportingReader extends ModelHost<ReportingModel> {
         this.writer = writer;
         this.acceptedGap = acceptedGap;
         this.start = start;
-        writtenAt = nanoTime();
+        pace = new BatchPace(nanoTime());
+        restBetweenOutputs(REST);
     }
 
     /** Creates a reader that is not started. The writer must restart it for each new connection. */
@@ -171,11 +170,10 @@ public final class ReportingReader extends ModelHost<ReportingModel> {
         catchesUp = history;
         long now = nanoTime();
         // Large batches cost less for each row, so a second batch starts in parallel only if it is full.
-        boolean due = writer.isIdle()
-                ? model.rows() >= MANY_ROWS || now - writtenAt >= INTERVAL_NANOS
-                : model.rows() >= MAX_ROWS && !writer.isBusy();
+        boolean due = (pace.isDue(model.rows(), model.number(), now) && writer.isIdle())
+                || (model.rows() >= MAX_ROWS && !writer.isBusy());
         if (due && model.hasBatch()) {
-            writtenAt = now;
+            pace.begin(now);
             writer.write(model.takeBatch());
         }
     }

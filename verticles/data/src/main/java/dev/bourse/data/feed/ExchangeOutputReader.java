@@ -10,6 +10,7 @@ import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.platform.time.Clock;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,11 +30,11 @@ import org.jspecify.annotations.Nullable;
 final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     private static final int MAX_BLOCKS = 8;
     /**
-     * The usual size of a block. It is smaller if no other block is waiting, and slightly larger after a large batch of
-     * outputs.
+     * The usual size of a block. It is smaller if no other block is waiting, and larger after a large batch of outputs.
      */
     private static final int BLOCK_TICKS = 4_096;
 
+    private static final Duration REST = Duration.ofMillis(10);
     private static final long SILENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final long MICROS = 1_000;
 
@@ -49,6 +50,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     private long number;
     private long time;
     private boolean pending;
+    private final BlockPace pace = new BlockPace(nanoTime());
     private Timelines exchange = Timelines.NONE;
 
     /**
@@ -71,6 +73,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
     ExchangeOutputReader(FollowedOutputs.Source source, Supplier<ExchangeTrades> models, Clock clock, Runnable ready) {
         super(source, new ModelSnapshots("exchange-trades", SnapshotOptions.none()), models, clock, 2);
         this.ready = ready;
+        restBetweenOutputs(REST);
     }
 
     /** Reads the outputs after this one, and discards earlier blocks. The first call starts the thread. */
@@ -161,7 +164,7 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
         return !(fault instanceof ExchangeReplacedException);
     }
 
-    /** Hands over the ticks so far, if no other block is waiting or there are enough for one. */
+    /** Hands over the ticks so far, if there are enough for a block, or if it is time and no block is waiting. */
     @Override
     protected void update(ExchangeTrades trades, boolean history) {
         trades.drainTo(ticks);
@@ -171,8 +174,11 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
             receivedAt = System.nanoTime();
             pending = true;
         }
-        if (pending && (current.blocks().isEmpty() || ticks.size() >= BLOCK_TICKS)) {
+        long now = nanoTime();
+        boolean due = pace.dueInNanos(ticks.size(), now) <= 0 && current.blocks().isEmpty();
+        if (pending && (due || ticks.size() >= BLOCK_TICKS)) {
             pending = false;
+            pace.handedOver(ticks.size(), now);
             current.blocks()
                     .add(new Block(
                             ticks,
@@ -182,5 +188,10 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
             ticks = new ArrayList<>();
             ready.run();
         }
+    }
+
+    @Override
+    protected long dueInNanos() {
+        return pending && current.blocks().isEmpty() ? pace.dueInNanos(ticks.size(), nanoTime()) : Long.MAX_VALUE;
     }
 }

@@ -6,6 +6,7 @@ import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.marketdata.publish.LatestSnapshots;
 import dev.bourse.platform.time.Clock;
+import java.time.Duration;
 import java.util.function.Supplier;
 
 /**
@@ -15,6 +16,8 @@ import java.util.function.Supplier;
 public final class MarketReader extends ModelHost<MarketModel> {
     /** Queries that can wait for the thread. */
     public static final int MAX_QUERIES = 1_024;
+
+    private static final long MAX_REST_NANOS = 10_000_000;
 
     private final LatestSnapshots latest;
     private final Sender sender;
@@ -69,6 +72,8 @@ public final class MarketReader extends ModelHost<MarketModel> {
         this.latency = latency;
         this.intervalNanos = intervalNanos;
         publishedAt = nanoTime() - intervalNanos;
+        // Clients see nothing between two publications anyway. A sender that polls prevents the rest.
+        restBetweenOutputs(Duration.ofNanos(Math.min(intervalNanos, MAX_REST_NANOS)));
     }
 
     @Override

@@ -67,6 +67,22 @@ public final class ReportedOrder {
         this.buy = buy;
     }
 
+    ReportedOrder copy() {
+        ReportedOrder copy = new ReportedOrder(created, id, account, instrument, buy);
+        copy.change(price, stopPrice, quantity);
+        copy.end(ended, reason);
+        copy.type = type;
+        copy.timeInForce = timeInForce;
+        copy.filled = filled;
+        copy.value = value;
+        copy.bid = bid;
+        copy.ask = ask;
+        copy.resting = resting;
+        copy.accepted = accepted;
+        copy.changed = changed;
+        return copy;
+    }
+
     /** A triggered order arrives with the stop price 0. The report keeps the stop price that was reached. */
     void change(long newPrice, long newStopPrice, long newQuantity) {
         price = newPrice;

@@ -89,7 +89,9 @@ public final class ReportingModel
         stored.instruments()
                 .forEach(of -> instruments.put(
                         of.id(), new TradedInstrument(of.base(), of.quote(), of.lotBaseUnits(), new BestPrices())));
-        for (ReportedOrder order : stored.orders()) {
+        for (ReportedOrder found : stored.orders()) {
+            // A later model may start from the same state, if this one writes nothing.
+            ReportedOrder order = found.copy();
             orders.put(order.id, order);
             if (order.resting) {
                 order.resting = false;

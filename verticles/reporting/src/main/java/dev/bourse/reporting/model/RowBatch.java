@@ -5,10 +5,11 @@ import dev.bourse.exchange.state.Timelines;
 import dev.bourse.market.candle.Candle;
 import dev.bourse.market.candle.CandleBuilder;
 import dev.bourse.market.candle.Prices;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -76,14 +77,16 @@ public final class RowBatch {
             Long.class,
             Long.class,
             String.class);
-    private final Set<ReportedOrder> accepted = new LinkedHashSet<>();
-    private final Set<ReportedOrder> orders = new LinkedHashSet<>();
+    private final List<ReportedOrder> accepted = new ArrayList<>();
+    private final List<ReportedOrder> orders = new ArrayList<>();
     private final Map<AccountAsset, Long> balances = new HashMap<>();
     private final Map<InstrumentMinute, CandleBuilder> candles = new LinkedHashMap<>();
     private final Set<Long> days = new TreeSet<>();
     private Optional<Rows> statedBalances = Optional.empty();
     private Optional<Rows> acceptedRows = Optional.empty();
     private Optional<Rows> orderRows = Optional.empty();
+    private int changedOrders;
+    private long lastDay = Long.MIN_VALUE;
     private long statedOutput;
     private long output;
     private long time;
@@ -133,10 +136,10 @@ public final class RowBatch {
 
     /** The number of changed orders and new executions. */
     public int size() {
-        return accepted.size() + orders.size() + executions.size() + transfers.size() + firmAccounts.size();
+        return changedOrders + executions.size() + transfers.size() + firmAccounts.size();
     }
 
-    /** The days of all rows, in days since 1970 UTC. */
+    /** The days of all rows of a complete batch, in days since 1970 UTC. */
     public Set<Long> days() {
         return days;
     }
@@ -219,7 +222,7 @@ public final class RowBatch {
         return orderRows.orElseThrow();
     }
 
-    private static Rows copy(Set<ReportedOrder> orders) {
+    private Rows copy(List<ReportedOrder> changed) {
         Rows rows = new Rows(
                 Long.class,
                 Long.class,
@@ -240,7 +243,12 @@ public final class RowBatch {
                 String.class,
                 Long.class,
                 Long.class);
-        orders.forEach(order -> order.write(rows));
+        rows.reserve(changed.size());
+        for (ReportedOrder order : changed) {
+            order.write(rows);
+            addDay(order.created);
+        }
+        changed.clear();
         return rows;
     }
 
@@ -292,13 +300,14 @@ public final class RowBatch {
     void state(Rows allBalances) {
         statedBalances = Optional.of(allBalances);
         statedOutput = output;
-        days.add(Math.floorDiv(time, DAY));
+        addDay(time);
     }
 
     void accept(ReportedOrder order) {
         order.accepted = output;
+        order.changed = output;
         accepted.add(order);
-        change(order);
+        changedOrders++;
     }
 
     void sellsShort(long orderId) {
@@ -310,11 +319,20 @@ public final class RowBatch {
     }
 
     void change(ReportedOrder order) {
-        order.changed = output;
-        if (!accepted.contains(order)) {
+        // An order whose last change is in this batch is in one of its lists already.
+        if (order.changed <= before) {
             orders.add(order);
+            changedOrders++;
         }
-        days.add(Math.floorDiv(order.created, DAY));
+        order.changed = output;
+    }
+
+    private void addDay(long of) {
+        long day = Math.floorDiv(of, DAY);
+        if (day != lastDay) {
+            lastDay = day;
+            days.add(day);
+        }
     }
 
     void own(int account, int asset, long change) {
@@ -341,7 +359,7 @@ public final class RowBatch {
 
     /** Begins the row of an execution or transfer. */
     Rows row(Rows table) {
-        days.add(Math.floorDiv(time, DAY));
+        addDay(time);
         return table.put(time).put(output);
     }
 

@@ -31,7 +31,7 @@ final class CopyEncoder {
         for (int end = Math.min(rows.size(), row + count); row < end; row++) {
             buffer.writeShort(rows.width());
             for (int column = 0; column < rows.width(); column++) {
-                put(rows.get(row, column));
+                put(column);
             }
         }
         if (!hasNext()) {
@@ -44,16 +44,17 @@ final class CopyEncoder {
         return buffer.array();
     }
 
-    private void put(Object value) {
-        switch (value) {
-            case Long number -> buffer.writeInt(Long.BYTES).writeLong(number);
-            case Integer number -> buffer.writeInt(Integer.BYTES).writeInt(number);
-            case Boolean flag -> buffer.writeInt(1).writeBoolean(flag);
-            case String text -> {
-                byte[] encoded = text.getBytes(StandardCharsets.UTF_8);
-                buffer.writeInt(encoded.length).writeBytes(encoded);
-            }
-            default -> throw new IllegalArgumentException("a column cannot have the type " + value.getClass());
+    private void put(int column) {
+        Class<?> type = rows.type(column);
+        if (type == Long.class) {
+            buffer.writeInt(Long.BYTES).writeLong(rows.number(row, column));
+        } else if (type == Integer.class) {
+            buffer.writeInt(Integer.BYTES).writeInt(Math.toIntExact(rows.number(row, column)));
+        } else if (type == Boolean.class) {
+            buffer.writeInt(1).writeBoolean(rows.number(row, column) != 0);
+        } else {
+            byte[] encoded = rows.get(row, column).toString().getBytes(StandardCharsets.UTF_8);
+            buffer.writeInt(encoded.length).writeBytes(encoded);
         }
     }
 }

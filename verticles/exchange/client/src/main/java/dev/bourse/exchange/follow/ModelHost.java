@@ -7,6 +7,7 @@ import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.exchange.wake.SleepingAgent;
 import dev.bourse.exchange.wake.Wakeups;
+import dev.bourse.exchange.wake.WokenReader;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
@@ -67,6 +68,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     private M model;
     private LastOutput last = new LastOutput();
     private long readAt;
+    private volatile long restNanos;
     private volatile boolean caughtUp;
     private boolean stopped;
     private volatile boolean restart;
@@ -95,6 +97,15 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         readAt = runtime.nanoTime();
         work = new Work();
         stop = work::onClose;
+    }
+
+    /**
+     * Lets the thread rest for this long after it has applied outputs, so that a busy exchange wakes it less often. An
+     * output after a quiet time is still applied at once, and so are all outputs before a query. Only a reader in the
+     * process of its node rests.
+     */
+    public final void restBetweenOutputs(Duration rest) {
+        restNanos = rest.toNanos();
     }
 
     /** Starts the thread. */
@@ -295,6 +306,10 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
          */
         private boolean followed;
 
+        /** Whether outputs may have waited for the end of a rest. */
+        private boolean rested;
+
+        private long polledAt;
         private long reported;
         private long pacedAt = runtime.nanoTime();
         private long pacedMicros;
@@ -308,13 +323,21 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
 
         @Override
         public long sleepNanos() {
-            return followed && caughtUp && Wakeups.wakeThisReader() ? Math.min(SLEEP_NANOS, dueInNanos()) : 0;
+            WokenReader reader = followed && caughtUp ? Wakeups.thisReader() : null;
+            if (reader == null) {
+                return 0;
+            }
+            long nanos = Math.min(SLEEP_NANOS, dueInNanos());
+            long restEnd = readAt + restNanos;
+            // Outputs during a rest wake nobody, so a long sleep needs a poll that began after its end.
+            rested = nanos > 0 && restEnd - polledAt > 0 && reader.restUntil(restEnd);
+            return rested ? Math.clamp(restEnd - runtime.nanoTime(), 1, nanos) : nanos;
         }
 
         @Override
         public int doWork() {
             followed = false;
-            int done = answerQueries();
+            int done = rested ? 0 : answerQueries();
             if (restart || (stopped && runtime.nanoTime() - retryAt >= 0)) {
                 restart = false;
                 stopped = false;
@@ -329,6 +352,10 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
                 } catch (RuntimeException fault) {
                     fail(fault);
                 }
+            }
+            if (rested) {
+                rested = false;
+                done += answerQueries();
             }
             return done;
         }
@@ -370,6 +397,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         }
 
         private int follow() {
+            polledAt = runtime.nanoTime();
             int read = subscription.poll();
             followed = true;
             long now = runtime.nanoTime();

@@ -1,6 +1,7 @@
 package dev.bourse.exchange.output;
 
 import dev.bourse.exchange.wake.Wakeups;
+import dev.bourse.exchange.wake.WokenReader;
 import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.aeron.archive.client.AeronArchive;
@@ -22,7 +23,7 @@ record AeronOutputNode(Aeron aeron, OutputSource source, long timeoutNanos) impl
         AeronArchive archive = null;
         try {
             archive = source.connect(aeron, timeoutNanos);
-            Batches batches = new Replayed(archive, replay(archive, next, from));
+            Batches batches = new Replayed(archive, replay(archive, next, from), source.isLocal());
             archive = null;
             return batches;
         } catch (AeronException | IllegalArgumentException unreachable) {
@@ -58,9 +59,16 @@ record AeronOutputNode(Aeron aeron, OutputSource source, long timeoutNanos) impl
     private static final class Replayed implements Batches {
         private static final int FRAGMENTS = 16;
 
+        /** A poll after a rest takes all that has arrived, so that it is stored and published together. */
+        private static final int FRAGMENTS_AFTER_REST = 4_096;
+
+        /** Half a term can wait for a local reader. With this size, that is far more than arrives in a rest. */
+        private static final int TERM_BYTES_FOR_REST = 4 << 20;
+
         private final AeronArchive archive;
         private final Replay replay;
         private final Wakeups wakeups;
+        private final WokenReader reader;
         private final Runnable leave;
         /**
          * A copy of the current batch. Aeron's buffers are mapped memory. If the media driver ends while a consumer
@@ -74,18 +82,19 @@ record AeronOutputNode(Aeron aeron, OutputSource source, long timeoutNanos) impl
             handler.onBatch(batch, 0, length);
         });
 
-        Replayed(AeronArchive archive, Replay replay) {
+        Replayed(AeronArchive archive, Replay replay, boolean local) {
             this.archive = archive;
             this.replay = replay;
             wakeups = Wakeups.of(archive.context().aeron());
-            leave = wakeups.addReader();
+            reader = new WokenReader(local && replay.termBytes() >= TERM_BYTES_FOR_REST);
+            leave = wakeups.addReader(reader);
         }
 
         @Override
         public int poll(BatchHandler newHandler) {
             handler = newHandler;
-            int fragments = replay.poll(assembler, FRAGMENTS);
-            if (fragments == FRAGMENTS) {
+            int fragments = replay.poll(assembler, reader.takeRested() ? FRAGMENTS_AFTER_REST : FRAGMENTS);
+            if (fragments >= FRAGMENTS) {
                 // The archive may be waiting for buffer space. More fragments may be ready, even if these were only
                 // heartbeats.
                 wakeups.wakeCarrier();

@@ -69,6 +69,10 @@ final class Replay implements AutoCloseable {
         return image.isClosed() || image.isEndOfStream();
     }
 
+    int termBytes() {
+        return image.termBufferLength();
+    }
+
     long position() {
         return image.position();
     }

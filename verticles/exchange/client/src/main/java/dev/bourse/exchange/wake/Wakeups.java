@@ -9,10 +9,10 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.SleepingIdleStrategy;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Connects the threads that use one media driver. Commands, answers and outputs wake the thread that they are meant
@@ -29,7 +29,7 @@ public final class Wakeups implements AutoCloseable {
 
     private final Set<Sleeper> sleepers = Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
     private final List<SharedAgent> clients = new CopyOnWriteArrayList<>();
-    private final List<Thread> readers = new CopyOnWriteArrayList<>();
+    private final List<WokenReader> readers = new CopyOnWriteArrayList<>();
     private final Runnable carrier;
     private final boolean runsClients;
     private volatile boolean open;
@@ -60,14 +60,16 @@ public final class Wakeups implements AutoCloseable {
         return new Wakeups(() -> {}, false);
     }
 
-    /** Returns whether a driver wakes the calling thread for new outputs. */
-    public static boolean wakeThisReader() {
+    /** Returns the calling thread as a reader, or null if no driver wakes it for new outputs. */
+    public static @Nullable WokenReader thisReader() {
         for (Wakeups each : BY_DIRECTORY.values()) {
-            if (each.readers.contains(Thread.currentThread())) {
-                return true;
+            for (WokenReader reader : each.readers) {
+                if (reader.isCurrentThread()) {
+                    return reader;
+                }
             }
         }
-        return false;
+        return null;
     }
 
     /** Registers these wake-ups for the driver in a directory, so that its clients can sleep until they are woken. */
@@ -142,14 +144,21 @@ public final class Wakeups implements AutoCloseable {
 
     /** Lets new outputs unpark the calling thread, and returns the action that ends this. */
     public Runnable addReader() {
-        Thread reader = Thread.currentThread();
+        return addReader(new WokenReader(false));
+    }
+
+    /** The same for a reader that may be able to rest. */
+    public Runnable addReader(WokenReader reader) {
         readers.add(reader);
         return () -> readers.remove(reader);
     }
 
     /** Announces that there may be outputs. */
     public void wakeReaders() {
-        readers.forEach(LockSupport::unpark);
+        long now = System.nanoTime();
+        for (WokenReader reader : readers) {
+            reader.wake(now);
+        }
     }
 
     private boolean isPolling() {

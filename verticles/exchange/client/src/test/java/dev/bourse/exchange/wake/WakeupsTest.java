@@ -32,11 +32,35 @@ class WakeupsTest {
     void aReaderMaySleepOnlyWhileItsDriverWakesIt() {
         try (Wakeups wakeups = new Wakeups(() -> {}, false)) {
             wakeups.open("a driver");
-            assertThat(Wakeups.wakeThisReader()).isFalse();
+            assertThat(Wakeups.thisReader()).isNull();
             Wakeups.of("a driver").addReader();
-            assertThat(Wakeups.wakeThisReader()).isTrue();
+            assertThat(Wakeups.thisReader()).isNotNull();
         }
-        assertThat(Wakeups.wakeThisReader()).isFalse();
+        assertThat(Wakeups.thisReader()).isNull();
+    }
+
+    @Test
+    void outputsWakeAReaderOnlyAfterItsRest() {
+        WokenReader reader = new WokenReader(true);
+        long end = System.nanoTime() + DAY;
+
+        assertThat(reader.restUntil(end)).isTrue();
+
+        assertThat(reader.wake(end - 1)).isFalse();
+        assertThat(reader.wake(end)).isTrue();
+        assertThat(reader.takeRested()).isTrue();
+        assertThat(reader.takeRested()).isFalse();
+    }
+
+    @Test
+    void aReaderWithASmallBufferGetsNoRest() {
+        WokenReader reader = new WokenReader(false);
+        long end = System.nanoTime() + DAY;
+
+        assertThat(reader.restUntil(end)).isFalse();
+
+        assertThat(reader.wake(end - 1)).isTrue();
+        assertThat(reader.takeRested()).isFalse();
     }
 
     @Test
