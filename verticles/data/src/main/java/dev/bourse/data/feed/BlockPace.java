@@ -4,8 +4,8 @@ import java.util.concurrent.TimeUnit;
 
 /**
  * When the next block of the exchange's ticks is due. Each block becomes a batch in each of its partitions, and all
- * stages pay far more for a batch than for a tick. So the more ticks a block had, the longer the next one collects. Used
- * by one thread.
+ * stages pay far more for a batch than for a tick. So the more ticks a block had, the longer the next one collects.
+ * Used by one thread.
  */
 final class BlockPace {
     /** Blocks grow if more than 500 ticks arrive in a second, and shrink otherwise. */
