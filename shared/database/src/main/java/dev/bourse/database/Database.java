@@ -15,11 +15,7 @@ import java.sql.ResultSet;
 import java.sql.SQLException;
 import java.time.Duration;
 import java.util.concurrent.TimeUnit;
-import org.flywaydb.core.Flyway;
 import org.flywaydb.core.api.FlywayException;
-import org.flywaydb.core.api.MigrationInfo;
-import org.flywaydb.core.api.MigrationState;
-import org.flywaydb.core.api.exception.FlywayValidateException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -63,7 +59,8 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
                         vertx,
                         Database::isUnavailable,
                         () -> vertx.<Void>executeBlocking(() -> {
-                            migrateNow(schema);
+                            new Migrations(options, schema).applyAll();
+                            warnOfFurtherRights(schema);
                             return null;
                         }))
                 .recover(refused -> Future.failedFuture(new StartFailure(
@@ -108,20 +105,6 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
         return state == null ? "" : state;
     }
 
-    private void migrateNow(String schema) throws SQLException {
-        Flyway flyway = options.migrations(schema).load();
-        try {
-            int changes = flyway.migrate().migrationsExecuted;
-            if (changes > 0) {
-                LOG.info("applied {} changes to the schema {} of {}", changes, schema, options.address());
-            }
-            warnOfFurtherRights(schema);
-        } catch (FlywayValidateException different) {
-            refuseNewer(flyway);
-            throw different;
-        }
-    }
-
     /** A single login for all groups works, but an attacker who breaks into one group can then reach all tables. */
     private void warnOfFurtherRights(String schema) throws SQLException {
         try (Connection connection = connectBlocking();
@@ -135,16 +118,6 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
                             options.user(),
                             schema);
                 }
-            }
-        }
-    }
-
-    /** This program does not know what a newer one has changed, and could damage it. */
-    private static void refuseNewer(Flyway flyway) {
-        for (MigrationInfo change : flyway.info().all()) {
-            if (change.getState() == MigrationState.FUTURE_SUCCESS) {
-                throw new FlywayException("a newer program has changed them to version " + change.getVersion()
-                        + ". Start that program, or restore a backup from before the change");
             }
         }
     }

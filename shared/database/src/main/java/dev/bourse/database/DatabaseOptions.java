@@ -72,8 +72,6 @@ public record DatabaseOptions(String url, int connections) {
                 .schemas(schema)
                 .defaultSchema(schema)
                 .locations("classpath:database/" + schema)
-                // By default, Flyway ignores the changes of newer programs.
-                .ignoreMigrationPatterns(new String[0])
                 .connectRetries(0);
     }
 

@@ -1,5 +1,6 @@
 package dev.bourse.database;
 
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.file.CheckedText;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.BufferedInputStream;
@@ -10,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
 import java.net.URLEncoder;
 import java.nio.channels.Channels;
 import java.nio.channels.FileChannel;
@@ -24,12 +26,12 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import java.util.zip.ZipException;
 import org.flywaydb.core.api.FlywayException;
+import org.flywaydb.core.api.MigrationVersion;
 import org.postgresql.PGConnection;
 import org.postgresql.copy.CopyManager;
 
@@ -56,8 +58,8 @@ public final class SchemaDump {
             (SELECT '(' || string_agg(quote_ident(attname) || ' ' || format_type(atttypid, atttypmod), ', '
               ORDER BY attnum) || ')' FROM pg_attribute WHERE attrelid = c.oid AND attnum > 0 AND NOT attisdropped))
         FROM pg_class c WHERE relnamespace = to_regnamespace(current_schema()) AND relkind = 'r'
-          AND relname <> 'flyway_schema_history' ORDER BY relname\
-        """;
+          AND relname NOT IN ('%s', '%s') ORDER BY relname\
+        """.formatted(Migrations.TABLE, Migrations.TABLE_OF_0_2_0);
     private static final String SEQUENCES = """
         SELECT quote_ident(sequencename), last_value FROM pg_sequences
         WHERE schemaname = current_schema() AND last_value IS NOT NULL ORDER BY 1\
@@ -65,10 +67,6 @@ public final class SchemaDump {
     private static final String FOREIGN_KEYS = """
         SELECT conrelid::regclass, quote_ident(conname), pg_get_constraintdef(oid) FROM pg_constraint
         WHERE connamespace = to_regnamespace(current_schema()) AND contype = 'f' AND conparentid = 0\
-        """;
-    private static final String VERSION = """
-        SELECT version FROM flyway_schema_history WHERE success AND version IS NOT NULL
-        ORDER BY string_to_array(version, '.')::int[] DESC LIMIT 1\
         """;
 
     private final Path folder;
@@ -116,13 +114,9 @@ public final class SchemaDump {
             for (List<String> table : tables) {
                 execute(connection, "LOCK TABLE ONLY " + table.getFirst() + " IN ACCESS SHARE MODE");
             }
-            List<String> lines = new ArrayList<>(List.of(
-                    "name " + schema,
-                    "version "
-                            + query(connection, VERSION).stream()
-                                    .map(List::getFirst)
-                                    .findFirst()
-                                    .orElse("0")));
+            Migrations.Level level = new Migrations(server, schema).level(connection);
+            List<String> lines = new ArrayList<>(
+                    List.of("name " + schema, "version " + level.migration(), "build " + level.build()));
             for (List<String> table : tables) {
                 long rows = copyOut(connection, new Table(table.get(0), 0, table.get(1), table.get(2)), folder);
                 lines.add("table " + String.join("\t", table.get(0), String.valueOf(rows), table.get(1), table.get(2)));
@@ -178,16 +172,40 @@ public final class SchemaDump {
 
     /** Returns a value of a table's first row as {@code COPY} writes it, if there is such a table, row and column. */
     public Optional<String> value(String name, String column) throws IOException {
+        return values(name, column, 1).stream().findFirst();
+    }
+
+    private List<String> values(String name, String column, long maxRows) throws IOException {
         for (Table table : tables()) {
             int at = List.of(table.columns().split(",", -1)).indexOf(column);
-            if (table.name().replace("\"", "").equals(name) && at >= 0 && table.rows() > 0) {
+            if (table.name().replace("\"", "").equals(name) && at >= 0) {
                 try (BufferedReader in =
                         new BufferedReader(new InputStreamReader(open(table), StandardCharsets.UTF_8))) {
-                    return Optional.of(Objects.requireNonNull(in.readLine()).split("\t", -1)[at]);
+                    return in.lines().limit(maxRows).map(row -> row.split("\t", -1)[at]).toList();
+                } catch (UncheckedIOException damaged) {
+                    throw damaged.getCause();
                 }
             }
         }
-        return Optional.empty();
+        return List.of();
+    }
+
+    /** Returns whether a newer release had added to the tables. This build cannot create them, so it cannot load them. */
+    public boolean needsNewerRelease() throws IOException {
+        return level().build() > DataVersion.NEWEST;
+    }
+
+    /** Release 0.2.0 notes only its own migrations, and dumps the records of later ones like any other table. */
+    private Migrations.Level level() throws IOException {
+        int build = list.all("build").isEmpty() ? 2 : (int) list.number("build");
+        Migrations.Level level = new Migrations.Level(MigrationVersion.fromVersion(list.text("version")), build);
+        List<String> versions = values(Migrations.TABLE, "version", Long.MAX_VALUE);
+        List<String> builds = values(Migrations.TABLE, "installed_by", Long.MAX_VALUE);
+        for (int row = 0; row < versions.size(); row++) {
+            Migrations.Level recorded = Migrations.Level.ofRecord(versions.get(row), builds.get(row));
+            level = level.isBefore(recorded.migration()) ? recorded : level;
+        }
+        return level;
     }
 
     /**
@@ -196,11 +214,12 @@ public final class SchemaDump {
      */
     public void load(DatabaseOptions server) throws IOException, SQLException {
         String schema = list.text("name");
+        Migrations.Level level = level();
         try {
-            server.migrations(schema).target(list.text("version")).load().migrate();
+            new Migrations(server, schema).apply(Migrations.Level.EMPTY, level);
         } catch (FlywayException refused) {
             throw new IOException(
-                    "cannot create version " + list.text("version") + " of the schema " + schema + " in "
+                    "cannot create version " + level.migration() + " of the schema " + schema + " in "
                             + server.address() + ": " + Database.reason(refused),
                     refused);
         }
@@ -211,7 +230,9 @@ public final class SchemaDump {
                 execute(connection, "ALTER TABLE " + key.get(0) + " DROP CONSTRAINT " + key.get(1));
             }
             for (Table table : tables()) {
-                copyIn(connection, table);
+                if (!table.name().equals(Migrations.TABLE)) {
+                    copyIn(connection, table);
+                }
             }
             for (List<String> key : keys) {
                 execute(connection, "ALTER TABLE " + key.get(0) + " ADD CONSTRAINT " + key.get(1) + " " + key.get(2));

@@ -3,13 +3,17 @@ package dev.bourse.database;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.file.CheckedText;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import io.vertx.sqlclient.Tuple;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -87,19 +91,64 @@ class DatabaseIT {
     }
 
     @Test
-    void tablesOfANewerProgramAreNotTouched() {
+    void itRunsWithWhatTheNextReleaseHasAddedAndLeavesTheRestoreToThatRelease(@TempDir Path folder) throws Exception {
         Database database = open(server.url());
         database.migrate("example").await();
-        database.pool()
-                .query("INSERT INTO example.flyway_schema_history (installed_rank, version, description, type,"
-                        + " script, installed_by, execution_time, success)"
-                        + " VALUES (99, '7', 'newer', 'SQL', 'V7__newer.sql', 'bourse', 1, true)")
-                .execute()
-                .await();
+        addAColumnAs(database, DataVersion.NEWEST + 1);
+
+        database.migrate("example").await();
+
+        SchemaDump dump = SchemaDump.write(database.options(), "example", folder);
+        dump.check();
+        assertThat(dump.needsNewerRelease()).isTrue();
+    }
+
+    @Test
+    void itRefusesTheTablesOfTheReleaseAfterTheNext() {
+        Database database = open(server.url());
+        database.migrate("example").await();
+        addAColumnAs(database, DataVersion.NEWEST + 2);
 
         assertThatThrownBy(() -> database.migrate("example").await())
                 .hasMessageContaining("has refused the tables of example")
-                .hasMessageContaining("a newer program has changed them to version 7");
+                .hasMessageContaining("a release with version " + (DataVersion.NEWEST + 2) + " has changed them");
+    }
+
+    /** That release dumps the records of later migrations like any other table, and names only its own. */
+    @Test
+    void aDumpThatRelease020WroteAfterGoingBackIsLoadedWithTheLaterTables(@TempDir Path folder) throws Exception {
+        Database database = open(server.url());
+        database.migrate("example").await();
+        database.pool().query("""
+            INSERT INTO example.thing VALUES (1, 'one');
+            ALTER TABLE example.migrations RENAME TO later\
+            """).execute().await();
+        SchemaDump.write(database.options(), "example", folder);
+        database.pool().query("DROP SCHEMA example CASCADE").execute().await();
+        Files.move(folder.resolve("later.tsv.gz"), folder.resolve("migrations.tsv.gz"));
+        List<String> lines = CheckedText.read(folder.resolve("schema"), "bourse-schema").lines().stream()
+                .filter(line -> !line.startsWith("build "))
+                .map(line -> line.replace("table later", "table migrations"))
+                .toList();
+        Files.writeString(folder.resolve("schema"), CheckedText.of("bourse-schema", lines));
+        assertThat(lines).contains("version 0");
+
+        SchemaDump.read(folder).load(database.options());
+
+        database.migrate("example").await();
+        assertThat(database.pool().query("SELECT FROM example.thing").execute().await().size())
+                .isEqualTo(1);
+    }
+
+    /** Applies a second migration as a build of that version would. */
+    private static void addAColumnAs(Database database, int version) {
+        database.options()
+                .migrations("example")
+                .locations("classpath:database/example", "classpath:database/next")
+                .table(Migrations.TABLE)
+                .installedBy("version " + version)
+                .load()
+                .migrate();
     }
 
     @Test
@@ -128,6 +177,7 @@ class DatabaseIT {
                         .getString(0))
                 .isEqualTo(before);
         assertThat(dump.rows()).isEqualTo(3);
+        assertThat(dump.needsNewerRelease()).isFalse();
         database.migrate("example").await();
     }
 

@@ -33,7 +33,10 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.sql.Connection;
+import java.sql.ResultSet;
 import java.sql.SQLException;
+import java.sql.Statement;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +54,26 @@ import org.junit.jupiter.params.provider.MethodSource;
 class StoredBackupIT {
     private static final String RELEASES = "dev.bourse.cli.release.StoredRelease#all";
     private static final String BACKUP = "backup.zip";
+    /**
+     * What a release relies on: the columns, the columns that an insert must fill, the keys, the functions, and the
+     * records of migrations that release 0.2.0 reads.
+     */
+    private static final String DEFINITIONS = """
+        SELECT concat_ws(' ', table_name, column_name, udt_name, is_nullable) FROM information_schema.columns
+        WHERE table_schema = current_schema()
+        UNION ALL
+        SELECT table_name || ' needs ' || coalesce(string_agg(column_name, ',' ORDER BY ordinal_position)
+          FILTER (WHERE is_nullable = 'NO' AND column_default IS NULL AND is_identity = 'NO'), '')
+        FROM information_schema.columns WHERE table_schema = current_schema() GROUP BY table_name
+        UNION ALL
+        SELECT conrelid::regclass || ' ' || pg_get_constraintdef(oid) FROM pg_constraint
+        WHERE connamespace = to_regnamespace(current_schema()) AND contype IN ('p', 'u')
+        UNION ALL
+        SELECT oid::regprocedure || ' ' || pg_get_function_result(oid) FROM pg_proc
+        WHERE pronamespace = to_regnamespace(current_schema())
+        UNION ALL
+        SELECT 'release 0.2.0 sees ' || string_agg(script, ',' ORDER BY installed_rank) FROM flyway_schema_history
+        """;
 
     @TempDir
     private Path folder;
@@ -108,7 +131,7 @@ class StoredBackupIT {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
-    void itsDatabasesAreLoadedAndMigrated(StoredRelease release) throws IOException, SQLException {
+    void itsDatabasesAreLoadedAndItCanStillUseThemAfterTheMigrations(StoredRelease release) throws IOException, SQLException {
         Path dumps = unpack(release).resolve("database");
         Vertx vertx = Vertx.vertx();
         try (EmbeddedPostgres server = EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp())
@@ -120,11 +143,29 @@ class StoredBackupIT {
                 String schema = String.valueOf(dump.getFileName());
                 DatabaseOptions login = new DatabaseOptions(server.url(schema), 1);
                 SchemaDump.read(dump).load(login);
+                List<String> released = definitions(login, schema);
                 Database.of(vertx, login).migrate(schema).await();
+                assertThat(definitions(login, schema))
+                        .as("a migration only adds, see docs/guides/change-a-rule-or-a-format.md")
+                        .containsAll(released);
             }
         } finally {
             vertx.close().await();
         }
+    }
+
+    private static List<String> definitions(DatabaseOptions login, String schema) throws SQLException {
+        List<String> values = new ArrayList<>();
+        try (Connection connection = login.connect();
+                Statement statement = connection.createStatement()) {
+            connection.setSchema(schema);
+            try (ResultSet rows = statement.executeQuery(DEFINITIONS)) {
+                while (rows.next()) {
+                    values.add(rows.getString(1));
+                }
+            }
+        }
+        return values;
     }
 
     @ParameterizedTest

@@ -164,6 +164,17 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
         return dumps;
     }
 
+    /** Returns a sentence if this build cannot restore the database, because a newer one had added to its tables. */
+    Optional<String> needOfNewerRelease() throws IOException {
+        for (Map.Entry<String, SchemaDump> dump : dumps().entrySet()) {
+            if (dump.getValue().needsNewerRelease()) {
+                return Optional.of("a newer release had added to the tables of " + dump.getKey()
+                        + ", so only that release can restore the database");
+            }
+        }
+        return Optional.empty();
+    }
+
     /** Reads the files of a store, and returns a message for each one that differs from the manifest, by file name. */
     Map<String, String> damage(Store store) {
         Map<String, String> faults = new TreeMap<>();

@@ -65,9 +65,11 @@ final class Restore {
                         + store);
             }
             if (store != Store.EXCHANGE) {
-                backup().damage(store)
-                        .values()
-                        .forEach(fault -> faults.add(fault + ". Use another backup, or --skip=" + store));
+                Map<String, String> damage = backup().damage(store);
+                damage.values().forEach(fault -> faults.add(fault + ". Use another backup, or --skip=" + store));
+                if (store == Store.DATABASE && damage.isEmpty()) {
+                    backup().needOfNewerRelease().ifPresent(faults::add);
+                }
             }
         }
         boolean isCluster = site.layout() == SiteLayout.PLAIN && site.members() > 1;

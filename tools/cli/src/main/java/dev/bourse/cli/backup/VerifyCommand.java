@@ -98,6 +98,7 @@ public final class VerifyCommand implements Callable<Integer> {
                     dump.getValue().check();
                     say(store, dump.getValue().rows() + " rows of " + dump.getKey());
                 }
+                backup.needOfNewerRelease().ifPresent(need -> out().println("WARNING: " + need));
             }
             case REDIS -> say(store, RedisDump.check(backup.of(store)) + " keys");
             case HISTORY, CHECKPOINTS, SECRETS, FILES ->

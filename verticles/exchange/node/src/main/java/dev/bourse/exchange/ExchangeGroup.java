@@ -15,6 +15,7 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.file.VersionFile;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -27,9 +28,13 @@ import java.util.function.Consumer;
 import java.util.function.ToDoubleFunction;
 import org.agrona.CloseHelper;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Runs a node of the exchange in a process, with health checks and metrics. */
 public final class ExchangeGroup implements Group {
+    private static final Logger LOG = LoggerFactory.getLogger(ExchangeGroup.class);
+
     private final Consumer<String> onEnd;
     private final Consumer<String> onOtherKind;
     private @Nullable Vertx vertx;
@@ -88,6 +93,7 @@ public final class ExchangeGroup implements Group {
         int timeline = timeline(settings);
         return node.vertx()
                 .executeBlocking(() -> {
+                    warnOfTheWayBack(VersionFile.require(options.directory()), version);
                     NextTimeline.raise(options.directory(), timeline);
                     SequencerNode started = SequencerNode.start(options, onEnd, node.clock(), trust);
                     started.awaitStarted();
@@ -110,6 +116,23 @@ public final class ExchangeGroup implements Group {
                     measureFaults(node.telemetry(), started);
                     register(node.telemetry(), options);
                 });
+    }
+
+    /** @param stored the version of the node's folder, 0 for a new one */
+    private static void warnOfTheWayBack(int stored, int agreed) {
+        if (stored > agreed) {
+            LOG.warn(
+                    "cluster.max-version={} comes too late, because the exchange has switched to version {}. Only a"
+                            + " restore leads back to the earlier release",
+                    agreed,
+                    stored);
+        } else if (stored > 0 && stored < agreed) {
+            LOG.warn(
+                    "the exchange has version {}, and switches to {} when all nodes agree. After that, only a restore"
+                            + " leads back to the earlier release",
+                    stored,
+                    agreed);
+        }
     }
 
     /**

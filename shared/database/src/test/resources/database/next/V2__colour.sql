@@ -1,0 +1,1 @@
+ALTER TABLE thing ADD colour text NOT NULL DEFAULT '';
