@@ -83,7 +83,7 @@ final class MarketSite implements AutoCloseable {
                 "--gateway.command-timeout=1m",
                 "--gateway.request-timeout=2m",
                 "--history.flush=2s",
-                "--history.query-timeout=2m",
+                "--history.query-timeout=25s",
                 // Short, so that snapshots are taken and deleted during the scenario.
                 "--exchange.snapshot-interval=5s");
         List.of("gateway", "marketdata", "reporting", "history")

@@ -51,7 +51,8 @@ record HistoryOptions(
                 SnapshotOptions.from(
                         settings, "history", settings.path("history.snapshot-folder", folder.resolve("snapshots"))),
                 new QueryLimits(
-                        settings.duration("history.query-timeout", "10s", "1s", "10m"),
+                        // Web and the clients wait 30 s for an answer.
+                        settings.duration("history.query-timeout", "10s", "1s", "25s"),
                         settings.integer("history.query-memory", 256, 64, 65_536),
                         1,
                         MAX_QUERY_ROWS),

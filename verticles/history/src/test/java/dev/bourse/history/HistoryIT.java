@@ -203,7 +203,7 @@ class HistoryIT {
                 "history.flush",
                 "1h",
                 "history.query-timeout",
-                "5m"));
+                "25s"));
         group.check(settings);
         assertThat(settings.faults()).isEmpty();
         group.deploy(sessions.withClock(node().node()), settings).mapEmpty().await();
