@@ -80,6 +80,16 @@ final class BillOfMaterials {
         return library.getString("purl").startsWith("pkg:npm/");
     }
 
+    /** Adds the libraries inside the jars. They stand beside the others, where each scanner looks. */
+    void addBundled(BundledLibraries bundled) {
+        for (JsonObject library : libraries()) {
+            for (JsonObject inside : bundled.componentsIn(library)) {
+                document.getJsonArray(COMPONENTS).add(inside);
+                usedBy(library.getString(REFERENCE)).add(inside.getString(REFERENCE));
+            }
+        }
+    }
+
     /**
      * Adds a component that is only in the container image.
      *
@@ -102,11 +112,17 @@ final class BillOfMaterials {
     }
 
     private JsonArray usedByTheProgram() {
-        return objects(document.getJsonArray(DEPENDENCIES)).stream()
-                .filter(node -> node.getString("ref").equals(subject(document)))
+        return usedBy(subject(document));
+    }
+
+    private JsonArray usedBy(String reference) {
+        JsonObject node = objects(document.getJsonArray(DEPENDENCIES)).stream()
+                .filter(each -> each.getString("ref").equals(reference))
                 .findFirst()
-                .orElseThrow()
-                .getJsonArray("dependsOn");
+                .orElseThrow();
+        JsonArray used = node.getJsonArray("dependsOn", new JsonArray());
+        node.put("dependsOn", used);
+        return used;
     }
 
     private static String subject(JsonObject bill) {

@@ -25,19 +25,21 @@ import java.util.stream.Stream;
  */
 final class Notices {
     private static final Pattern LEGAL_FILE =
-            Pattern.compile("(?i)(?!.*\\.(class|js)$).*(licen[cs]e|notice|copying|copyright).*");
+            Pattern.compile("(?i)(?!.*\\.(class|js)$).*(licen[cs]e|notice|copying|copyright|attribution).*");
     private static final String APACHE = "Apache-2.0";
     private static final String RULE = "=".repeat(100) + "\n";
 
     private final Path root;
+    private final BundledLibraries bundled;
     /** The headings of the libraries that have the same notices. */
     private final Map<String, List<String>> sections = new LinkedHashMap<>();
 
     private final Map<String, String> standardLicenses = new TreeMap<>();
     private final List<String> missing = new ArrayList<>();
 
-    private Notices(Path root) {
+    private Notices(Path root) throws IOException {
         this.root = root;
+        this.bundled = BundledLibraries.read(root);
     }
 
     /**
@@ -63,8 +65,16 @@ final class Notices {
         if (notice.isEmpty() && !licenses.contains(APACHE)) {
             missing.add(name(library));
         }
-        sections.computeIfAbsent(notice, same -> new ArrayList<>())
-                .add(name(library) + " " + library.getString("version") + " (" + String.join(", ", licenses) + ")\n");
+        List<String> headings = sections.computeIfAbsent(notice, same -> new ArrayList<>());
+        headings.add(heading(library, licenses));
+        for (JsonObject inside : bundled.componentsIn(library)) {
+            headings.add("    contains " + heading(inside, licenses(inside)));
+        }
+    }
+
+    private static String heading(JsonObject library, List<String> licenses) {
+        return (name(library) + " " + library.getString("version", "")).strip() + " (" + String.join(", ", licenses)
+                + ")\n";
     }
 
     /** The names of a library's licenses. Keeps the texts of the standard ones. */

@@ -69,7 +69,7 @@ public final class ReleaseApplication {
     }
 
     /** The names of the jars in a program's manifest. */
-    private static List<String> classPath(Path program) throws IOException {
+    static List<String> classPath(Path program) throws IOException {
         try (JarFile jar = new JarFile(program.toFile())) {
             String entries = jar.getManifest().getMainAttributes().getValue(Attributes.Name.CLASS_PATH);
             return List.of(entries.replace("lib/", "").split(" "));
@@ -82,6 +82,7 @@ public final class ReleaseApplication {
         collect(archive.resolve("bourse-sandbox-" + version + ".tar.gz"), release);
         collectFatJars();
         packClients();
+        bill.addBundled(BundledLibraries.read(root));
         writeImage(bill);
         bill.write(release.resolve(name + ".cdx.json"));
         writeChecksums();

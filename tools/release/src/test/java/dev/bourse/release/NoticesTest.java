@@ -9,12 +9,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NoticesTest {
     @TempDir
     Path root;
+
+    @BeforeEach
+    void listBundledLibraries() throws IOException {
+        Files.createDirectories(root.resolve("tools/release"));
+        Files.writeString(root.resolve(BundledLibraries.FILE), """
+            # A comment
+            tidy-1.0.jar
+              a/shaded/one/ pkg:maven/org.example/inner@2.1 Apache-2.0 OR MIT
+              a/shaded/two/ pkg:maven/org.example/inner@2.1 Apache-2.0 OR MIT
+              libtidy.so pkg:generic/native Zlib
+              libown.so
+            """);
+    }
 
     @Test
     void aLibraryWithoutANoticeStopsTheRelease() throws IOException {
@@ -33,6 +47,16 @@ class NoticesTest {
 
         assertThat(Notices.of(root, libraries))
                 .containsSubsequence("silent 1.0 (MIT)", "Copyright Bob", "tidy 1.0 (MIT)", "Copyright Ada");
+    }
+
+    @Test
+    void aLibraryNamesThoseInsideItOnce() throws IOException {
+        assertThat(Notices.of(root, List.of(library("tidy", "Apache-2.0")))).contains("""
+            tidy 1.0 (Apache-2.0)
+                contains org.example:inner 2.1 (Apache-2.0 OR MIT)
+                contains native (Zlib)
+            ====\
+            """);
     }
 
     private JsonObject library(String name, String license) throws IOException {

@@ -240,6 +240,11 @@ class ReleaseIT {
         assertThat(shipped)
                 .filteredOn(library -> !library.startsWith("bourse-"))
                 .allMatch(library -> notices.contains(library.replaceFirst("-(\\d+\\.)", " $1") + " ("));
+        assertThat(components)
+                .extracting(each -> each.getString("bom-ref"))
+                .doesNotHaveDuplicates()
+                .anyMatch(reference -> reference.matches("pkg:maven/.*/jackson-core@.* in hazelcast-.*"));
+        assertThat(notices).contains("    contains com.fasterxml.jackson.core:jackson-core ");
         assertThat(List.of("Apache-2.0", "MIT", "BSD-2-Clause", "BSD-3-Clause", "EPL-2.0"))
                 .allMatch(license -> notices.contains("\nLicense " + license + "\n"));
     }
