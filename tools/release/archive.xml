@@ -11,6 +11,8 @@
     <file><source>../../bourse</source><outputDirectory>bin</outputDirectory><fileMode>0755</fileMode></file>
     <file><source>../cli/target/bourse-cli.jar</source><outputDirectory>lib</outputDirectory><fileMode>0644</fileMode></file>
     <file><source>../../target/release/THIRD-PARTY-NOTICES.txt</source><fileMode>0644</fileMode></file>
+    <file><source>archive/README.md</source><fileMode>0644</fileMode></file>
+    <file><source>archive/bourse.service</source><fileMode>0644</fileMode></file>
   </files>
   <fileSets>
     <!-- Only the folders. Without an entry, they would get the umask of whoever unpacks the archive. -->
@@ -54,10 +56,39 @@
         <include>CHANGELOG.md</include>
         <include>cluster.xml</include>
         <include>k8s/**</include>
+        <include>docs/**</include>
+        <!-- The pages to which the documents link, in the same places, and the folders above them. -->
+        <include>ARCHITECTURE.md</include>
+        <include>CONTRIBUTING.md</include>
+        <include>SECURITY.md</include>
+        <include>clients</include>
+        <include>clients/*</include>
+        <include>clients/*/README.md</include>
+        <include>tools</include>
+        <include>tools/*</include>
+        <include>tools/*/README.md</include>
+        <include>verticles</include>
+        <include>verticles/*</include>
+        <include>verticles/*/README.md</include>
       </includes>
-      <!-- The builder's passwords for the compose file. -->
-      <excludes><exclude>**/.env</exclude></excludes>
+      <excludes>
+        <!-- The builder's passwords for the compose file. -->
+        <exclude>**/.env</exclude>
+        <exclude>docs/examples/**/start</exclude>
+        <!-- What builds the site. -->
+        <exclude>docs/.*/**</exclude>
+        <exclude>docs/package*.json</exclude>
+        <exclude>docs/node_modules/**</exclude>
+        <exclude>docs/target/**</exclude>
+      </excludes>
       <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>../../docs/examples</directory>
+      <outputDirectory>docs/examples</outputDirectory>
+      <includes><include>**/start</include></includes>
+      <fileMode>0755</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
   </fileSets>

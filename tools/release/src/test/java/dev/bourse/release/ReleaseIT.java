@@ -36,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeAll;
@@ -113,6 +114,40 @@ class ReleaseIT {
         command.addAll(List.of(archive.resolve("bin/bourse").toString(), "run"));
 
         takesAnOrder(process(command, environment).directory(home.toFile()));
+    }
+
+    @Test
+    void theArchiveHasTheDocumentsWithThePagesAndPicturesToWhichTheyLink() throws IOException {
+        Pattern link = Pattern.compile("]\\(([^)#:\\s]+\\.(?:md|png))[#)]");
+        List<Path> linked = new ArrayList<>();
+        try (Stream<Path> files = Files.walk(archive.resolve("docs"))) {
+            for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+                link.matcher(Files.readString(page))
+                        .results()
+                        .forEach(found -> linked.add(page.resolveSibling(found.group(1))));
+            }
+        }
+
+        assertThat(linked).hasSizeGreaterThan(100).allSatisfy(file -> assertThat(file).exists());
+        assertThat(archive.resolve("README.md")).content().contains("bin/bourse run");
+        assertThat(archive.resolve("docs/node_modules")).doesNotExist();
+        assertThat(Program.runOrThrow("find", archive.toString(), "!", "-perm", "-o=r"))
+                .isBlank();
+    }
+
+    @Test
+    void systemdAcceptsTheUnit() throws IOException {
+        assumeTrue(Files.exists(Path.of("/usr/bin/systemd-analyze")), "this machine has no systemd-analyze");
+        // It checks that the program exists.
+        Path installed = Files.createSymbolicLink(folder.resolve("opt"), archive);
+        Path unit = Files.writeString(
+                folder.resolve("bourse.service"),
+                Files.readString(archive.resolve("bourse.service")).replace("/opt/bourse", installed.toString()));
+
+        Program.Result result = Program.run("/usr/bin/systemd-analyze", "verify", unit.toString());
+
+        assertThat(result.text()).doesNotContain("bourse.service");
+        assertThat(result.code()).as(result.text()).isZero();
     }
 
     @Test
