@@ -202,8 +202,11 @@ public final class SchemaDump {
         List<String> versions = values(Migrations.TABLE, "version", Long.MAX_VALUE);
         List<String> builds = values(Migrations.TABLE, "installed_by", Long.MAX_VALUE);
         for (int row = 0; row < versions.size(); row++) {
-            Migrations.Level recorded = Migrations.Level.ofRecord(versions.get(row), builds.get(row));
-            level = level.isBefore(recorded.migration()) ? recorded : level;
+            // The creation of the schema has a record without a version.
+            if (!versions.get(row).equals("\\N")) {
+                Migrations.Level recorded = Migrations.Level.ofRecord(versions.get(row), builds.get(row));
+                level = level.isBefore(recorded.migration()) ? recorded : level;
+            }
         }
         return level;
     }
