@@ -306,7 +306,7 @@ public final class TestVenue implements AutoCloseable {
                 folder.resolve("secrets"),
                 new NodeTimeouts(Duration.ofSeconds(1), Duration.ofMillis(200)),
                 new JournalOptions(0, 1 << 20, Duration.ZERO, 2, 1L << 30, 1L << 20, "", Duration.ZERO),
-                new NodeResources(1 << 20, 1 << 20, 1_000, 1_000),
+                new NodeResources(1 << 20, 1 << 20, 1_000, 1_000, NodeResources.ANY_CPU),
                 new SessionOptions(Duration.ofSeconds(5), Duration.ofSeconds(30), 20));
     }
 }

@@ -46,7 +46,12 @@ public final class ExchangeOptions {
                         powerOfTwo(settings, "exchange.log-term-bytes", resources.logTermBytes()),
                         powerOfTwo(settings, "exchange.output-term-bytes", resources.outputTermBytes()),
                         settings.integer("exchange.expected-orders", resources.expectedOrders(), 1_000, 8_000_000),
-                        settings.integer("exchange.park-micros", resources.maxParkMicros(), 0, 1_000_000)),
+                        settings.integer("exchange.park-micros", resources.maxParkMicros(), 0, 1_000_000),
+                        settings.integer(
+                                "exchange.matching-cpu",
+                                resources.matchingCpu(),
+                                NodeResources.ANY_CPU,
+                                NodeResources.MAX_CPU)),
                 defaults.sessions());
     }
 

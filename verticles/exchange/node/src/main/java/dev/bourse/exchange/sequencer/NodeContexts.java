@@ -177,7 +177,7 @@ final class NodeContexts {
         return ConsensusModule.Configuration.CONSENSUS_STREAM_ID_DEFAULT + (int) (head.origin() % 1_000_000_007);
     }
 
-    ClusteredServiceContainer.Context service(ClusteredService service) {
+    ClusteredServiceContainer.Context service(ClusteredService service, CpuPin pin) {
         return new ClusteredServiceContainer.Context()
                 .aeronDirectoryName(options.driverDirectory().toString())
                 .clusterDir(options.clusterDirectory().toFile())
@@ -185,7 +185,7 @@ final class NodeContexts {
                 .archiveContext(archiveClient(keys))
                 .clusteredService(service)
                 .epochClock(RunningTime.PROCESS)
-                .threadFactory(threads)
+                .threadFactory(pin.threads(threads, errors))
                 .appVersion(VERSION)
                 .idleStrategySupplier(pauses::ofService)
                 .errorHandler(errors);

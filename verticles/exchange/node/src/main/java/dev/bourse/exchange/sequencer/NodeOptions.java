@@ -21,7 +21,7 @@ import java.util.List;
  * @param secrets folder of the secrets that authenticate nodes and clients, the same for all nodes
  * @param timeouts timeouts between nodes
  * @param journal options of the files
- * @param resources reserved memory and idle threads
+ * @param resources reserved memory, and how threads use the processors
  * @param sessions options of clients' sessions
  */
 public record NodeOptions(
@@ -101,15 +101,22 @@ public record NodeOptions(
     }
 
     /**
-     * Reserved memory and idle threads.
+     * Reserved memory, and how threads use the processors.
      *
      * @param logTermBytes size of a term of the log. Three terms are in memory, and the longest message is an eighth of
      *     a term
      * @param outputTermBytes size of a term of the recorded outputs
      * @param expectedOrders open orders for which memory is reserved at the start
      * @param maxParkMicros maximum time for which threads park while they poll, 0 to spin
+     * @param matchingCpu the only processor on which the matching thread runs, or {@link #ANY_CPU}
      */
-    public record NodeResources(int logTermBytes, int outputTermBytes, int expectedOrders, int maxParkMicros) {
+    public record NodeResources(
+            int logTermBytes, int outputTermBytes, int expectedOrders, int maxParkMicros, int matchingCpu) {
+        /** Leaves the choice of the processor to the operating system. */
+        public static final int ANY_CPU = -1;
+
+        /** The highest number that Linux gives a processor. */
+        public static final int MAX_CPU = 8_191;
 
         /** Returns the client order ids for which memory is reserved. A million last for 50,000 orders a second. */
         int expectedIds() {
@@ -137,7 +144,7 @@ public record NodeOptions(
                 new NodeTimeouts(Duration.ofMillis(400), Duration.ofMillis(100)),
                 new JournalOptions(
                         1, 64 << 20, Duration.ofMinutes(15), 3, 8L << 30, 256L << 20, "", Duration.ofMinutes(1)),
-                new NodeResources(16 << 20, 8 << 20, 100_000, 1_000),
+                new NodeResources(16 << 20, 8 << 20, 100_000, 1_000, NodeResources.ANY_CPU),
                 new SessionOptions(Duration.ofMillis(100), Duration.ofSeconds(5), 1_000));
     }
 
@@ -154,7 +161,11 @@ public record NodeOptions(
     /** Returns a copy whose tables begin with room for another number of open orders. */
     public NodeOptions withExpectedOrders(int orders) {
         NodeResources changed = new NodeResources(
-                resources.logTermBytes(), resources.outputTermBytes(), orders, resources.maxParkMicros());
+                resources.logTermBytes(),
+                resources.outputTermBytes(),
+                orders,
+                resources.maxParkMicros(),
+                resources.matchingCpu());
         return new NodeOptions(directory, node, ports, secrets, timeouts, journal, changed, sessions);
     }
 

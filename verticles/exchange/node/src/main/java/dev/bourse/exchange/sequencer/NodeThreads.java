@@ -37,6 +37,9 @@ final class NodeThreads implements AutoCloseable {
     private final long maxPauseNanos;
     private final boolean shares;
     private final boolean forces;
+    /** A pinned service runs no clients, because threads that their callbacks start would inherit the pin. */
+    private final boolean pinned;
+
     private final Wakeups wakeups;
     private final Sleeper transport;
     private final Sleeper consensus;
@@ -54,6 +57,7 @@ final class NodeThreads implements AutoCloseable {
         maxPauseNanos = TimeUnit.MICROSECONDS.toNanos(options.resources().maxParkMicros());
         shares = options.isAlone() && maxPauseNanos > 0;
         forces = shares && options.journal().syncLevel() > 0;
+        pinned = options.resources().matchingCpu() != NodeOptions.NodeResources.ANY_CPU;
         wakeups = new Wakeups(this::wakeCarriers, /* runsClients= */ true);
         transport = wakeups.sleeper(polling(), () -> forces ? WATCH_NANOS : SLEEP_NANOS);
         consensus = wakeups.sleeper(polling(), () -> writing ? 0 : untilTimer());
@@ -151,7 +155,7 @@ final class NodeThreads implements AutoCloseable {
 
     private int afterService(int work) {
         if (work == 0) {
-            return wakeups.runClients();
+            return pinned ? 0 : wakeups.runClients();
         }
         // The service is a node's bottleneck, so while it has commands, the consensus thread runs the clients.
         wakeCarriers();

@@ -60,6 +60,7 @@ public final class SequencerNode implements AutoCloseable {
     private final AtomicReference<@Nullable String> end = new AtomicReference<>();
     private final Consumer<String> onEnd;
     private final FolderLock lock;
+    private final CpuPin pin;
     private final NodeErrors errors;
     private final Keyring keys;
     private final SignedTransport signedTransport;
@@ -87,6 +88,7 @@ public final class SequencerNode implements AutoCloseable {
             NodeOptions options,
             Keyring keys,
             FolderLock lock,
+            CpuPin pin,
             Consumer<String> onEnd,
             ServiceOf service,
             Clock clock,
@@ -98,6 +100,7 @@ public final class SequencerNode implements AutoCloseable {
                 options.ports().ingressPort(options.node()),
                 options.ports().archivePort(options.node()));
         this.lock = lock;
+        this.pin = pin;
         this.onEnd = onEnd;
         errors = new NodeErrors(options, this::end);
         time = new ExchangeClock(clock, trust);
@@ -146,10 +149,11 @@ public final class SequencerNode implements AutoCloseable {
 
     private static SequencerNode start(
             NodeOptions options, Consumer<String> onEnd, ServiceOf service, Clock clock, ClockOptions trust) {
+        CpuPin pin = CpuPin.of(options.resources().matchingCpu());
         VersionFile.require(options.directory());
         DiskSpace.require(options);
         FolderLock lock = NodeLock.acquire(options.directory());
-        SequencerNode node = new SequencerNode(options, keys(options, lock), lock, onEnd, service, clock, trust);
+        SequencerNode node = new SequencerNode(options, keys(options, lock), lock, pin, onEnd, service, clock, trust);
         try {
             node.clockWatch.checkStart(trust);
             node.nodeRepair.start();
@@ -388,7 +392,7 @@ public final class SequencerNode implements AutoCloseable {
         counters = state;
         launchedPauses.watch(state);
         forceNames();
-        container = ClusteredServiceContainer.launch(contexts.service(service));
+        container = ClusteredServiceContainer.launch(contexts.service(service, pin));
         relay = options.isAlone() ? null : contexts.startRelay();
         maintenance = new NodeMaintenance(options, keys, state::snapshots, counts, errors, this::end);
         maintenance.start(nodeRepair::isCopied);
@@ -440,6 +444,7 @@ public final class SequencerNode implements AutoCloseable {
             LOG.error("node {} is ending: {}", options.node(), reason);
             Thread ender = new Thread(
                     () -> {
+                        pin.release();
                         close();
                         onEnd.accept(reason);
                         reported.countDown();

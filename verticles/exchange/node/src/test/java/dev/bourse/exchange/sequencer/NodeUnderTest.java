@@ -46,7 +46,7 @@ final class NodeUnderTest {
                 new NodeTimeouts(Duration.ofSeconds(1), Duration.ofMillis(200)),
                 new JournalOptions(
                         0, 1 << 20, Duration.ZERO, 2, outputBytes, 1L << 20, archive, Duration.ofMillis(100)),
-                new NodeResources(1 << 20, 1 << 20, 1_000, 1_000),
+                new NodeResources(1 << 20, 1 << 20, 1_000, 1_000, NodeResources.ANY_CPU),
                 new SessionOptions(Duration.ofMillis(200), Duration.ofSeconds(5), 20));
     }
 
