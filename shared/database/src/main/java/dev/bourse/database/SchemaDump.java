@@ -190,7 +190,7 @@ public final class SchemaDump {
         return List.of();
     }
 
-    /** Returns whether a newer release had added to the tables. This build cannot create them, so it cannot load them. */
+    /** Returns whether a newer release had added to the tables, so that this build cannot load them. */
     public boolean needsNewerRelease() throws IOException {
         return level().build() > DataVersion.NEWEST;
     }

@@ -131,7 +131,7 @@ class StoredBackupIT {
 
     @ParameterizedTest
     @MethodSource(RELEASES)
-    void itsDatabasesAreLoadedAndItCanStillUseThemAfterTheMigrations(StoredRelease release) throws IOException, SQLException {
+    void itsDatabasesAreLoadedAndTheMigrationsOnlyAdd(StoredRelease release) throws IOException, SQLException {
         Path dumps = unpack(release).resolve("database");
         Vertx vertx = Vertx.vertx();
         try (EmbeddedPostgres server = EmbeddedPostgres.at(folder.resolve("postgres"), FreePorts.tcp())
