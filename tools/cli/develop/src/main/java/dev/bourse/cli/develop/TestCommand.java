@@ -24,6 +24,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -137,7 +138,11 @@ final class TestCommand implements Callable<Integer> {
             await(started);
         }
         try (ExecutorService slots = Executors.newFixedThreadPool(PROCESSORS)) {
-            await(start(plan.longJobs(), slots, tree, report));
+            Map<Boolean, List<TestJob>> jobs = plan.longJobs().stream().collect(Collectors.partitioningBy(TestPlan::runsAlone));
+            await(start(jobs.getOrDefault(false, List.of()), slots, tree, report));
+            for (TestJob job : jobs.getOrDefault(true, List.of())) {
+                await(start(List.of(job), slots, tree, report));
+            }
             await(start(coverage ? List.of(TestPlan.COVERAGE) : List.of(), slots, tree, report));
         }
         if (coverage) {

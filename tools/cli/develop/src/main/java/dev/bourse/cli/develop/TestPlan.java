@@ -76,6 +76,11 @@ record TestPlan(Path root, TestSelection selection, List<String> properties, boo
         return jobs(selection.longTests(), true);
     }
 
+    /** Whether a long job starts whole clusters. Two of those on a small machine starve each other until both time out. */
+    static boolean runsAlone(TestJob longJob) {
+        return List.of("tools/chaos", "tools/checks").contains(longJob.folder());
+    }
+
     /** The modules that take longest come first, so that no processor is idle at the end. */
     private List<TestJob> jobs(List<Chosen> tests, boolean isLong) throws IOException {
         record Part(TestJob job, int forks, int bytes) {}
