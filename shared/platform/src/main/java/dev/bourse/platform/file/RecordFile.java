@@ -21,16 +21,21 @@ public final class RecordFile implements Closeable {
     private static final int HEADER = 2 * Integer.BYTES;
 
     private final Path path;
+    private final boolean durable;
     private FileChannel channel;
     private long bytes;
 
-    private RecordFile(Path path, FileChannel channel, long bytes) {
+    private RecordFile(Path path, boolean durable, FileChannel channel, long bytes) {
         this.path = path;
+        this.durable = durable;
         this.channel = channel;
         this.bytes = bytes;
     }
 
-    /** Opens or creates a file, and passes its complete records to the reader in their order. */
+    /**
+     * Opens or creates a file, and passes its complete records to the reader in their order. A power cut can take the
+     * last appended records, but nothing that {@link #replace} has written.
+     */
     public static RecordFile open(Path path, Consumer<ByteBuffer> reader) throws IOException {
         FileChannel channel =
                 PrivateFiles.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
@@ -48,7 +53,7 @@ public final class RecordFile implements Closeable {
             }
             channel.truncate(all.position());
             channel.position(all.position());
-            return new RecordFile(path, channel, all.position());
+            return new RecordFile(path, /* durable= */ true, channel, all.position());
         } catch (IOException | RuntimeException failure) {
             channel.close();
             throw failure;
@@ -72,16 +77,25 @@ public final class RecordFile implements Closeable {
         bytes = channel.position();
     }
 
+    /** Waits until all records are on the disk. */
+    public void force() throws IOException {
+        channel.force(false);
+    }
+
     /** Replaces all records in one step. After a failure, the file is as before. */
     public void replace(List<byte[]> records) throws IOException {
-        RecordFile next = create(path, records);
+        RecordFile next = create(path, records, durable);
         channel.close();
         channel = next.channel;
         bytes = next.bytes;
     }
 
-    /** Creates a file with all its records in one step, in place of an existing one. */
-    public static RecordFile create(Path path, List<byte[]> records) throws IOException {
+    /**
+     * Creates a file with all its records in one step, in place of an existing one.
+     *
+     * @param durable whether this and {@link #replace} wait for the disk. If not, a power cut can leave the file empty
+     */
+    public static RecordFile create(Path path, List<byte[]> records, boolean durable) throws IOException {
         Path part = path.resolveSibling(path.getFileName() + PART);
         FileChannel next = PrivateFiles.open(
                 part, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
@@ -89,12 +103,16 @@ public final class RecordFile implements Closeable {
             for (byte[] each : records) {
                 write(next, each);
             }
-            AtomicFiles.rename(part, path);
+            if (durable) {
+                AtomicFiles.renameDurably(part, path);
+            } else {
+                AtomicFiles.rename(part, path);
+            }
         } catch (IOException failure) {
             next.close();
             throw failure;
         }
-        return new RecordFile(path, next, next.position());
+        return new RecordFile(path, durable, next, next.position());
     }
 
     @Override

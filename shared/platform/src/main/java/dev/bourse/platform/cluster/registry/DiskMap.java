@@ -47,6 +47,7 @@ public final class DiskMap implements MapStore<Object, Object> {
     private final Map<Object, Object> entries = new LinkedHashMap<>();
     private final RecordFile file;
     private int records;
+    private volatile boolean unforced;
 
     private DiskMap(Path path) throws IOException {
         file = RecordFile.open(path, this::restore);
@@ -55,7 +56,7 @@ public final class DiskMap implements MapStore<Object, Object> {
     /** Writes entries to a file, replacing its content. */
     public DiskMap(Path path, Map<Object, Object> first) throws IOException {
         entries.putAll(first);
-        file = RecordFile.create(path, current());
+        file = RecordFile.create(path, current(), /* durable= */ false);
         records = entries.size();
     }
 
@@ -87,6 +88,24 @@ public final class DiskMap implements MapStore<Object, Object> {
             }
         } catch (IOException failure) {
             throw new UncheckedIOException("cannot open " + folder + ": " + failure.getMessage(), failure);
+        }
+    }
+
+    /** The files that {@link #configure} has added for the maps that ticks refer to. */
+    public static List<DiskMap> ofInstruments(Config config) {
+        return NAMES.stream()
+                .filter(name -> !name.equals("bourse.news") && !name.equals("bourse.chat"))
+                .map(name -> (DiskMap) config.getMapConfig(name).getMapStoreConfig().getImplementation())
+                .toList();
+    }
+
+    /** Waits until all changes are on the disk. It costs nothing if there are none. */
+    public void force() throws IOException {
+        if (unforced) {
+            synchronized (this) {
+                file.force();
+                unforced = false;
+            }
         }
     }
 
@@ -138,6 +157,7 @@ public final class DiskMap implements MapStore<Object, Object> {
     private void append(Object key, @Nullable Object value) {
         try {
             file.append(bytes(key, value));
+            unforced = true;
             if (++records > 2 * entries.size() + SPARE_RECORDS) {
                 rewrite();
             }

@@ -27,7 +27,7 @@ public final class CheckpointFile {
     }
 
     /** Replaces the file in one step. */
-    static void write(Path path, Checkpoints checkpoints) throws IOException {
+    static void write(Path path, Checkpoints checkpoints, boolean durable) throws IOException {
         RecordFile.create(
                         path,
                         checkpoints.newestFirst().stream()
@@ -35,7 +35,8 @@ public final class CheckpointFile {
                                         .putLong(checkpoint.sequence())
                                         .put(checkpoint.bytes())
                                         .array())
-                                .toList())
+                                .toList(),
+                        durable)
                 .close();
     }
 }

@@ -50,7 +50,7 @@ final class CopiedCheckpointStore implements CheckpointStore {
                 () -> {
                     synchronized (this) {
                         Path file = copies.path(partition, epoch);
-                        CheckpointFile.write(file, change.apply(CheckpointFile.read(file)));
+                        CheckpointFile.write(file, change.apply(CheckpointFile.read(file)), /* durable= */ false);
                         copies.deleteBefore(partition, epoch);
                     }
                     return null;

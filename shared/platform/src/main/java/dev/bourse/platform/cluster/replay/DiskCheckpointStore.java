@@ -8,18 +8,25 @@ import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Stores the checkpoints of a group in a folder, one file for each partition. For a process without a cluster. */
+/**
+ * Stores the checkpoints of a group in a folder, one file for each partition. For a process without a cluster. The logs
+ * reach the disk before a checkpoint, and the checkpoint before the logs are trimmed. So a power cut leaves a
+ * checkpoint and the entries after it.
+ */
 final class DiskCheckpointStore implements CheckpointStore {
     private final WorkerExecutor disk;
     private final Path folder;
+    private final List<DiskReplayLog> logs;
     private final Map<Integer, Stored> partitions = new HashMap<>();
 
     private record Stored(Path file, Checkpoints checkpoints) {}
 
-    DiskCheckpointStore(WorkerExecutor disk, Path folder) {
+    DiskCheckpointStore(WorkerExecutor disk, Path folder, List<DiskReplayLog> logs) {
+        this.logs = logs;
         this.disk = disk;
         this.folder = folder;
     }
@@ -45,7 +52,10 @@ final class DiskCheckpointStore implements CheckpointStore {
                         Stored stored = stored(partition);
                         Optional<Checkpoints> added = stored.checkpoints().add(epoch, checkpoint, safe);
                         if (added.isPresent()) {
-                            CheckpointFile.write(stored.file(), added.get());
+                            for (DiskReplayLog log : logs) {
+                                log.force(partition);
+                            }
+                            CheckpointFile.write(stored.file(), added.get(), /* durable= */ true);
                         }
                         return put(partition, epoch, stored, added);
                     }

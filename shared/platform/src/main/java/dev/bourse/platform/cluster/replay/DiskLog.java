@@ -42,7 +42,7 @@ public final class DiskLog implements Closeable {
     /** Writes a log to a file, replacing its content. */
     DiskLog(Path path, PartitionLog whole) throws IOException {
         log = whole;
-        file = RecordFile.create(path, records());
+        file = RecordFile.create(path, records(), /* durable= */ false);
         written = log.head().last();
     }
 

@@ -1,5 +1,7 @@
 package dev.bourse.platform.cluster.replay;
 
+import dev.bourse.platform.cluster.registry.DiskMap;
+import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.log.AppendResult;
 import dev.bourse.platform.log.LogEntry;
@@ -25,6 +27,7 @@ final class DiskReplayLog implements ReplayLog {
 
     private final WorkerExecutor disk;
     private final Path folder;
+    private final List<DiskMap> maps;
     private final long maxBytes;
     private final Overflow overflow;
     private final Clock clock;
@@ -34,7 +37,9 @@ final class DiskReplayLog implements ReplayLog {
         T run(DiskLog log) throws IOException;
     }
 
-    DiskReplayLog(WorkerExecutor disk, Path folder, long maxBytes, Overflow overflow, Clock clock) {
+    /** @param maps reach the disk before each entry, so that no power cut leaves ticks of unknown instruments */
+    DiskReplayLog(WorkerExecutor disk, Path folder, List<DiskMap> maps, long maxBytes, Overflow overflow, Clock clock) {
+        this.maps = maps;
         this.clock = clock;
         this.disk = disk;
         this.folder = folder;
@@ -63,6 +68,9 @@ final class DiskReplayLog implements ReplayLog {
     @Override
     public Future<AppendResult> append(int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
         return call(partition, log -> {
+            for (DiskMap map : maps) {
+                map.force();
+            }
             log.elapse(epoch, clock.monotonicMillis());
             return log.append(epoch, entries, mark, maxBytes, overflow);
         });
@@ -88,6 +96,17 @@ final class DiskReplayLog implements ReplayLog {
         return call(partition, DiskLog::head);
     }
 
+    /** Waits until the entries of a partition are on the disk. Appends go on meanwhile. */
+    void force(int partition) throws IOException {
+        if (logs.containsKey(partition)) {
+            AtomicFiles.force(file(partition));
+        }
+    }
+
+    private Path file(int partition) throws IOException {
+        return PrivateFiles.folder(folder).resolve(partition + ".log");
+    }
+
     private <T> Future<T> call(int partition, Action<T> action) {
         return disk.executeBlocking(() -> action.run(log(partition)), false);
     }
@@ -100,7 +119,7 @@ final class DiskReplayLog implements ReplayLog {
         synchronized (logs) {
             DiskLog log = logs.get(partition);
             if (log == null) {
-                log = new DiskLog(PrivateFiles.folder(folder).resolve(partition + ".log"), SPARE_BYTES);
+                log = new DiskLog(file(partition), SPARE_BYTES);
                 logs.put(partition, log);
             }
             return log;

@@ -2,11 +2,13 @@ package dev.bourse.platform.cluster.replay;
 
 import com.hazelcast.core.HazelcastInstance;
 import dev.bourse.platform.cluster.member.IdempotentCalls;
+import dev.bourse.platform.cluster.registry.DiskMap;
 import dev.bourse.platform.log.Overflow;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
@@ -38,7 +40,7 @@ public final class Logs {
     public static Logs of(
             Vertx vertx, HazelcastInstance hazelcast, LogOptions options, Clock clock, BooleanSupplier mapsCopied) {
         if (options.folder().isPresent() && !options.keeps()) {
-            return onDisk(vertx, options, options.folder().get(), clock);
+            return onDisk(vertx, options, DiskMap.ofInstruments(hazelcast.getConfig()), clock);
         }
         IdempotentCalls calls = IdempotentCalls.of(vertx, hazelcast);
         HazelcastReplayLog signals = new HazelcastReplayLog(
@@ -63,17 +65,20 @@ public final class Logs {
                         checkpoints.apply(group), disk, copies.apply(HazelcastCheckpointStore.MAPS + group)));
     }
 
-    private static Logs onDisk(Vertx vertx, LogOptions options, Path folder, Clock clock) {
+    private static Logs onDisk(Vertx vertx, LogOptions options, List<DiskMap> maps, Clock clock) {
+        Path folder = options.folder().orElseThrow();
         WorkerExecutor disk = vertx.createSharedWorkerExecutor("log", DISK_THREADS);
+        // Checkpoints wait for the disk, and ticks must not wait behind them.
+        WorkerExecutor forcing = vertx.createSharedWorkerExecutor("checkpoints", 1);
+        long signalsBytes = Overflow.RESERVE * options.signalsBytes();
+        DiskReplayLog ticks =
+                new DiskReplayLog(disk, folder.resolve(TICKS), maps, options.ticksBytes(), Overflow.REFUSE, clock);
+        DiskReplayLog signals =
+                new DiskReplayLog(disk, folder.resolve(SIGNALS), maps, signalsBytes, Overflow.DROP_READ, clock);
         return new Logs(
-                new DiskReplayLog(disk, folder.resolve(TICKS), options.ticksBytes(), Overflow.REFUSE, clock),
-                new DiskReplayLog(
-                        disk,
-                        folder.resolve(SIGNALS),
-                        Overflow.RESERVE * options.signalsBytes(),
-                        Overflow.DROP_READ,
-                        clock),
-                group -> new DiskCheckpointStore(disk, folder.resolve(group)));
+                ticks,
+                signals,
+                group -> new DiskCheckpointStore(forcing, folder.resolve(group), List.of(ticks, signals)));
     }
 
     /** Stores nothing, for benchmarks and tests. */
