@@ -126,10 +126,24 @@ public final class Journal implements Closeable {
         return new Recovered(channel, channel.position(), false, position);
     }
 
-    /** Finds the last position in a file and removes everything after it. */
+    /** The length of a file up to its first zero. A power cut leaves zeros where a write has not reached the disk. */
+    private static long written(FileChannel channel) throws IOException {
+        ByteBuffer block = ByteBuffer.allocate(TAIL_BYTES);
+        long length = 0;
+        while (channel.read(block.clear(), length) > 0) {
+            for (block.flip(); block.hasRemaining(); length++) {
+                if (block.get() == 0) {
+                    return length;
+                }
+            }
+        }
+        return length;
+    }
+
+    /** Finds the last position in the intact part of a file, and removes everything after it. */
     private static Recovered recover(Path file) throws IOException {
         FileChannel channel = PrivateFiles.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        long size = channel.size();
+        long size = written(channel);
         for (long length = Math.min(TAIL_BYTES, size); ; length = Math.min(2 * length, size)) {
             ByteBuffer tail = ByteBuffer.allocate(Math.toIntExact(length));
             while (tail.hasRemaining() && channel.read(tail, size - length + tail.position()) >= 0) {}

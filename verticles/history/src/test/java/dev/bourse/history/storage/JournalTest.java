@@ -59,6 +59,22 @@ class JournalTest {
     }
 
     @Test
+    void aSourceContinuesBeforeTheZerosThatAPowerCutHasLeft() throws IOException {
+        long intact;
+        try (Journal journal = Journal.open(history, HistoryTable.TICKS)) {
+            journal.append(ROW.repeat(10_000), "17");
+            intact = journal.bytes();
+            journal.append("1\tA" + "\0".repeat(4_096) + ROW, "18");
+            journal.append(ROW, "19");
+        }
+
+        try (Journal journal = Journal.open(history, HistoryTable.TICKS)) {
+            assertEquals("17", journal.position());
+            assertEquals(intact, Files.size(folder.resolve("journal/ticks/000000000001.tsv")));
+        }
+    }
+
+    @Test
     void aNewFileHasThePositionSoThatOlderOnesCanBeDeleted() throws IOException {
         try (Journal journal = Journal.open(history, HistoryTable.TICKS)) {
             assertFalse(journal.roll(), "a file without rows stays");
