@@ -1,21 +1,28 @@
 package dev.bourse.servers;
 
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.process.Program;
+import dev.bourse.programs.Folders;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.NoSuchElementException;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +40,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
 
     private static final String NAME = "bourse";
     private static final String ROLES = "roles.sql";
+    private static final String LOCK = "postmaster.pid";
+    private static final Duration LONGEST_STOP = Duration.ofMinutes(1);
     private static final ServerUser USER = ServerUser.POSTGRES;
 
     private final Path folder;
@@ -71,17 +80,19 @@ public final class EmbeddedPostgres implements AutoCloseable {
     public static Optional<EmbeddedPostgres> running(Path folder) {
         try (Socket socket = new Socket()) {
             // PostgreSQL notes its process in the first line, and its port in the fourth.
-            List<String> lines = Files.readAllLines(folder.resolve("data").resolve("postmaster.pid"));
+            List<String> lines = Files.readAllLines(folder.resolve("data").resolve(LOCK));
             int port = Integer.parseInt(lines.get(3).strip());
             socket.connect(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
-            return ProcessHandle.of(Long.parseLong(lines.getFirst().strip())).map(alive -> at(folder, port));
+            return ProcessHandle.of(Long.parseLong(lines.getFirst().strip()))
+                    .filter(process -> worksOn(process, folder.resolve("data"), /* ifHidden= */ true))
+                    .map(alive -> at(folder, port));
         } catch (IOException | IndexOutOfBoundsException | NumberFormatException none) {
             return Optional.empty();
         }
     }
 
     /**
-     * Starts the server, also after {@link #kill} or {@link #close}. Returns when it accepts connections, or has ended.
+     * Starts the server, also after {@link #kill}, {@link #close} or a power cut. Returns when it accepts connections.
      * The first start in a folder creates the database.
      *
      * @throws StartFailure with the server's message
@@ -90,7 +101,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         close();
         try {
             ServerPassword.write(PrivateFiles.folder(folder), password);
-            if (!Files.exists(data.resolve("PG_VERSION"))) {
+            if (!exists(folder)) {
                 create();
             }
             createRoles();
@@ -98,14 +109,21 @@ public final class EmbeddedPostgres implements AutoCloseable {
             throw new StartFailure("cannot create a database in " + folder + ": " + failed.getMessage(), failed);
         }
         ServerProcess launched = launch();
-        launched.awaitUnlessEnded(() -> isReady(launched.pid()));
+        if (!launched.reaches(() -> isReady(launched.pid()))) {
+            String said = launched.lastWords();
+            throw new StartFailure("PostgreSQL cannot start in " + data + ":" + said + "\n"
+                    + (said.contains(LOCK)
+                            ? "End the server that uses this folder. If there is none, delete " + data.resolve(LOCK)
+                            : "Remove the cause, and start again. If its files are damaged, move " + folder
+                                    + " away and run './bourse restore BACKUPS --only=database'"));
+        }
         return this;
     }
 
     /** As {@code pg_ctl} does, this reads the process from the first line and its status from the eighth. */
     private boolean isReady(long pid) {
         try {
-            List<String> lines = Files.readAllLines(data.resolve("postmaster.pid"));
+            List<String> lines = Files.readAllLines(data.resolve(LOCK));
             // The server rewrites the file in place, so a read can find the rest of another line there.
             return lines.size() > 7
                     && lines.getFirst().equals(Long.toString(pid))
@@ -164,36 +182,58 @@ public final class EmbeddedPostgres implements AutoCloseable {
     }
 
     /**
-     * Kills the children of a killed server, because no new server starts while they hold the shared memory. A child
-     * that was recovering from an earlier crash holds it for a minute. They are found by their working directory, which
-     * only Linux shows.
+     * Removes what a server leaves behind if it is killed or loses power. No new server starts while its children hold
+     * the shared memory, or while its lock file is empty or names a process id that is in use again. If a server may
+     * still be running, nothing is removed, and PostgreSQL refuses to start a second one.
      */
-    private void killOrphans() {
+    private void clearRemains() throws IOException {
+        List<String> lines;
         try {
-            String owner = Files.readAllLines(data.resolve("postmaster.pid")).getFirst();
-            if (ProcessHandle.of(Long.parseLong(owner.strip())).isPresent()) {
-                return;
-            }
-        } catch (IOException | NoSuchElementException | NumberFormatException noCrash) {
+            lines = Files.readAllLines(data.resolve(LOCK), StandardCharsets.ISO_8859_1);
+        } catch (NoSuchFileException stoppedCleanly) {
             return;
         }
-        List<ProcessHandle> orphans =
-                ProcessHandle.allProcesses().filter(this::worksOnTheData).toList();
-        orphans.forEach(ProcessHandle::destroyForcibly);
-        orphans.forEach(orphan -> ServerProcess.staysAlive(orphan.pid()));
+        // The id is negative in single-user mode.
+        Matcher id = Pattern.compile("-?(\\d{1,10})").matcher(lines.isEmpty() ? "" : lines.getFirst());
+        Optional<ProcessHandle> owner = id.matches()
+                ? ProcessHandle.of(Long.parseLong(id.group(1)))
+                        .filter(process -> worksOn(process, data, /* ifHidden= */ true))
+                : workers().findAny();
+        if (owner.isEmpty()) {
+            List<ProcessHandle> orphans = workers().toList();
+            orphans.forEach(ProcessHandle::destroyForcibly);
+            orphans.forEach(orphan -> ServerProcess.staysAlive(orphan.pid()));
+            Files.deleteIfExists(data.resolve(LOCK));
+        } else if (lines.contains("stopping")) {
+            // The server of a killed Bourse is still writing its data.
+            ServerProcess.staysAlive(owner.get().pid(), LONGEST_STOP);
+        }
     }
 
-    private boolean worksOnTheData(ProcessHandle process) {
+    private Stream<ProcessHandle> workers() {
+        return ProcessHandle.allProcesses().filter(process -> worksOn(process, data, /* ifHidden= */ false));
+    }
+
+    /**
+     * Whether a process is one of PostgreSQL, with the data as its working directory.
+     *
+     * @param ifHidden the answer for a process of PostgreSQL whose directory is unknown. Only Linux shows it
+     */
+    private static boolean worksOn(ProcessHandle process, Path data, boolean ifHidden) {
         try {
-            return Files.isSameFile(Path.of("/proc/" + process.pid() + "/cwd"), data)
-                    && process.info().command().orElse("").endsWith("/postgres");
+            return process.info().command().orElse("").matches("(.*/)?postgres\\b[^/]*")
+                    && Files.isSameFile(Path.of("/proc/" + process.pid() + "/cwd"), data);
         } catch (IOException hidden) {
-            return false;
+            return ifHidden;
         }
     }
 
     private ServerProcess launch() {
-        killOrphans();
+        try {
+            clearRemains();
+        } catch (IOException failed) {
+            throw new StartFailure("cannot use " + data + " for PostgreSQL: " + failed.getMessage(), failed);
+        }
         List<String> command = new ArrayList<>(List.of(program("postgres"), "-D", ServerUser.pathOf(data)));
         List.of(
                         "port=" + port,
@@ -211,19 +251,23 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return server;
     }
 
+    /** The data gets its name when it is complete, because PostgreSQL cannot use what an interrupted initdb leaves. */
     private void create() throws IOException {
         Files.deleteIfExists(folder.resolve(ROLES));
-        USER.folder(data);
+        Path part = folder.resolve("data.part");
+        Folders.delete(part);
         run(
+                USER.folder(part),
                 "",
                 program("initdb"),
-                "--pgdata=" + ServerUser.pathOf(data),
+                "--pgdata=" + ServerUser.pathOf(part),
                 "--username=" + NAME,
                 "--auth-local=reject",
                 "--auth-host=scram-sha-256",
                 "--encoding=UTF8",
                 "--locale=C",
                 "--no-instructions");
+        AtomicFiles.renameDurably(part, data);
     }
 
     /**
@@ -235,6 +279,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         if (Files.exists(done) && Files.readString(done).equals(script)) {
             return;
         }
+        clearRemains();
         // This fails if the database is there. If it fails for another reason, so does the next step.
         runAlone("postgres", "CREATE DATABASE " + NAME + ";\n", false);
         StringBuilder statements = new StringBuilder(script).append(passwordOf(NAME, password));
@@ -250,6 +295,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
     /** Runs statements in single-user mode. PostgreSQL's messages do not quote them, because they contain passwords. */
     private void runAlone(String database, String statements, boolean strict) throws IOException {
         run(
+                data,
                 statements,
                 program("postgres"),
                 "--single",
@@ -261,8 +307,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
                 database);
     }
 
-    private void run(String input, String... command) throws IOException {
-        Program.Result result = Program.run(USER.command(data, List.of(command)), input);
+    private static void run(Path in, String input, String... command) throws IOException {
+        Program.Result result = Program.run(USER.command(in, List.of(command)), input);
         if (result.code() != 0) {
             throw new IOException(result.text());
         }

@@ -3,7 +3,13 @@ package dev.bourse.servers;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -21,6 +27,8 @@ public final class EmbeddedRedis implements AutoCloseable {
     /** The groups with their own Redis user, because they need more rights than the common reader has. */
     private static final List<String> OWN_USERS = List.of("state", "classification", "gateway", "backup");
 
+    private static final String APPEND_ONLY = "appendonlydir";
+    private static final int PAGE_BYTES = 4_096;
     private static final Pattern USER = Pattern.compile("(?m)^(user (\\w+) on >)PASSWORD");
 
     private final Path folder;
@@ -53,9 +61,9 @@ public final class EmbeddedRedis implements AutoCloseable {
     }
 
     /**
-     * Starts the server, also after {@link #kill} or {@link #close}. It accepts connections some moments later.
+     * Starts the server, also after {@link #kill}, {@link #close} or a power cut. Returns when it has loaded its data.
      *
-     * @throws StartFailure if the folder cannot be used, for example because another process uses it
+     * @throws StartFailure with the server's message, or if another process uses the folder
      */
     public synchronized EmbeddedRedis start() {
         close();
@@ -63,7 +71,19 @@ public final class EmbeddedRedis implements AutoCloseable {
             throw new StartFailure(
                     "another process of Bourse uses " + folder + ", end it, or start this one in another folder");
         });
-        launch();
+        ServerProcess launched = launch();
+        if (!launched.reaches(new RunningRedis(url(), launched.pid())::hasLoaded)) {
+            String said = launched.lastWords();
+            Path files = folder.resolve("data").resolve(APPEND_ONLY);
+            throw new StartFailure("Redis cannot start in " + folder + ":" + said + "\n"
+                    + (said.contains("check-aof")
+                            ? "Copy " + files + ", and run that program with "
+                                    + files.resolve("appendonly.aof.manifest")
+                                    + ". It is beside " + ServerPrograms.redis()
+                                    + ", and drops all changes after the damage. Or"
+                            : "Remove the cause, and start again. If its files are damaged,")
+                    + " move " + folder + " away and run './bourse restore BACKUPS --only=redis'");
+        }
         return this;
     }
 
@@ -134,8 +154,36 @@ public final class EmbeddedRedis implements AutoCloseable {
         }
     }
 
+    /**
+     * A power cut can leave a file longer than what was written to it. Redis drops an incomplete last command itself,
+     * but refuses the zeros after it. That command was never answered, and a complete one ends with a line break.
+     */
+    private static void removeTrailingZeros(Path file) throws IOException {
+        try (FileChannel channel = 
+                FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
+            ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES);
+            long end = channel.size();
+            int kept = 0;
+            while (kept == 0 && end > 0) {
+                long from = Math.max(0, end - PAGE_BYTES);
+                kept = channel.read(page.clear().limit((int) (end - from)), from);
+                for (; kept > 0 && page.get(kept - 1) == 0; kept--) {
+                    end--;
+                }
+            }
+            channel.truncate(end);
+        }
+    }
+
     private ServerProcess startProcess() throws IOException {
         Path data = ServerUser.REDIS.folder(folder.resolve("data"));
+        if (Files.isDirectory(data.resolve(APPEND_ONLY), LinkOption.NOFOLLOW_LINKS)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(data.resolve(APPEND_ONLY), "*.incr.aof")) {
+                for (Path file : files) {
+                    removeTrailingZeros(file);
+                }
+            }
+        }
         String lines = String.join(
                 "\n",
                 "port " + port,

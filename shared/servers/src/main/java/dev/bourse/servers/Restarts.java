@@ -33,18 +33,21 @@ final class Restarts {
     /** Watches this process and its successors, until one is ended on purpose. */
     void watch(ServerProcess server) {
         long began = System.nanoTime();
-        server.onExit().thenRun(() -> {
+        server.onExit().thenRunAsync(() -> {
+            if (server.isEndedOnPurpose()) {
+                return;
+            }
             if (System.nanoTime() - began > LONGEST_PAUSE.toNanos()) {
                 backoff.reset();
             }
-            replaceLater(server, "has ended, its log has the reason");
+            replaceLater(server, "has ended with these lines:" + server.lastWords());
         });
     }
 
     private void replaceLater(ServerProcess dead, String reason) {
         if (!dead.isEndedOnPurpose()) {
             long millis = backoff.nextMillis();
-            LOG.warn("{} {}, starting it again in {} ms", name, reason, millis);
+            LOG.warn("starting {} again in {} ms, because it {}", name, millis, reason);
             CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS).execute(() -> replace(dead));
         }
     }

@@ -66,17 +66,27 @@ record RunningRedis(String url, long pid) {
 
     /** Another program may have taken the port, but it does not know the password. */
     private boolean answers() {
+        return ask().startsWith("+OK");
+    }
+
+    /** Whether the server has read its files. Until then, it accepts the password and refuses all else. */
+    boolean hasLoaded() {
+        return ask().equals("+OK +PONG");
+    }
+
+    private String ask() {
         RedisAddress address = RedisAddress.parse(url);
         HostPort server = address.servers().getFirst();
         try (Socket socket = new Socket()) {
             socket.connect(new InetSocketAddress(server.host(), server.port()), TIMEOUT_MILLIS);
             socket.setSoTimeout(TIMEOUT_MILLIS);
-            socket.getOutputStream().write(("AUTH " + address.password() + "\r\n").getBytes(StandardCharsets.UTF_8));
-            String answer = new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8))
-                    .readLine();
-            return "+OK".equals(answer);
+            socket.getOutputStream()
+                    .write(("AUTH " + address.password() + "\r\nPING\r\n").getBytes(StandardCharsets.UTF_8));
+            BufferedReader answers =
+                    new BufferedReader(new InputStreamReader(socket.getInputStream(), StandardCharsets.UTF_8));
+            return answers.readLine() + " " + answers.readLine();
         } catch (IOException nobody) {
-            return false;
+            return "";
         }
     }
 }

@@ -4,16 +4,21 @@ import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.Processes;
 import dev.bourse.platform.process.Program;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -43,11 +48,26 @@ final class ServerProcess implements AutoCloseable {
                             .code()
                     == 0;
 
+    private static final int LAST_LINES = 5;
+
+    /** Lines that look like faults, but never explain why a server has ended. */
+    private static final Pattern NOISE = Pattern.compile("^\\s*$|overcommit|the database system is ");
+
     private final Process process;
+    private final CompletableFuture<Void> logged;
+    private final Queue<String> lastLines = new ConcurrentLinkedQueue<>();
     private volatile boolean endedOnPurpose;
 
-    private ServerProcess(Process process) {
-        this.process = process;
+    private ServerProcess(ProcessBuilder builder, Path log) throws IOException {
+        ChildProcess child = ChildProcess.start(builder, log, this::remember);
+        process = child.process();
+        logged = child.logged();
+    }
+
+    private void remember(String line) {
+        if (!NOISE.matcher(line).find() && lastLines.add(line) && lastLines.size() > LAST_LINES) {
+            lastLines.remove();
+        }
     }
 
     /**
@@ -60,12 +80,11 @@ final class ServerProcess implements AutoCloseable {
     static ServerProcess start(String name, ProcessBuilder builder, String input, Path log) {
         try {
             return STARTER.submit(() -> {
-                        Process process =
-                                ChildProcess.start(builder, log, line -> {}).process();
-                        try (var in = process.outputWriter()) {
+                        ServerProcess started = new ServerProcess(builder, log);
+                        try (var in = started.process.outputWriter()) {
                             in.write(input);
                         }
-                        return new ServerProcess(process);
+                        return started;
                     })
                     .get();
         } catch (ExecutionException failed) {
@@ -105,16 +124,24 @@ final class ServerProcess implements AutoCloseable {
         return process.isAlive();
     }
 
-    /** Blocks until the condition holds or the process has ended. */
-    void awaitUnlessEnded(BooleanSupplier condition) {
+    /** Blocks until the condition holds, and returns false if the process ends instead. */
+    boolean reaches(BooleanSupplier condition) {
         try {
             while (process.isAlive() && !condition.getAsBoolean()) {
                 process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS);
             }
+            return process.isAlive();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new StartFailure("the start of a server was interrupted", interrupted);
         }
+    }
+
+    /** The last lines of a server that has ended, each indented on a line of its own. Blocks. */
+    String lastWords() {
+        // Its children may keep the output open.
+        logged.copy().completeOnTimeout(null, LATE_SECONDS, TimeUnit.SECONDS).join();
+        return lastLines.stream().map(line -> "\n    " + line).collect(Collectors.joining());
     }
 
     CompletableFuture<?> onExit() {

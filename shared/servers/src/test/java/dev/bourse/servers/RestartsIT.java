@@ -23,7 +23,7 @@ class RestartsIT {
     private final int port = FreePorts.tcp();
 
     @Test
-    void aRedisServerCountsAsRunningBeforeItListens(@TempDir Path own) {
+    void aRedisServerCountsAsRunningFromItsStartToItsEnd(@TempDir Path own) {
         for (int start = 0; start < 5; start++) {
             try (EmbeddedRedis server = EmbeddedRedis.at(own, FreePorts.tcp()).start()) {
                 assertThat(EmbeddedRedis.running(own)).contains(server.url());

@@ -8,8 +8,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
-/** The folders of installed programs. Blocks. */
-final class Folders {
+/** The folders of installed programs and of servers. Blocks. */
+public final class Folders {
     private Folders() {}
 
     /** Creates a folder and its parents so that all users can read them, whatever the umask is. */
@@ -17,7 +17,8 @@ final class Folders {
         Subprocess.run("mkdir", "-p", folder.toString());
     }
 
-    static void delete(Path folder) throws IOException {
+    /** Deletes a folder with its content, if it exists. */
+    public static void delete(Path folder) throws IOException {
         Subprocess.run("rm", "-rf", folder.toString());
     }
 
