@@ -25,6 +25,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -86,6 +87,19 @@ class CacheWriterIT {
     }
 
     @Test
+    void withoutChangesOnlyEveryTenthFlushAsksRedis() {
+        Prices prices = write(0, 1);
+        prices.set(1, "ACME", "10.00");
+        await().until(() -> price("ACME"), equalTo("10.00"));
+        long flushes = prices.flushes.get();
+        long writes = prices.writes.get();
+
+        await().until(() -> prices.writes.get() >= writes + 3);
+
+        assertThat(prices.flushes.get() - flushes).isGreaterThanOrEqualTo(10);
+    }
+
+    @Test
     void aRemovedInstrumentIsDeletedAndOtherPartitionsStay() {
         write(1, 1).set(1, "NEXT", "30.00");
         Prices prices = write(0, 1);
@@ -137,6 +151,8 @@ class CacheWriterIT {
     private static final class Prices implements CacheSource {
         private final Context context;
         private final Map<String, Price> prices = new ConcurrentSkipListMap<>();
+        private final AtomicLong flushes = new AtomicLong();
+        private final AtomicLong writes = new AtomicLong();
         private volatile long batch;
         private volatile long removals;
 
@@ -162,6 +178,7 @@ class CacheWriterIT {
 
         @Override
         public boolean isUpToDate() {
+            flushes.incrementAndGet();
             return true;
         }
 
@@ -182,6 +199,7 @@ class CacheWriterIT {
 
         @Override
         public void write(long after, CacheUpdate update) {
+            writes.incrementAndGet();
             changedAfter(after).forEach((symbol, price) -> update.put(symbol, List.of("price", price), price));
         }
 

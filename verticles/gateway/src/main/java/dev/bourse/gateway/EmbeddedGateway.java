@@ -173,7 +173,7 @@ public final class EmbeddedGateway {
     }
 
     /** The sessions that ended after the one with the given number. */
-    public Future<SessionSource.SignedStatement> ended(long after) {
+    public Future<SessionSource.LocalStatement> ended(long after) {
         return services().call(() -> Future.succeededFuture(gateway.users().ended(after)));
     }
 

@@ -244,7 +244,7 @@ public final class GatewayGroup implements Group {
     }
 
     /** The sessions that ended after the one with the given number, for services in this process. */
-    public Future<SessionSource.SignedStatement> ended(long after) {
+    public Future<SessionSource.LocalStatement> ended(long after) {
         return deployed == null
                 ? Future.failedFuture("the gateway is not deployed")
                 : services().call(() -> Future.succeededFuture(gateway().users().ended(after)));
@@ -283,7 +283,7 @@ public final class GatewayGroup implements Group {
         Future<Void> prepared = deployed == null || stopping.getAndSet(true)
                 ? Future.succeededFuture()
                 : services().call(gateway().storeChecks()::stop);
-        Future<Void> closed = vertx == null ? Future.succeededFuture() : prepared.transform(told -> vertx.close());
+        Future<Void> closed = vertx == null ? Future.succeededFuture() : prepared.transform(told -> close(vertx));
         // The link uses the media driver of the node in this process, so it has to end first.
         return closed.transform(ended -> closeLink.get()).onComplete(ended -> {
             Storage opened = storage;
@@ -291,6 +291,12 @@ public final class GatewayGroup implements Group {
                 opened.close();
             }
         });
+    }
+
+    /** Vert.x closes its pool of connections before its verticles, which need the pool for their last changes. */
+    private static Future<Void> close(Vertx vertx) {
+        return Future.join(vertx.deploymentIDs().stream().map(vertx::undeploy).toList())
+                .transform(undeployed -> vertx.close());
     }
 
     private Deployed deployed() {

@@ -40,6 +40,9 @@ final class LogRecorder {
 
     /** The number of passes between two updates of the slots in the logs. */
     private static final int HOLD_PASSES = 4;
+    /** A log that had nothing new is read again after this many passes, or when the event bus shows a gap. */
+    private static final int READ_PASSES = 8;
+
     /** If the pending rows have more characters than this, they are written before the next partition is read. */
     private static final int MAX_LENGTH = 1 << 20;
     /** Batches of a partition that may wait. Further ones are read from the log. */
@@ -65,6 +68,9 @@ final class LogRecorder {
     private final List<MessageConsumer<Batch>> consumers = new ArrayList<>();
     /** Partitions whose log lacked the next batch in the last pass. It may still arrive on the event bus. */
     private final BitSet missing = new BitSet();
+
+    /** Partitions whose log had nothing new when it was last read. */
+    private final BitSet current = new BitSet();
 
     private final Promise<Void> ended = Promise.promise();
     private final long[] held;
@@ -160,8 +166,10 @@ final class LogRecorder {
             return Future.succeededFuture(behind);
         }
         takeArrived(partition);
-        Future<Long> left = log.keeps()
+        boolean complete = current.get(partition) && arrived.get(partition).isEmpty();
+        Future<Long> left = log.keeps() && (!complete || stopped || passes % READ_PASSES == 0)
                 ? log.read(partition, positions[partition].sequence()).map(slice -> {
+                    current.set(partition, slice.last() == positions[partition].sequence());
                     take(partition, slice);
                     return Math.max(0, slice.last() - positions[partition].sequence());
                 })
@@ -255,7 +263,7 @@ final class LogRecorder {
     }
 
     private Future<Void> write(boolean flush) {
-        if (rows.rows() == 0 && !flush) {
+        if (rows.rows() == 0 && !(flush && table.isDue())) {
             return Future.succeededFuture();
         }
         String position = LogPosition.format(positions, created);

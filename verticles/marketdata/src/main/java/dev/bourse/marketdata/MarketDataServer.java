@@ -26,6 +26,7 @@ import dev.bourse.platform.http.limit.TokenBuckets;
 import dev.bourse.platform.http.socket.SocketServer;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.platform.time.OnDemandTimer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -157,9 +158,15 @@ final class MarketDataServer {
 
         SocketServer<StreamEndpoint.Client> sockets = new SocketServer<>(
                 MarketDataApi.GROUP, contract, options.clients().sockets(), clock, telemetry, streamEndpoint);
-        vertx.setPeriodic(CHECK_MILLIS, timer -> sockets.check());
+        OnDemandTimer ticks = new OnDemandTimer(
+                eventLoop, Math.max(1, options.clients().interval().toMillis() / 2), () -> tick(sockets));
+        vertx.setPeriodic(CHECK_MILLIS, timer -> {
+            sockets.check();
+            if (!market.trades().isEmpty()) {
+                ticks.wake();
+            }
+        });
         settleEstimates();
-        vertx.setPeriodic(Math.max(1, options.clients().interval().toMillis() / 2), timer -> tick(sockets));
         Router router = Router.router(vertx);
         router.route().handler(this::admit);
         router.get("/v1/marketdata/orderBook/L2").handler(this::chargeForSize);
@@ -167,8 +174,14 @@ final class MarketDataServer {
                 .handler(context -> history.outage().ifPresentOrElse(context::fail, context::next))
                 .handler(context -> {
                     String authorization = context.request().getHeader(HttpHeaders.AUTHORIZATION);
-                    sockets.accept(
-                            context, party(context), connection -> streamEndpoint.open(connection, authorization));
+                    sockets.accept(context, party(context), connection -> {
+                        if (sessions.isEmpty()) {
+                            // These trades are from before the client has connected.
+                            market.trades().clear();
+                            ticks.wake();
+                        }
+                        return streamEndpoint.open(connection, authorization);
+                    });
                 });
         router.route()
                 .subRouter(ContractRouter.create(
@@ -223,7 +236,8 @@ final class MarketDataServer {
         context.next();
     }
 
-    private void tick(SocketServer<?> sockets) {
+    /** Returns whether there are clients or trades. Trades are taken without clients too, so that none overflow. */
+    private boolean tick(SocketServer<?> sockets) {
         if (generation != lookup.generation()) {
             generation = lookup.generation();
             sockets.check();
@@ -231,5 +245,6 @@ final class MarketDataServer {
         List<TradeBatch> fresh = new ArrayList<>();
         market.trades().drainTo(fresh, market.trades().capacity());
         sessions.tick(market.latest(), fresh);
+        return !sessions.isEmpty() || !fresh.isEmpty();
     }
 }

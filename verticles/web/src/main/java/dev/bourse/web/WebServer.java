@@ -13,6 +13,7 @@ import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.platform.time.OnDemandTimer;
 import dev.bourse.web.bridge.Bridge;
 import dev.bourse.web.chart.Chart;
 import dev.bourse.web.chart.Charts;
@@ -54,6 +55,7 @@ import io.vertx.ext.web.handler.sockjs.SockJSHandlerOptions;
 import io.vertx.ext.web.handler.sockjs.Transport;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
@@ -100,6 +102,7 @@ public final class WebServer extends VerticleBase {
     private final ConnectionGuard guard;
     private final FairPool warmUps;
     private @Nullable MessageConsumer<JsonObject> ofGateways;
+    private @Nullable OnDemandTimer chartChecks;
     private volatile int port;
 
     /**
@@ -165,18 +168,25 @@ public final class WebServer extends VerticleBase {
         OwnerQueries owners = ownerQueries();
         OwnerQueries ofCharts = ownerQueries();
         measure();
+        OnDemandTimer turns =
+                new OnDemandTimer(context, FRAME_INTERVAL.toMillis() / BrowserClients.TURNS, this::update);
         // The listener comes first, so that no change during the first update is missed.
-        node.instruments().onChange((change, universe) -> changed.set(universe));
+        node.instruments().onChange((change, universe) -> {
+            changed.set(universe);
+            turns.wake();
+        });
+        updates.onArrival(turns::wake);
+        clients.onConnect(turns::wake);
         setInstruments(node.instruments().universe());
         HistoryQueries history = new HistoryQueries(node.vertx(), context);
         AnalysisApi rest =
                 new AnalysisApi(market, signals, sortedRowsCache, owners, history, news, upstreams::simulation);
         Bridge bridge = new Bridge(clients, options.sockets(), node.clock(), node.telemetry());
-        vertx.setPeriodic(Math.max(1, FRAME_INTERVAL.toMillis() / BrowserClients.TURNS), timer -> update());
-        vertx.setPeriodic(
-                CHART_CHECK_MILLIS,
-                timer -> charts.due(node.clock().monotonicMillis())
-                        .forEach(request -> refresh(request, ofCharts, history)));
+        chartChecks = new OnDemandTimer(context, CHART_CHECK_MILLIS, () -> {
+            charts.due(node.clock().monotonicMillis()).forEach(request -> refresh(request, ofCharts, history));
+            return charts.size() > 0;
+        });
+        vertx.setPeriodic(HEARTBEAT_MILLIS, timer -> turns.wake());
         signals.ranking().explainBy(news::headlineAt);
         news.onItem(item -> stream.sendNews(item.symbols(), item.toJson().json()));
         ChatService chat = new ChatService(node, context, chatOptions, sessions());
@@ -314,7 +324,8 @@ public final class WebServer extends VerticleBase {
                 .onSuccess(server -> port = server.actualPort());
     }
 
-    private void update() {
+    /** Returns whether browsers or scans wait. If not, it runs when data arrives, and each second for the ranking. */
+    private boolean update() {
         Universe universe = changed.getAndSet(null);
         if (universe != null) {
             setInstruments(universe);
@@ -322,6 +333,10 @@ public final class WebServer extends VerticleBase {
         updates.drainTo(market, signals);
         clients.tick(node.clock().monotonicMillis(), marketClock.millis());
         stream.sendSignals();
+        if (charts.size() > 0) {
+            Objects.requireNonNull(chartChecks).wake();
+        }
+        return clients.size() > 0 || clients.scans().hasWaiting();
     }
 
     private void refresh(Charts.BarRequest request, OwnerQueries owners, HistoryQueries history) {

@@ -88,13 +88,17 @@ public final class SessionReader {
      * @throws IllegalArgumentException if the list cannot be trusted. Then nothing changes
      */
     public void update(String gatewayKey, String signedList, long nowMillis) {
-        VerifyingKey known = key != null && key.text().equals(gatewayKey) ? key : VerifyingKey.ofText(gatewayKey);
-        if (pinned.isPresent() && !pinned.get().text().equals(gatewayKey)) {
-            throw new IllegalArgumentException("the gateway signs with the key " + gatewayKey + ", not with "
-                    + pinned.get().text() + " (sessions.gateway-key)");
-        }
-        EndedSessions list = EndedSessions.read(signedList, known)
-                .orElseThrow(() -> new IllegalArgumentException("the list of ended sessions has a wrong signature"));
+        update(
+                gatewayKey,
+                EndedSessions.read(signedList, trusted(gatewayKey))
+                        .orElseThrow(
+                                () -> new IllegalArgumentException("the list of ended sessions has a wrong signature")),
+                nowMillis);
+    }
+
+    /** The same for a list that is known to come from the gateway. */
+    public void update(String gatewayKey, EndedSessions list, long nowMillis) {
+        VerifyingKey known = trusted(gatewayKey);
         long ageMillis = age.applyAsLong(list.timeMillis(), nowMillis);
         if (Math.abs(ageMillis) > MAX_CLOCK_DIFFERENCE.toMillis()) {
             throw new IllegalArgumentException("the list of ended sessions is " + ageMillis
@@ -122,6 +126,15 @@ public final class SessionReader {
         listMillis = list.timeMillis();
         list.sessions().forEach(session -> ended.putIfAbsent(session, nowMillis + KEPT_MILLIS));
         removeExpired(nowMillis);
+    }
+
+    private VerifyingKey trusted(String gatewayKey) {
+        VerifyingKey known = key != null && key.text().equals(gatewayKey) ? key : VerifyingKey.ofText(gatewayKey);
+        if (pinned.isPresent() && !pinned.get().text().equals(gatewayKey)) {
+            throw new IllegalArgumentException("the gateway signs with the key " + gatewayKey + ", not with "
+                    + pinned.get().text() + " (sessions.gateway-key)");
+        }
+        return known;
     }
 
     /** Checks the token in an {@code Authorization} header. */

@@ -15,6 +15,9 @@ public final class CacheWriter {
     /** An invalid position, so that Redis answers with the stored one. */
     private static final String UNKNOWN = "?";
 
+    /** Without changes, only every tenth flush asks Redis whether it still has the values. */
+    private static final int CHECK_FLUSHES = 10;
+
     private final Vertx vertx;
     private final Context context;
     private final RedisCache cache;
@@ -34,6 +37,8 @@ public final class CacheWriter {
     private long written = CacheSource.BEGINNING;
 
     private long removals;
+    private long connections;
+    private int skipped;
     private boolean writing;
     private boolean closed;
     private volatile int waiting;
@@ -72,9 +77,12 @@ public final class CacheWriter {
             written = CacheSource.BEGINNING;
         }
         waiting = source.countChangedAfter(written);
-        if (!cache.isConnected()) {
+        boolean current = waiting == 0 && written != CacheSource.BEGINNING && connections == cache.connections();
+        if (!cache.isConnected() || (current && ++skipped < CHECK_FLUSHES)) {
             return;
         }
+        skipped = 0;
+        connections = cache.connections();
         CacheUpdate update = new CacheUpdate();
         if (!stored.equals(UNKNOWN)) {
             source.write(written, update);

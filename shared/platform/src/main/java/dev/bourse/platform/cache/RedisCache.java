@@ -85,6 +85,10 @@ public final class RedisCache implements Shareable {
         return link.isConnected();
     }
 
+    long connections() {
+        return link.connections();
+    }
+
     /** Sends an update. Returns the position of the partition's copy afterwards. */
     Future<String> write(Request request) {
         long began = clock.monotonicNanos();

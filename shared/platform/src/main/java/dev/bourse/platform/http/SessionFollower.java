@@ -47,7 +47,7 @@ public final class SessionFollower {
         polling = true;
         return source.after(reader.number())
                 .map(answer -> {
-                    reader.update(answer.key(), answer.statement(), clock.millis());
+                    answer.update(reader, clock.millis());
                     return true;
                 })
                 .onComplete(received -> polling = false)

@@ -1,5 +1,7 @@
 package dev.bourse.platform.http;
 
+import dev.bourse.platform.access.EndedSessions;
+import dev.bourse.platform.access.SessionReader;
 import dev.bourse.platform.access.VerifyingKey;
 import dev.bourse.platform.config.Settings;
 import io.vertx.core.Future;
@@ -16,19 +18,42 @@ public interface SessionSource {
     /** The gateway's path for ended sessions. It needs no authentication. */
     String PATH = "/v1/sessions/ended";
 
+    /** The answer of the gateway. */
+    interface Statement {
+        /** See {@link SessionReader#update}. */
+        void update(SessionReader reader, long nowMillis);
+    }
+
     /**
-     * The answer of the gateway.
+     * An answer that has crossed the network.
      *
      * @param key the public key that verifies the statement
-     * @param statement a signed {@link dev.bourse.platform.access.EndedSessions}
+     * @param statement a signed {@link EndedSessions}
      */
-    record SignedStatement(String key, String statement) {}
+    record SignedStatement(String key, String statement) implements Statement {
+        @Override
+        public void update(SessionReader reader, long nowMillis) {
+            reader.update(key, statement, nowMillis);
+        }
+    }
+
+    /**
+     * The answer of a gateway in this process, which needs no signature.
+     *
+     * @param key the public key that verifies access tokens
+     */
+    record LocalStatement(String key, EndedSessions list) implements Statement {
+        @Override
+        public void update(SessionReader reader, long nowMillis) {
+            reader.update(key, list, nowMillis);
+        }
+    }
 
     /** For a service whose users have no sessions. */
     SessionSource NONE = number -> Future.failedFuture("the setting sessions.gateway is none");
 
     /** Requests the sessions that ended after the one with the given number. */
-    Future<SignedStatement> after(long number);
+    Future<? extends Statement> after(long number);
 
     /**
      * The gateway in the settings.

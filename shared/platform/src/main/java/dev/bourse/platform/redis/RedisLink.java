@@ -3,7 +3,7 @@ package dev.bourse.platform.redis;
 import dev.bourse.platform.flow.Backoff;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
-import io.vertx.core.internal.VertxInternal;
+import io.vertx.core.internal.ContextInternal;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Redis;
 import io.vertx.redis.client.RedisConnection;
@@ -37,6 +37,7 @@ public final class RedisLink {
     private static final long CONNECT_MILLIS = 2_000;
 
     private final Vertx vertx;
+    private final ContextInternal context;
     private final RedisAddress address;
     private final Duration timeout;
     private final Function<RedisConnection, Future<?>> onConnect;
@@ -55,6 +56,7 @@ public final class RedisLink {
     private RedisLink(
             Vertx vertx, RedisAddress address, Duration timeout, Function<RedisConnection, Future<?>> onConnect) {
         this.vertx = vertx;
+        this.context = (ContextInternal) vertx.getOrCreateContext();
         this.address = address;
         this.timeout = timeout;
         this.onConnect = onConnect;
@@ -70,7 +72,7 @@ public final class RedisLink {
     public static RedisLink open(
             Vertx vertx, RedisAddress address, Duration timeout, Function<RedisConnection, Future<?>> onConnect) {
         RedisLink link = new RedisLink(vertx, address, timeout, onConnect);
-        vertx.getOrCreateContext().runOnContext(start -> link.connect());
+        link.context.runOnContext(start -> link.connect());
         return link;
     }
 
@@ -150,9 +152,11 @@ public final class RedisLink {
                 });
     }
 
-    /** A link also ends with its Vert.x, which closes all connections. That is no failure of Redis. */
+    /** A link also ends with its verticle or its Vert.x, which close their connections. That is no failure of Redis. */
     private boolean isClosed() {
-        return closed || ((VertxInternal) vertx).closeFuture().isClosed();
+        return closed
+                || context.closeFuture().isClosed()
+                || context.owner().closeFuture().isClosed();
     }
 
     private void connect() {

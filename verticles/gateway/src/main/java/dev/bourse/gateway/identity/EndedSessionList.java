@@ -59,19 +59,21 @@ final class EndedSessionList {
             statements.clear();
             statementMillis = nowMillis;
         }
-        long from = after > highest ? 0 : after;
         return statements.computeIfAbsent(
+                after > highest ? 0 : after, from -> list(from, nowMillis).write(key));
+    }
+
+    EndedSessions list(long after, long nowMillis) {
+        long from = after > highest ? 0 : after;
+        return new EndedSessions(
+                issuer,
                 from,
-                added -> new EndedSessions(
-                                issuer,
-                                from,
-                                highest,
-                                nowMillis,
-                                sessions.entrySet().stream()
-                                        .filter(session -> isNews(session.getValue(), from, nowMillis))
-                                        .map(Map.Entry::getKey)
-                                        .toList())
-                        .write(key));
+                highest,
+                nowMillis,
+                sessions.entrySet().stream()
+                        .filter(session -> isNews(session.getValue(), from, nowMillis))
+                        .map(Map.Entry::getKey)
+                        .toList());
     }
 
     private boolean isNews(Ended session, long after, long nowMillis) {

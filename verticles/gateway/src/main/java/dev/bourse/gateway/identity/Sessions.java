@@ -2,6 +2,7 @@ package dev.bourse.gateway.identity;
 
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.platform.access.AccessToken;
+import dev.bourse.platform.access.EndedSessions;
 import dev.bourse.platform.access.Role;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.access.SigningKey;
@@ -266,6 +267,11 @@ public final class Sessions {
      */
     public String ended(long after, long nowMillis) {
         return ended.statement(after, nowMillis);
+    }
+
+    /** The same without a signature, for services in this process. */
+    public EndedSessions endedList(long after, long nowMillis) {
+        return ended.list(after, nowMillis);
     }
 
     /** The number of a user's sessions. */

@@ -21,6 +21,7 @@ public final class MarketReader extends ModelHost<MarketModel> {
     private final MarketLatency latency;
     private final long intervalNanos;
     private long publishedAt;
+    private long publishedOutput;
 
     /** Sends market events to external receivers. The market's thread calls it. */
     public interface Sender extends AutoCloseable {
@@ -99,6 +100,7 @@ public final class MarketReader extends ModelHost<MarketModel> {
     /** Publishes what has changed without waiting for the interval. Call it in a query. */
     public void publish(MarketModel market) {
         publishedAt = nanoTime();
+        publishedOutput = applied();
         market.advanceCandles(market.time());
         latest.publish(market);
         latency.published();
@@ -111,7 +113,10 @@ public final class MarketReader extends ModelHost<MarketModel> {
 
     @Override
     protected long dueInNanos() {
-        return sender.polls() ? 0 : publishedAt + intervalNanos - nanoTime();
+        if (sender.polls()) {
+            return 0;
+        }
+        return applied() == publishedOutput ? Long.MAX_VALUE : publishedAt + intervalNanos - nanoTime();
     }
 
     @Override

@@ -29,6 +29,10 @@ public final class ClientSessions {
         return session;
     }
 
+    public boolean isEmpty() {
+        return sessions.isEmpty();
+    }
+
     /** Removes a client. */
     public void close(ClientSession session) {
         sessions.remove(session);

@@ -21,6 +21,7 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.platform.time.OnDemandTimer;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
@@ -56,6 +57,7 @@ public final class ChatService {
     private final Clock clock;
     private final Chat chat;
     private final SessionSource gateway;
+    private final OnDemandTimer waker;
     private final SessionReader sessions;
     private final TokenBuckets<String> reads = new TokenBuckets<>(25, 100, MAX_CALLS);
     private final TokenBuckets<String> writes = new TokenBuckets<>(1, 20, MAX_CALLS);
@@ -92,6 +94,7 @@ public final class ChatService {
         this.clock = node.clock();
         this.chat = new Chat(node.chat().on(context), clock, MAX_ROOMS);
         this.gateway = gateway;
+        this.waker = new OnDemandTimer(context, WAKE_MILLIS, this::wake);
         this.sessions = new SessionReader(options.gatewayKey(), clock::ageMillis);
         this.sent = node.telemetry().counter("chat.messages", "Texts of users that this process has confirmed");
         this.failures =
@@ -100,7 +103,6 @@ public final class ChatService {
 
     /** Completes when users and rooms are loaded. */
     public Future<Void> start() {
-        vertx.setPeriodic(WAKE_MILLIS, due -> wake());
         return chat.start().onSuccess(loaded -> vertx.setPeriodic(CLEAN_MILLIS, due -> chat.clean()));
     }
 
@@ -167,12 +169,15 @@ public final class ChatService {
 
     /** Completes when the rooms of a user have another version, or after {@link #WAIT_MILLIS}. */
     private Future<Void> changeOf(String user, String version) {
-        return version.equals(version(user))
-                ? Future.future(woken -> waiting.add(new WaitingCall(user, version, clock.monotonicMillis(), woken)))
-                : Future.succeededFuture();
+        if (!version.equals(version(user))) {
+            return Future.succeededFuture();
+        }
+        waker.wake();
+        return Future.future(woken -> waiting.add(new WaitingCall(user, version, clock.monotonicMillis(), woken)));
     }
 
-    private void wake() {
+    /** Returns whether calls are still waiting. */
+    private boolean wake() {
         boolean changed = wokenAtChange != chat.changes();
         wokenAtChange = chat.changes();
         long now = clock.monotonicMillis();
@@ -186,6 +191,7 @@ public final class ChatService {
                 waiting.add(call);
             }
         }
+        return !waiting.isEmpty();
     }
 
     /** A hash of the rooms and their sequences, which is the same in all processes. */

@@ -35,6 +35,12 @@ public final class ConflatingBuffer {
     private long unknownInstruments;
     private long conflated;
     private long tickedAtMillis = Long.MIN_VALUE / 2;
+    private volatile Runnable arrival = () -> {};
+
+    /** Sets what announces new data. It runs under the lock, so a drain that it causes finds that data. */
+    public void onArrival(Runnable action) {
+        arrival = action;
+    }
 
     /** Adds states that an owner published just now. */
     public void live(StateBatch batch, long nowMillis) {
@@ -62,6 +68,9 @@ public final class ConflatingBuffer {
                     droppedSignals++;
                 }
                 signals.addLast(signal);
+            }
+            if (!arrived.isEmpty()) {
+                arrival.run();
             }
         }
     }
@@ -133,6 +142,9 @@ public final class ConflatingBuffer {
     }
 
     private void add(StateBatch batch, long ingestedNanos) {
+        if (batch.size() > 0) {
+            arrival.run();
+        }
         long epoch = batch.header().epoch();
         for (int index = 0; index < batch.size(); index++) {
             int slot = instruments.slot(batch.instrument(index));

@@ -113,6 +113,11 @@ public final class Scans {
         }
     }
 
+    /** Whether requested scans have not run yet. */
+    public boolean hasWaiting() {
+        return !waiting.isEmpty();
+    }
+
     /** The steps of all runs so far. */
     public long steps() {
         return steps;

@@ -14,6 +14,7 @@ import dev.bourse.platform.http.socket.SubscriptionLimit;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.platform.time.OnDemandTimer;
 import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
@@ -79,12 +80,18 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
                 clock,
                 telemetry,
                 this);
-        vertx.setPeriodic(limits.interval().toMillis(), due -> {
-            sockets.check();
-            sendStates();
-        });
+        OnDemandTimer rounds = new OnDemandTimer(
+                vertx.getOrCreateContext(), limits.interval().toMillis(), () -> {
+                    sockets.check();
+                    sendSignals();
+                    sendStates();
+                    return !subscribers.isEmpty();
+                });
         return context ->
-                sockets.accept(context, Party.of(ConnectionGuard.of(context).client()), this::open);
+                sockets.accept(context, Party.of(ConnectionGuard.of(context).client()), connection -> {
+                    rounds.wake();
+                    return open(connection);
+                });
     }
 
     /** A client may send all of its subscriptions at once. */

@@ -69,6 +69,7 @@ public final class BrowserClients {
     private final Map<Object, FairPool.Place> places = new HashMap<>();
 
     private long lastTurn;
+    private Runnable connected = () -> {};
 
     /** @param maxCharts different charts of all clients */
     public BrowserClients(
@@ -104,10 +105,16 @@ public final class BrowserClients {
         return scans;
     }
 
+    /** Sets what runs when a client has been added. */
+    public void onConnect(Runnable action) {
+        connected = action;
+    }
+
     /** Adds a client. It gets frames after its first view. */
     public BrowserClient connect(FrameSink sink, Party party, long nowMillis) {
         BrowserClient client = new BrowserClient(sink, party, nowMillis);
         Collections.min(groups, Comparator.comparingInt(List::size)).add(client);
+        connected.run();
         return client;
     }
 

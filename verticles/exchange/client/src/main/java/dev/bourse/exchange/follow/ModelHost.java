@@ -5,6 +5,7 @@ import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.LastOutput;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.Timelines;
+import dev.bourse.exchange.wake.Sleeper;
 import dev.bourse.exchange.wake.SleepingAgent;
 import dev.bourse.exchange.wake.Wakeups;
 import dev.bourse.platform.telemetry.Health;
@@ -279,8 +280,8 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     }
 
     /**
-     * Returns the time until {@link #update} or {@link #work} is due without a new output. Both are called 20 times a
-     * second anyway.
+     * Returns the time until {@link #update} or {@link #work} is due without a new output. Both are called 50 ms after
+     * the last output anyway, and at least four times a second.
      */
     protected long dueInNanos() {
         return Long.MAX_VALUE;
@@ -308,7 +309,9 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
 
         @Override
         public long sleepNanos() {
-            return followed && caughtUp && Wakeups.wakeThisReader() ? Math.min(SLEEP_NANOS, dueInNanos()) : 0;
+            return followed && caughtUp && Wakeups.wakeThisReader()
+                    ? Math.min(Sleeper.timeout(SLEEP_NANOS, runtime.nanoTime() - readAt), dueInNanos())
+                    : 0;
         }
 
         @Override

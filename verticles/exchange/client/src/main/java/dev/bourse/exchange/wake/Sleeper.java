@@ -1,5 +1,6 @@
 package dev.bourse.exchange.wake;
 
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
@@ -11,6 +12,8 @@ import org.jspecify.annotations.Nullable;
  * timeout, so work without a wake-up is delayed but never lost.
  */
 public final class Sleeper implements IdleStrategy {
+
+    private static final long LONGEST_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
     private final IdleStrategy polling;
     private final LongSupplier sleepNanos;
@@ -27,6 +30,11 @@ public final class Sleeper implements IdleStrategy {
     /** Returns pauses that double while there is no work, up to a maximum. */
     public static IdleStrategy backOff(long maxPauseNanos) {
         return new BackoffIdleStrategy(0, 0, 1_000, maxPauseNanos);
+    }
+
+    /** Returns a timeout that grows with the time since the last work, so that an idle thread rarely wakes in vain. */
+    public static long timeout(long shortestNanos, long quietNanos) {
+        return Math.clamp(quietNanos, shortestNanos, LONGEST_NANOS);
     }
 
     /** Ends the thread's pause, or prevents its next one. Thread-safe. */

@@ -28,7 +28,7 @@ final class NodeThreads implements AutoCloseable {
 
     /**
      * The consensus module polls this often for work that sends no wake-up, such as the first datagram of a remote
-     * client.
+     * client. It polls less often while no commands come.
      */
     private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -46,6 +46,7 @@ final class NodeThreads implements AutoCloseable {
     private volatile @Nullable Thread consensusThread;
     private volatile boolean writing;
     private volatile long timerAt = System.nanoTime();
+    private volatile long committedAt = System.nanoTime();
 
     /** Used by the thread of the consensus only. */
     private long committed;
@@ -55,9 +56,9 @@ final class NodeThreads implements AutoCloseable {
         shares = options.isAlone() && maxPauseNanos > 0;
         forces = shares && options.journal().syncLevel() > 0;
         wakeups = new Wakeups(this::wakeCarriers, /* runsClients= */ true);
-        transport = wakeups.sleeper(polling(), () -> forces ? WATCH_NANOS : SLEEP_NANOS);
+        transport = wakeups.sleeper(polling(), () -> timeout(forces ? WATCH_NANOS : SLEEP_NANOS));
         consensus = wakeups.sleeper(polling(), () -> writing ? 0 : untilTimer());
-        service = wakeups.sleeper(polling(), () -> SLEEP_NANOS);
+        service = wakeups.sleeper(polling(), () -> timeout(SLEEP_NANOS));
         if (shares) {
             wakeups.open(options.driverDirectory().toString());
         }
@@ -70,7 +71,7 @@ final class NodeThreads implements AutoCloseable {
 
     /** Returns the pauses of the thread on which the driver looks up the names of hosts. */
     IdleStrategy ofResolver() {
-        return wakeups.sleeper(new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(1)), () -> SLEEP_NANOS);
+        return wakeups.sleeper(new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(1)), () -> timeout(SLEEP_NANOS));
     }
 
     IdleStrategy ofConsensus() {
@@ -106,7 +107,11 @@ final class NodeThreads implements AutoCloseable {
 
     private long untilTimer() {
         long left = timerAt - System.nanoTime();
-        return left > 0 ? Math.min(left, WATCH_NANOS) : WATCH_NANOS;
+        return left > 0 ? Math.min(left, timeout(WATCH_NANOS)) : timeout(WATCH_NANOS);
+    }
+
+    private long timeout(long shortestNanos) {
+        return Sleeper.timeout(shortestNanos, System.nanoTime() - committedAt);
     }
 
     private boolean isArchiveThread() {
@@ -138,6 +143,7 @@ final class NodeThreads implements AutoCloseable {
             wakeups.pollForAWhile();
         } else if (position != committed) {
             committed = position;
+            committedAt = System.nanoTime();
             service.wake();
         }
         if (forces && work > 0) {

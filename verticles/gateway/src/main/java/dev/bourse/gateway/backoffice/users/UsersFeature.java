@@ -187,10 +187,10 @@ public final class UsersFeature implements Feature {
     }
 
     /** The sessions that ended after the one with the given number. */
-    public SessionSource.SignedStatement ended(long after) {
-        return new SessionSource.SignedStatement(
+    public SessionSource.LocalStatement ended(long after) {
+        return new SessionSource.LocalStatement(
                 sessions.verifying().text(),
-                sessions.ended(after, gateway.clock().millis()));
+                sessions.endedList(after, gateway.clock().millis()));
     }
 
     /** Deletes registered users that were not verified in time, so that others can register. */

@@ -35,6 +35,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -52,6 +53,7 @@ public final class GatewayDatabase implements GatewayStores {
     private static final Logger LOG = LoggerFactory.getLogger(GatewayDatabase.class);
     private static final long FOLLOW_MILLIS = 500;
     private static final long CLEAN_MILLIS = 60_000;
+    private static final long STOP_MILLIS = 2_000;
     private static final Retry UNTIL_AVAILABLE =
             new Retry(Duration.ofMillis(50), Duration.ofSeconds(2), Integer.MAX_VALUE);
     /** The first gateway stores its fingerprint, and the others read the stored one. */
@@ -253,7 +255,9 @@ public final class GatewayDatabase implements GatewayStores {
      */
     public Future<Void> stop(Vertx vertx, Folder folder) {
         timers.forEach(vertx::cancelTimer);
-        return flush().andThen(tried -> tables.stop())
+        return flush().timeout(STOP_MILLIS, TimeUnit.MILLISECONDS)
+                .otherwiseEmpty()
+                .andThen(tried -> tables.stop())
                 .compose(tried -> keepUnstored(vertx, folder))
                 .onFailure(failure -> LOG.error("audit entries that wait for the database are lost", failure));
     }
