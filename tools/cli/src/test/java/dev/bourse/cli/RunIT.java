@@ -17,11 +17,13 @@ import java.io.UncheckedIOException;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -32,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * One process of {@code ./bourse run} with its own PostgreSQL and Redis. It meets the examples of the README, the
- * commands that need a running market, and strangers. At last it is killed and started again.
+ * commands that need a running market, and strangers. At last it loses power, starts again, and is stopped.
  */
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 @SuppressWarnings("NullAway.Init") // start sets the fields before the first test
@@ -50,17 +52,24 @@ class RunIT {
             "data/reporting/snapshots",
             "data/history/snapshots");
 
+    /** These warn of a busy machine, or of a write that the kill has torn. */
+    private static final Pattern BY_CHANCE =
+            Pattern.compile("BlockedThreadChecker|LatencyMonitor| c(om)?\\.h(azelcast)?\\.|Timeout \\d+| within "
+                    + "|released before|work without PostgreSQL|RecordingEnd");
+
     @TempDir
     static Path folder;
 
     private static StandaloneProcess market;
     private static MarketApi api;
+    private static String firstStart;
 
     @BeforeAll
     static void open() throws IOException {
         Command.writeScript(folder);
         start();
         STOCKS.forEach(RunIT::awaitOffers);
+        firstStart = log();
     }
 
     /** The limits that protect against strangers are the default ones, except that for requests of market data. */
@@ -88,6 +97,11 @@ class RunIT {
         assertThat(shell(String.join("", DocumentExamples.of("../README.md", "bash"))))
                 .contains("\"status\":\"filled\"", "\"quantity\":\"10\"", "ACME");
         assertThat(folder.resolve("result/report.html")).isNotEmptyFile();
+    }
+
+    @Test
+    void theFirstStartLogsNoWarning() {
+        assertThat(warningsIn(firstStart)).isEmpty();
     }
 
     @Test
@@ -186,7 +200,7 @@ class RunIT {
 
     @Test
     @Order(Integer.MAX_VALUE)
-    void afterACrashEverythingIsAsItWasAndTheMarketGoesOn() throws IOException {
+    void afterAPowerCutTheMarketGoesOnAsItWasAndStopsWithoutAWarning() throws IOException {
         storeAnEngine();
         await().pollInterval(Polling.SLOW).until(RunIT::hasAllSnapshots);
         MarketApi user = api.demoUser();
@@ -210,6 +224,8 @@ class RunIT {
         List<JsonObject> signals = analysis.signals();
 
         StandaloneProcess.kill(market.process());
+        leaveWhatAPowerCutDoes();
+        int logged = log().length();
         start();
 
         MarketApi sameUser = new MarketApi(market.page(), user.token());
@@ -220,6 +236,39 @@ class RunIT {
         assertThat(sameUser.post("order", BID).getBoolean("repeated")).isTrue();
         assertThat(configure("get")).contains("participants.rate = 0");
         assertTheMarketGoesOn(sameUser, new MarketApi(market.page(), operator.token()));
+
+        market.stop();
+        assertThat(warningsIn(log().substring(logged))).isEmpty();
+    }
+
+    /** Files that are not forced to the disk have only zeros, and those that grow end with zeros. */
+    private static void leaveWhatAPowerCutDoes() throws IOException {
+        try (Stream<Path> files = Files.walk(folder.resolve("data"))) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                String name = file.getFileName().toString();
+                if (name.matches("lock|head|.*-mark.*\\.dat")) {
+                    Files.write(file, new byte[(int) Files.size(file)]);
+                } else if (name.matches("\\d+\\.log|.*\\.(map|incr\\.aof)") || isNewestRows(file)) {
+                    Files.write(file, new byte[4_096], StandardOpenOption.APPEND);
+                }
+            }
+        }
+        Files.writeString(folder.resolve("data/postgres/data/postmaster.pid"), ProcessHandle.current().pid() + "\n");
+    }
+
+    private static boolean isNewestRows(Path file) throws IOException {
+        if (!file.toString().endsWith(".tsv")) {
+            return false;
+        }
+        try (Stream<Path> ofTable = Files.list(file.resolveSibling(""))) {
+            return ofTable.noneMatch(other -> other.toString().endsWith(".tsv") && other.compareTo(file) > 0);
+        }
+    }
+
+    private static List<String> warningsIn(String log) {
+        return log.lines()
+                .filter(line -> line.matches("\\S+ (WARN|ERROR) .*") && !BY_CHANCE.matcher(line).find())
+                .toList();
     }
 
     /** The crowd, the stored engine and the records, which then must all agree with the exchange. */

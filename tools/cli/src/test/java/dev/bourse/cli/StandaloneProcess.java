@@ -1,5 +1,7 @@
 package dev.bourse.cli;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.platform.process.JavaCommand;
 import java.io.IOException;
@@ -10,7 +12,6 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * The process of {@code ./bourse run}, at free ports. It never outlives the tests.
@@ -48,19 +49,20 @@ record StandaloneProcess(Process process, String page, List<String> printed) {
         return new StandaloneProcess(started.process(), started.awaitPage(), printed);
     }
 
-    /** Ends the process. Returns when its Redis and PostgreSQL have ended, too, so its folder can be deleted. */
+    /** Ends the process by SIGTERM, and checks that it has ended its Redis and PostgreSQL first. */
     void stop() {
-        end(process, ProcessHandle::destroy);
+        List<ProcessHandle> servers = process.children()
+                .filter(child -> child.info().command().orElse("").matches(".*(postgres|redis|valkey)[^/]*"))
+                .toList();
+        process.toHandle().destroy();
+        process.onExit().orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES).join();
+        assertThat(servers).noneMatch(ProcessHandle::isAlive);
     }
 
-    /** As {@link #stop}, by SIGKILL. */
+    /** Ends the process by SIGKILL. Returns when its servers have ended, too, so its folder can be deleted. */
     static void kill(Process process) {
-        end(process, ProcessHandle::destroyForcibly);
-    }
-
-    private static void end(Process process, Consumer<ProcessHandle> signal) {
         List<ProcessHandle> servers = process.descendants().toList();
-        signal.accept(process.toHandle());
+        process.toHandle().destroyForcibly();
         process.onExit().orTimeout(TIMEOUT_MINUTES, TimeUnit.MINUTES).join();
         CompletableFuture.allOf(servers.stream().map(ProcessHandle::onExit).toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, 10, TimeUnit.SECONDS)

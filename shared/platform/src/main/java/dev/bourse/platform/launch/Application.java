@@ -61,6 +61,9 @@ public final class Application {
     private final PrintStream out;
     private final PrintStream err;
 
+    /** Stops the process once it has started. */
+    private volatile Runnable stopping = () -> {};
+
     Application(PrintStream out, PrintStream err, Group... groups) {
         this.groups = groups;
         this.out = out;
@@ -78,7 +81,15 @@ public final class Application {
     /** Starts groups in this process, and returns {@link #RUNNING} or an exit code. Blocks. */
     public static int start(List<String> arguments, Group... groups) {
         prepareLibraries();
-        return new Application(System.out, System.err, groups).run(arguments.toArray(String[]::new), System.getenv());
+        Application application = new Application(System.out, System.err, groups);
+        Runtime.getRuntime().addShutdownHook(new Thread(application::end, "stop"));
+        return application.run(arguments.toArray(String[]::new), System.getenv());
+    }
+
+    private void end() {
+        stopping.run();
+        Logging.stop();
+        Arrays.stream(groups).forEach(Group::release);
     }
 
     /** Call it before Vert.x or Hazelcast is used. */
@@ -89,6 +100,8 @@ public final class Application {
         }
         System.setProperty("vertx.logger-delegate-factory-class-name", "io.vertx.core.logging.SLF4JLogDelegateFactory");
         System.setProperty("hazelcast.logging.type", "slf4j");
+        // Netty makes the ids of its channels from a network card, and warns without one. No id leaves the process.
+        System.setProperty("io.netty.machineId", "02:00:00:00:00:01");
         HazelcastClock.install();
     }
 
@@ -192,20 +205,18 @@ public final class Application {
         configuration.ifPresent(shared -> log.info("configuration: {}", shared.source()));
         RunningProcess process = new RunningProcess(options, settings, groups);
         Watchdog.watchThreads(process.health());
+        // It also watches the start, which would otherwise wait for ever for a part that has failed.
+        Runnable unwatch = Watchdog.start(process.health(), why -> cannotGoOn(why, log));
         Optional<Supervision> supervision = options.supervised() ? Optional.of(supervise()) : Optional.empty();
         try {
             await(process, options.logging().console() ? log::info : out::println);
         } catch (InterruptedException | ExecutionException | RuntimeException failure) {
+            unwatch.run();
             err.println("bourse: " + userMessage(failure, log));
             stop(process, false, log);
             return 1;
         }
-        Runtime.getRuntime()
-                .addShutdownHook(new Thread(
-                        () -> stop(
-                                process, supervision.map(Application::allStop).orElse(false), log),
-                        "stop"));
-        Watchdog.start(process.health(), why -> cannotGoOn(why, log));
+        stopping = () -> stop(process, supervision.map(Application::allStop).orElse(false), log);
         settings.follow(LogLevels::from, Logging::set);
         configuration.ifPresent(shared -> {
             shared.follow(settings.live(), process.name(), next -> check(next, groups));

@@ -51,4 +51,7 @@ public interface Group {
     default Future<?> stop() {
         return Future.succeededFuture();
     }
+
+    /** Ends what {@link #prepare} has started. It is the last step of a process, also after a failed start. Blocks. */
+    default void release() {}
 }

@@ -25,12 +25,13 @@ final class Watchdog {
         this.end = end;
     }
 
-    /** Starts to check on a thread of its own, on which {@code end} receives the reasons once. */
-    static void start(Health health, Consumer<String> end) {
+    /** Starts to check on a thread of its own, on which {@code end} receives the reasons once. Returns its stop. */
+    static Runnable start(Health health, Consumer<String> end) {
         ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(
                 Thread.ofPlatform().name("watchdog").daemon().factory());
         thread.scheduleWithFixedDelay(new Watchdog(health, end)::check, 1, 1, TimeUnit.SECONDS);
         Runtime.getRuntime().addShutdownHook(new Thread(thread::shutdown));
+        return thread::shutdown;
     }
 
     /** Logs every thread that dies of an uncaught exception. */

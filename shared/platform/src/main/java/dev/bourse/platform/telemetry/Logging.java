@@ -77,6 +77,9 @@ public final class Logging {
         context.getLogger("io.micrometer.core.instrument.MeterRegistry").setLevel(Level.ERROR);
         context.getLogger("com.hazelcast.cp.CPSubsystem").setLevel(Level.ERROR);
         context.getLogger("com.hazelcast.instance.impl.Node").setLevel(Level.ERROR);
+        // This one warns of each message that is under way while its partition is released, which the next owner gets
+        // again. Its only other warning is for paused consumers, and Bourse pauses none.
+        context.getLogger("io.vertx.core.eventbus.impl.MessageConsumerImpl").setLevel(Level.ERROR);
     }
 
     static ConsoleAppender<ILoggingEvent> console(

@@ -181,6 +181,8 @@ final class Packages {
         "dev.bourse.sandbox.market.SandboxMarket",
         // The thread of the simulated participants, and the one that starts their group.
         "dev.bourse.standalone.participants.GatewayMarket",
+        // The thread of the analysis' feed, while the node starts.
+        "dev.bourse.standalone.trading.TradingGroup",
         // A worker thread, while a node starts.
         "dev.bourse.exchange.sequencer.SequencerNode",
         // The main thread and the shutdown hook.

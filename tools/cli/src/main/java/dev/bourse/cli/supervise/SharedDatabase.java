@@ -6,6 +6,7 @@ import dev.bourse.platform.process.FreePorts;
 import dev.bourse.servers.EmbeddedPostgres;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 
 /**
@@ -21,18 +22,15 @@ record SharedDatabase(Map<String, String> logins, Path folder) {
         return new SharedDatabase(logins, settings.path("database.folder", SiteLayout.TRADING.postgres()));
     }
 
-    /** Placeholders for the settings of {@link #start} while the server is not running. */
+    /** Placeholders for the logins while the server is not running. */
     Map<String, String> planned() {
         return logins.isEmpty() ? Map.of("database.url", "postgresql://user:password@localhost/bourse") : logins;
     }
 
-    /** Returns the settings with the logins. If there are none, it starts a server that ends with this process. */
-    Map<String, String> start() {
+    /** Starts a server if the settings name none. */
+    Optional<EmbeddedPostgres> start() {
         return logins.isEmpty()
-                ? EmbeddedPostgres.at(folder, FreePorts.tcp())
-                        .start()
-                        .keepRunning()
-                        .settings()
-                : logins;
+                ? Optional.of(EmbeddedPostgres.at(folder, FreePorts.tcp()).start().keepRunning())
+                : Optional.empty();
     }
 }

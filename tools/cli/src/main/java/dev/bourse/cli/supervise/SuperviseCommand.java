@@ -156,9 +156,12 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
         if (trading) {
             LastStart.note(SiteLayout.TRADING, arguments, System.getenv());
         }
+        Optional<EmbeddedPostgres> postgres = database.flatMap(SharedDatabase::start);
         Logins logins = new Logins(
                 group -> redis.map(own -> own.url(group)).or(sharedRedis::url).orElseThrow(),
-                database.map(SharedDatabase::start).orElse(Map.of()));
+                postgres.map(EmbeddedPostgres::settings)
+                        .or(() -> database.map(SharedDatabase::logins))
+                        .orElse(Map.of()));
         flags.addAll(ManagementFactory.getRuntimeMXBean().getInputArguments());
         Supervisor supervisor = new Supervisor(
                 plan,
@@ -168,7 +171,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
                 new ConsoleEvents(System.out, Clock.SYSTEM, logs),
                 GroupProcess::isLive,
                 PROBE_MILLIS);
-        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(supervisor, redis), "end"));
+        Runtime.getRuntime().addShutdownHook(new Thread(() -> end(supervisor, redis, postgres), "end"));
         return supervisor.start().get();
     }
 
@@ -266,12 +269,13 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
     }
 
     /** Redis ends last, since the processes use it until their end. */
-    private static void end(Supervisor supervisor, Optional<EmbeddedRedis> redis) {
+    private static void end(Supervisor supervisor, Optional<EmbeddedRedis> redis, Optional<EmbeddedPostgres> postgres) {
         try {
             supervisor.end().get(END_SECONDS, TimeUnit.SECONDS);
         } catch (InterruptedException | ExecutionException | TimeoutException timedOut) {
             supervisor.kill();
         }
+        postgres.ifPresent(EmbeddedPostgres::close);
         redis.ifPresent(EmbeddedRedis::close);
     }
 }

@@ -16,7 +16,8 @@ import java.util.Optional;
  * the first group, so that the others find the addresses in the settings. They wait for the servers themselves.
  */
 public final class ServersGroup implements Group {
-    private Optional<EmbeddedPostgres> postgres = Optional.empty();
+    private volatile Optional<EmbeddedRedis> redis = Optional.empty();
+    private volatile Optional<EmbeddedPostgres> postgres = Optional.empty();
 
     @Override
     public String name() {
@@ -28,6 +29,7 @@ public final class ServersGroup implements Group {
     public void prepare(Settings settings) {
         if (settings.secret("redis.url").isEmpty()) {
             EmbeddedRedis own = EmbeddedRedis.at(redisFolder(settings), FreePorts.tcp());
+            redis = Optional.of(own);
             own.start().keepRunning();
             provide(settings, "redis.url", own.url());
             // Only this user has the Redis password, so no other user can store a Python engine there.
@@ -68,9 +70,10 @@ public final class ServersGroup implements Group {
                 .executeBlocking(() -> postgres.map(own -> own.start().keepRunning()), false);
     }
 
+    /** The servers end only now, because the other groups use them while they stop. */
     @Override
-    public Future<?> stop() {
-        // The servers end with this process. Until then, the groups that stop after this one may use them.
-        return Future.succeededFuture();
+    public void release() {
+        postgres.ifPresent(EmbeddedPostgres::close);
+        redis.ifPresent(EmbeddedRedis::close);
     }
 }

@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -73,7 +74,8 @@ public final class TradingGroup implements Group {
     private final List<Group> simulators = List.of(services, participants);
     private final List<Group> stages;
     private final List<Group> deployed = new ArrayList<>();
-    private final FeedOutputs feed = new FeedOutputs(outputs());
+    private final CountDownLatch nodeStart = new CountDownLatch(1);
+    private final FeedOutputs feed = new FeedOutputs(ConnectedOutputs.over(this::connectAfterNodeStart));
     private final Promise<Void> started = Promise.promise();
     private final boolean ownNode;
     private volatile Optional<ExchangeAddress> remote = Optional.empty();
@@ -164,6 +166,9 @@ public final class TradingGroup implements Group {
                     deployed.add(stage);
                     step = 2 + Integer.signum(chosen.indexOf(stage) - chosen.indexOf(gateway));
                     exchange.node().ifPresent(own -> own.keepOutputsFrom(this::firstNeededOutput));
+                    if (!stage.equals(exchange)) {
+                        nodeStart.countDown();
+                    }
                     return start(stage, node, settings);
                 });
             }
@@ -234,6 +239,7 @@ public final class TradingGroup implements Group {
     @Override
     public Future<?> stop() {
         Future<?> done = feed.end().timeout(FEED_SECONDS, TimeUnit.SECONDS);
+        nodeStart.countDown();
         for (Group stage : deployed.reversed()) {
             done = done.transform(before -> stage.stop().<Void>mapEmpty());
         }
@@ -263,8 +269,19 @@ public final class TradingGroup implements Group {
         Consumer<Throwable> errors = error -> LOG.warn("error in the connection to the exchange", error);
         return remote.map(address -> ExchangeConnection.remotePart(address, name(), answerTimeout, errors))
                 .orElseGet(() -> exchange.node()
-                        .orElseThrow(() -> new NoSuchElementException("its node is still starting"))
+                        .orElseThrow(() -> new NoSuchElementException("its node has not started"))
                         .connect(answerTimeout, errors));
+    }
+
+    /** The analysis starts at the same time as the node, so the thread of its feed waits here. */
+    private ExchangeConnection connectAfterNodeStart() {
+        try {
+            nodeStart.await();
+        } catch (InterruptedException interrupted) {
+            Thread.currentThread().interrupt();
+            throw new IllegalStateException("the feed is stopping", interrupted);
+        }
+        return connect(NO_COMMANDS);
     }
 
     /** Returns the web page of this process. The API of all groups is available at the same address. */

@@ -8,7 +8,6 @@ import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,6 +16,7 @@ public final class StorageVerticle extends VerticleBase {
     private static final Logger LOG = LoggerFactory.getLogger(StorageVerticle.class);
     private static final long INTERVAL_MILLIS = 1_000;
     private static final long PATIENCE_SECONDS = 5;
+    private static final long LONGEST_START_MILLIS = 60_000;
 
     private final Node node;
     private final Database database;
@@ -46,12 +46,15 @@ public final class StorageVerticle extends VerticleBase {
         return Future.all(maps.stream().map(MapWriteBehind::follow).toList()).compose(following -> {
             failing = true;
             vertx.setPeriodic(INTERVAL_MILLIS, due -> next());
-            return next().timeout(PATIENCE_SECONDS, TimeUnit.SECONDS).recover(failure -> {
-                if (failure instanceof TimeoutException) {
-                    LOG.warn("chat and news begin without PostgreSQL, and get its texts when it answers");
+            // A first start creates the database and its table, so it takes a while before waiting is a fault.
+            vertx.setTimer(LONGEST_START_MILLIS, late -> {
+                if (!loaded) {
+                    LOG.warn("chat and news work without PostgreSQL, and get its texts when it answers");
                 }
-                return failure instanceof StartFailure ? Future.failedFuture(failure) : Future.succeededFuture();
             });
+            return next().timeout(PATIENCE_SECONDS, TimeUnit.SECONDS)
+                    .recover(failure ->
+                            failure instanceof StartFailure ? Future.failedFuture(failure) : Future.succeededFuture());
         });
     }
 

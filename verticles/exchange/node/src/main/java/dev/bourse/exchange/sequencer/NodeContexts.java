@@ -13,6 +13,8 @@ import dev.bourse.exchange.client.Relay;
 import dev.bourse.exchange.client.RunningTime;
 import dev.bourse.exchange.journal.TermEvent;
 import dev.bourse.market.snapshot.DataVersion;
+import io.aeron.Aeron;
+import io.aeron.RethrowingErrorHandler;
 import io.aeron.archive.Archive;
 import io.aeron.archive.ArchiveThreadingMode;
 import io.aeron.archive.checksum.Checksums;
@@ -25,11 +27,13 @@ import io.aeron.cluster.service.ClusteredServiceContainer;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.security.AuthorisationService;
+import java.time.Duration;
 import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.TimeUnit;
 import org.agrona.ErrorHandler;
 import org.agrona.SemanticVersion;
 import org.agrona.concurrent.SystemNanoClock;
+import org.agrona.concurrent.YieldingIdleStrategy;
 
 /** Creates the configurations of Aeron's components from a node's options. */
 final class NodeContexts {
@@ -37,6 +41,12 @@ final class NodeContexts {
     private static final int CONTROL_TERM = 64 << 10;
     private static final int CLIENT_TERM = 4 << 20;
     private static final int LOG_MTU = 32 << 10;
+
+    /**
+     * The heartbeat timeout of the only node. It has nobody to send heartbeats to, and with a short timeout it would
+     * count itself as absent after a long replay or a pause.
+     */
+    private static final Duration ALONE = Duration.ofDays(3_650);
 
     /** A starting node waits this long for the others, or for two heartbeat timeouts if that is longer. */
     private static final long STARTUP_NANOS = TimeUnit.SECONDS.toNanos(2);
@@ -127,7 +137,7 @@ final class NodeContexts {
 
     ConsensusModule.Context consensus(ClusterClock clock) {
         String host = options.host();
-        long heartbeat = options.timeouts().heartbeat().toNanos();
+        long heartbeat = (options.isAlone() ? ALONE : options.timeouts().heartbeat()).toNanos();
         String log = options.isAlone()
                 ? "aeron:ipc?" + logMtu() + "term-length=" + options.resources().logTermBytes()
                 : "aeron:udp?term-length=" + options.resources().logTermBytes() + "|control-mode=manual|control="
@@ -178,7 +188,13 @@ final class NodeContexts {
     }
 
     ClusteredServiceContainer.Context service(ClusteredService service) {
+        // The client that the container would create for itself never stops polling.
+        Aeron aeron = Aeron.connect(AeronContexts.client(options.driverDirectory().toString(), errors)
+                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+                .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE));
         return new ClusteredServiceContainer.Context()
+                .aeron(aeron)
+                .ownsAeronClient(true)
                 .aeronDirectoryName(options.driverDirectory().toString())
                 .clusterDir(options.clusterDirectory().toFile())
                 .snapshotChannel("aeron:ipc?alias=snapshot|term-length=" + CLIENT_TERM)

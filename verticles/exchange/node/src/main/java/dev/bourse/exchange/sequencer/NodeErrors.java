@@ -24,6 +24,10 @@ final class NodeErrors implements ErrorHandler {
     private static final Logger LOG = LoggerFactory.getLogger(NodeErrors.class);
     private static final Pattern DAMAGE = Pattern.compile("at position=(\\d{1,18})\\b.*recordingId=(\\d{1,18})");
     private static final String CATCH_UP_AGAIN = "existing publication has clashing sessionId";
+
+    /** The archive reports this if a client leaves just as it is sent something. Otherwise it says nothing. */
+    private static final String READER_LEFT = "control response publication is not connected";
+
     private static final ThreadLocal<@Nullable Throwable> LAST = new ThreadLocal<>();
 
     private final NodeOptions options;
@@ -53,6 +57,10 @@ final class NodeErrors implements ErrorHandler {
     public void onError(Throwable error) {
         if (closing) {
             LOG.debug("node {}: error while closing", options.node(), error);
+            return;
+        }
+        if (String.valueOf(error.getMessage()).contains(READER_LEFT)) {
+            LOG.debug("node {}: a client of the archive has left", options.node(), error);
             return;
         }
         count.incrementAndGet();
