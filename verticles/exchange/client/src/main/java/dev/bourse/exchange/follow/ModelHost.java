@@ -5,6 +5,7 @@ import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.LastOutput;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.Timelines;
+import dev.bourse.exchange.wake.Sleeper;
 import dev.bourse.exchange.wake.SleepingAgent;
 import dev.bourse.exchange.wake.Wakeups;
 import dev.bourse.exchange.wake.WokenReader;
@@ -290,8 +291,8 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
     }
 
     /**
-     * Returns the time until {@link #update} or {@link #work} is due without a new output. Both are called 20 times a
-     * second anyway.
+     * Returns the time until {@link #update} or {@link #work} is due without a new output. Both are called 50 ms after
+     * the last output anyway, and at least four times a second.
      */
     protected long dueInNanos() {
         return Long.MAX_VALUE;
@@ -327,7 +328,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
             if (reader == null) {
                 return 0;
             }
-            long nanos = Math.min(SLEEP_NANOS, dueInNanos());
+            long nanos = Math.min(Sleeper.timeout(SLEEP_NANOS, runtime.nanoTime() - readAt), dueInNanos());
             long restEnd = readAt + restNanos;
             // Outputs during a rest wake nobody, so a long sleep needs a poll that began after its end.
             rested = nanos > 0 && restEnd - polledAt > 0 && reader.restUntil(restEnd);

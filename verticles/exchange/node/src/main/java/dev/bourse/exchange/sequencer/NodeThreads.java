@@ -28,7 +28,7 @@ final class NodeThreads implements AutoCloseable {
 
     /**
      * The consensus module polls this often for work that sends no wake-up, such as the first datagram of a remote
-     * client.
+     * client. It polls less often while no commands come.
      */
     private static final long WATCH_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
@@ -49,6 +49,7 @@ final class NodeThreads implements AutoCloseable {
     private volatile @Nullable Thread consensusThread;
     private volatile boolean writing;
     private volatile long timerAt = System.nanoTime();
+    private volatile long committedAt = System.nanoTime();
 
     /** Used by the thread of the consensus only. */
     private long committed;
@@ -59,9 +60,9 @@ final class NodeThreads implements AutoCloseable {
         forces = shares && options.journal().syncLevel() > 0;
         pinned = options.resources().matchingCpu() != NodeOptions.NodeResources.ANY_CPU;
         wakeups = new Wakeups(this::wakeCarriers, /* runsClients= */ true);
-        transport = wakeups.sleeper(polling(), () -> forces ? WATCH_NANOS : SLEEP_NANOS);
+        transport = wakeups.sleeper(polling(), () -> timeout(forces ? WATCH_NANOS : SLEEP_NANOS));
         consensus = wakeups.sleeper(polling(), () -> writing ? 0 : untilTimer());
-        service = wakeups.sleeper(polling(), () -> SLEEP_NANOS);
+        service = wakeups.sleeper(polling(), () -> timeout(SLEEP_NANOS));
         if (shares) {
             wakeups.open(options.driverDirectory().toString());
         }
@@ -74,7 +75,7 @@ final class NodeThreads implements AutoCloseable {
 
     /** Returns the pauses of the thread on which the driver looks up the names of hosts. */
     IdleStrategy ofResolver() {
-        return wakeups.sleeper(new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(1)), () -> SLEEP_NANOS);
+        return wakeups.sleeper(new SleepingIdleStrategy(TimeUnit.MILLISECONDS.toNanos(1)), () -> timeout(SLEEP_NANOS));
     }
 
     IdleStrategy ofConsensus() {
@@ -110,7 +111,11 @@ final class NodeThreads implements AutoCloseable {
 
     private long untilTimer() {
         long left = timerAt - System.nanoTime();
-        return left > 0 ? Math.min(left, WATCH_NANOS) : WATCH_NANOS;
+        return left > 0 ? Math.min(left, timeout(WATCH_NANOS)) : timeout(WATCH_NANOS);
+    }
+
+    private long timeout(long shortestNanos) {
+        return Sleeper.timeout(shortestNanos, System.nanoTime() - committedAt);
     }
 
     private boolean isArchiveThread() {
@@ -142,6 +147,7 @@ final class NodeThreads implements AutoCloseable {
             wakeups.pollForAWhile();
         } else if (position != committed) {
             committed = position;
+            committedAt = System.nanoTime();
             service.wake();
         }
         if (forces && work > 0) {
