@@ -8,10 +8,18 @@ import dev.bourse.exchange.archive.ArchiveContents;
 import dev.bourse.exchange.archive.ArchiveReplay;
 import dev.bourse.exchange.archive.BoundedReplay;
 import dev.bourse.exchange.client.ClientOptions;
+import dev.bourse.exchange.client.ConnectedOutputs;
+import dev.bourse.exchange.client.ExchangeConnection;
+import dev.bourse.exchange.follow.ModelHost;
+import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.OutputSource;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.state.ExchangeModel;
+import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.Timeline;
 import dev.bourse.exchange.state.Timelines;
+import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.time.Clock;
@@ -23,7 +31,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
+import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.assertj.core.util.introspection.FieldSupport;
 import org.junit.jupiter.api.BeforeEach;
@@ -110,6 +120,73 @@ class OneNodeTest {
             });
             assertThat(node.counts().isViolated()).isFalse();
             assertThat(node.counts().commandNumber()).isGreaterThanOrEqualTo(sent.size());
+        }
+    }
+
+    @Test
+    @DisplayName("A model that rests between outputs still gets all of them, and answers queries during its rest")
+    void aRestingModelFollows() {
+        options = new NodeOptions(
+                options.directory(),
+                0,
+                options.ports(),
+                options.secrets(),
+                options.timeouts(),
+                options.journal(),
+                new NodeOptions.NodeResources(1 << 20, 4 << 20, 1_000, 1_000),
+                options.sessions());
+        try (SequencerNode node = start();
+                TestClient client = client(node);
+                ModelHost<OutputCount> host = new ModelHost<>(
+                        ConnectedOutputs.over(() -> ExchangeConnection.local(
+                                options.driverDirectory().toString(), node.keys(), Duration.ofMinutes(1), _ -> {})),
+                        new ModelSnapshots("count", SnapshotOptions.none()),
+                        OutputCount::new,
+                        Clock.SYSTEM,
+                        4)) {
+            host.restBetweenOutputs(Duration.ofDays(1));
+            send(client, market.opening());
+            client.awaitAnswers();
+            host.start();
+            for (int round = 0; round < 3; round++) {
+                send(client, market.orders(50));
+                client.awaitAnswers();
+                client.await("all outputs in the model", () -> host.number() >= client.lastOutput());
+
+                CompletableFuture<Long> answer = new CompletableFuture<>();
+                assertThat(host.ask(OutputCount::number, answer::complete, answer::completeExceptionally))
+                        .isTrue();
+                assertThat(answer.join()).isEqualTo(client.lastOutput());
+            }
+        }
+        assertThat(ends).isEmpty();
+    }
+
+    private static final class OutputCount implements ExchangeModel {
+        private long number;
+
+        @Override
+        public void onOutput(DirectBuffer buffer, int offset, int length) {
+            number++;
+        }
+
+        long number() {
+            return number;
+        }
+
+        @Override
+        public long since() {
+            return 0;
+        }
+
+        @Override
+        public void seed(ExchangeState state) {
+            number = state.number();
+        }
+
+        @Override
+        public void transfer(Snapshot snapshot) {
+            number = snapshot.number("number", number);
         }
     }
 
