@@ -147,7 +147,7 @@ public final class ReadAhead {
         for (int i = 0; i < placeCount; i++) {
             sum += store.readTailAhead(levels[i]) + orders.readLinksAhead(accounts.newestOrder(addresses[i]));
         }
-        sum += clientOrderIds.readOldestAhead(placeCount);
+        sum += clientOrderIds.readRoomAhead(placeCount);
         int from = orderCount;
         for (int round = 1; round < MAX_MAKERS && from < makers; round++) {
             int to = makers;

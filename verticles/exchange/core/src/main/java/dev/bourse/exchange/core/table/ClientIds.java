@@ -205,17 +205,22 @@ public final class ClientIds {
         return ClientId.mix(fingerprint ^ indexSeed, (2L * account + 1) * 0x9E37_79B9_7F4A_7C15L);
     }
 
-    /** Reads the index line of an id to load it into the CPU cache. The result has no meaning. */
+    /** Reads the bucket of an id to load it into the CPU cache. The result has no meaning. */
     public long readAhead(long hash) {
         return index.readAhead(hash);
     }
 
-    /** Reads the accounts of the ids that the next new ones replace. The result has no meaning. */
-    public long readOldestAhead(int count) {
+    /** Reads what the next new ids will write or replace. The result has no meaning. */
+    public long readRoomAhead(int count) {
         long sum = 0;
         if (retention != null && !mustGrow()) {
             for (int entry = oldest; entry < Math.min(end, oldest + count); entry++) {
-                sum += retention.serial(account(entry));
+                sum += retention.serial(account(entry)) + index.readSlotAhead((int) get(entry, PERIOD_AND_SLOT));
+            }
+        } else {
+            // The next page may not exist yet.
+            for (int entry = end; entry < end + count && at(entry) != 0; entry++) {
+                sum += get(entry, PERIOD_AND_SLOT);
             }
         }
         return sum;
