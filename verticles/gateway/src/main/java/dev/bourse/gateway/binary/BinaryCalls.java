@@ -23,7 +23,6 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.gateway.trading.OrderService;
 import dev.bourse.gateway.trading.OrderService.Confirmation;
-import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
@@ -56,7 +55,7 @@ public final class BinaryCalls {
         orders = new OrderService(exchange);
     }
 
-    /** Writes the answer to a request that was executed. */
+    /** Writes the answer to a request. */
     @FunctionalInterface
     interface BinaryAnswer {
         void writeTo(BinaryWriter output, long requestId);
@@ -68,6 +67,11 @@ public final class BinaryCalls {
         /** For a request that concerns no single order. */
         static BinaryAnswer confirming(long sequence, int cancelledOrders) {
             return (output, id) -> output.confirmed(id, sequence, 0, cancelledOrders, /* repeated= */ false);
+        }
+
+        /** For a request of a batch, which is rejected alone. */
+        static BinaryAnswer rejecting(Problem problem) {
+            return (output, id) -> output.rejected(id, problem);
         }
     }
 
@@ -191,21 +195,18 @@ public final class BinaryCalls {
         boolean needsModel =
                 batch.parts().stream().anyMatch(part -> part.template() == ReplaceOrderDecoder.TEMPLATE_ID);
         return (needsModel ? exchange.caughtUp() : Future.<Void>succeededFuture())
-                .compose(_ -> CommandBatches.results(exchange, requests, OrderRequest::prepare))
+                .compose(_ -> CommandBatches.results(exchange, requests, BinaryCalls::prepare, BinaryAnswer::rejecting))
                 .map(results -> (output, id) -> {
                     for (int part = 0; part < results.size(); part++) {
-                        write(results.get(part), batch.parts().get(part).id(), output);
+                        results.get(part)
+                                .writeTo(output, batch.parts().get(part).id());
                     }
                     BinaryAnswer.confirming(0, 0).writeTo(output, id);
                 });
     }
 
-    private static void write(Future<Confirmation> result, long requestId, BinaryWriter output) {
-        if (result.succeeded()) {
-            BinaryAnswer.confirming(result.result()).writeTo(output, requestId);
-        } else {
-            output.rejected(requestId, Responses.problem(result.cause(), 0));
-        }
+    private static PreparedCommand<BinaryAnswer> prepare(OrderRequest request) {
+        return request.prepare().then(done -> Future.succeededFuture(BinaryAnswer.confirming(done)));
     }
 
     private Future<BinaryAnswer> describe(DescribeInstrumentDecoder request) {

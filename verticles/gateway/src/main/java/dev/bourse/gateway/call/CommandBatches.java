@@ -6,6 +6,7 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.problem.Problem;
+import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -27,15 +28,22 @@ public final class CommandBatches {
             List<Fields> items,
             Function<Fields, PreparedCommand<Reply>> prepare,
             String field) {
-        return results(exchange, items, prepare)
-                .map(replies ->
-                        replies.stream().map(reply -> result(reply, field)).toList())
+        Function<Reply, Future<JsonObject>> succeeded = reply -> Future.succeededFuture(
+                new JsonObject().put("status", reply.status()).put(field, reply.body()));
+        return results(exchange, items, item -> prepare.apply(item).then(succeeded), CommandBatches::rejected)
                 .map(results -> Reply.ok(new JsonObject().put("results", new JsonArray(results))));
     }
 
-    /** As {@link #execute}, and returns a completed future for each item. */
-    public static <I, T> Future<List<Future<T>>> results(
-            ExchangeService exchange, List<I> items, Function<I, PreparedCommand<T>> prepare) {
+    /**
+     * As {@link #execute}, with results of any kind.
+     *
+     * @param rejected gives the result of an item that has failed
+     */
+    public static <I, T> Future<List<T>> results(
+            ExchangeService exchange,
+            List<I> items,
+            Function<I, PreparedCommand<T>> prepare,
+            Function<Problem, T> rejected) {
         List<byte[]> sent = new ArrayList<>();
         List<Function<List<CommittedAnswer>, Future<T>>> readers = new ArrayList<>();
         for (I item : items) {
@@ -49,10 +57,11 @@ public final class CommandBatches {
             }
         }
         Future<List<CommittedAnswer>> answered = submit(exchange, sent, new ArrayList<>());
-        return answered.compose(_ -> {
-            List<Future<T>> results = readers.stream().map(answered::compose).toList();
-            return Future.join(results).transform(_ -> Future.succeededFuture(results));
-        });
+        return answered.compose(_ -> Future.all(readers.stream()
+                        .map(reader -> answered.compose(reader)
+                                .otherwise(failure -> rejected.apply(Responses.problem(failure, 0))))
+                        .toList()))
+                .map(CompositeFuture::list);
     }
 
     private static Future<List<CommittedAnswer>> submit(
@@ -71,13 +80,8 @@ public final class CommandBatches {
                 });
     }
 
-    private static JsonObject result(Future<Reply> reply, String field) {
-        if (reply.succeeded()) {
-            return new JsonObject()
-                    .put("status", reply.result().status())
-                    .put(field, reply.result().body());
-        }
-        JsonObject problem = Responses.document(Responses.problem(reply.cause(), 0));
+    private static JsonObject rejected(Problem reason) {
+        JsonObject problem = Responses.document(reason);
         return new JsonObject().put("status", problem.getValue("status")).put("problem", problem);
     }
 }
