@@ -103,7 +103,8 @@ record Migrations(DatabaseOptions server, String schema) {
     Level level(Connection connection) throws SQLException {
         try (Statement statement = connection.createStatement()) {
             for (String table : List.of(schema + "." + TABLE, schema + "." + TABLE_OF_0_2_0)) {
-                try (ResultSet exists = statement.executeQuery("SELECT WHERE to_regclass('" + table + "') IS NOT NULL")) {
+                try (ResultSet exists =
+                        statement.executeQuery("SELECT WHERE to_regclass('" + table + "') IS NOT NULL")) {
                     if (!exists.next()) {
                         continue;
                     }

@@ -181,7 +181,10 @@ public final class SchemaDump {
             if (table.name().replace("\"", "").equals(name) && at >= 0) {
                 try (BufferedReader in =
                         new BufferedReader(new InputStreamReader(open(table), StandardCharsets.UTF_8))) {
-                    return in.lines().limit(maxRows).map(row -> row.split("\t", -1)[at]).toList();
+                    return in.lines()
+                            .limit(maxRows)
+                            .map(row -> row.split("\t", -1)[at])
+                            .toList();
                 } catch (UncheckedIOException damaged) {
                     throw damaged.getCause();
                 }

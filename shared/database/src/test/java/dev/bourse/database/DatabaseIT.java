@@ -136,7 +136,11 @@ class DatabaseIT {
         SchemaDump.read(folder).load(database.options());
 
         database.migrate("example").await();
-        assertThat(database.pool().query("SELECT FROM example.thing").execute().await().size())
+        assertThat(database.pool()
+                        .query("SELECT FROM example.thing")
+                        .execute()
+                        .await()
+                        .size())
                 .isEqualTo(1);
     }
 

@@ -159,7 +159,7 @@ public final class EmbeddedRedis implements AutoCloseable {
      * but refuses the zeros after it. That command was never answered, and a complete one ends with a line break.
      */
     private static void removeTrailingZeros(Path file) throws IOException {
-        try (FileChannel channel = 
+        try (FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
             ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES);
             long end = channel.size();

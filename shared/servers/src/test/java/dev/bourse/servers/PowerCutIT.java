@@ -46,8 +46,12 @@ class PowerCutIT {
         ProcessBuilder ofTheSameUser = ServerUser.POSTGRES.command(Path.of("/"), List.of("sleep", "600"));
         ServerProcess other = ServerProcess.start("sleep", ofTheSameUser, "", folder.resolve("log"));
         try {
-            await().until(() ->
-                    ProcessHandle.of(other.pid()).orElseThrow().info().command().orElse("").endsWith("sleep"));
+            await().until(() -> ProcessHandle.of(other.pid())
+                    .orElseThrow()
+                    .info()
+                    .command()
+                    .orElse("")
+                    .endsWith("sleep"));
             assertPostgresStartsWithLock(other.pid() + "\n" + database.resolve("data") + "\n1700000000\n5432\n");
             assertThat(other.isAlive()).isTrue();
         } finally {
@@ -91,7 +95,8 @@ class PowerCutIT {
     void redisKeepsAllAnsweredChangesIfItsFileEndsWithZeros(String tornCommand) throws IOException {
         storeInRedis();
         Files.writeString(folder.resolve(CHANGES), tornCommand + "\0".repeat(10_000), StandardOpenOption.APPEND);
-        Files.writeString(folder.resolve("pid"), String.valueOf(ProcessHandle.current().pid()));
+        Files.writeString(
+                folder.resolve("pid"), String.valueOf(ProcessHandle.current().pid()));
         Files.setLastModifiedTime(folder.resolve(RedisAddress.FILE), FileTime.fromMillis(0));
 
         try (EmbeddedRedis redis = redis().start()) {

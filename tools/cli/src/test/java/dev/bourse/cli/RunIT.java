@@ -253,7 +253,9 @@ class RunIT {
                 }
             }
         }
-        Files.writeString(folder.resolve("data/postgres/data/postmaster.pid"), ProcessHandle.current().pid() + "\n");
+        Files.writeString(
+                folder.resolve("data/postgres/data/postmaster.pid"),
+                ProcessHandle.current().pid() + "\n");
     }
 
     private static boolean isNewestRows(Path file) throws IOException {
@@ -267,7 +269,8 @@ class RunIT {
 
     private static List<String> warningsIn(String log) {
         return log.lines()
-                .filter(line -> line.matches("\\S+ (WARN|ERROR) .*") && !BY_CHANCE.matcher(line).find())
+                .filter(line -> line.matches("\\S+ (WARN|ERROR) .*")
+                        && !BY_CHANCE.matcher(line).find())
                 .toList();
     }
 

@@ -48,7 +48,8 @@ class BundledLibrariesTest {
     void eachKindOfDifferenceIsFound(@TempDir Path folder) throws IOException {
         Path jar = folder.resolve("outer-1.jar");
         try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
-            for (String name : List.of("o/Own.class", "o/shaded/a/A.class", "o/shaded/a/shaded/b/B.class", "libc.so.6")) {
+            for (String name :
+                    List.of("o/Own.class", "o/shaded/a/A.class", "o/shaded/a/shaded/b/B.class", "libc.so.6")) {
                 zip.putNextEntry(new ZipEntry(name));
             }
             zip.putNextEntry(new ZipEntry("META-INF/maven/g/a/pom.properties"));
@@ -100,7 +101,11 @@ class BundledLibrariesTest {
                     .toList();
             for (String name : names) {
                 if (name.endsWith(".class")) {
-                    int moved = MOVED.matcher(name).results().mapToInt(MatchResult::end).max().orElse(0);
+                    int moved = MOVED.matcher(name)
+                            .results()
+                            .mapToInt(MatchResult::end)
+                            .max()
+                            .orElse(0);
                     if (moved > 0 && !covers(listed, name, moved + 1)) {
                         faults.add(jar + " has " + name.substring(0, name.lastIndexOf('/') + 1));
                     }
@@ -129,6 +134,7 @@ class BundledLibrariesTest {
     /** A place must be longer than the path up to its last move, so that a library does not hide one inside it. */
     private static boolean covers(List<Entry> listed, String name, int length) {
         return listed.stream()
-                .anyMatch(entry -> name.startsWith(entry.place()) && entry.place().length() > length);
+                .anyMatch(
+                        entry -> name.startsWith(entry.place()) && entry.place().length() > length);
     }
 }

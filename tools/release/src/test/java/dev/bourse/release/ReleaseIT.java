@@ -121,14 +121,17 @@ class ReleaseIT {
         Pattern link = Pattern.compile("]\\(([^)#:\\s]+\\.(?:md|png))[#)]");
         List<Path> linked = new ArrayList<>();
         try (Stream<Path> files = Files.walk(archive.resolve("docs"))) {
-            for (Path page : files.filter(file -> file.toString().endsWith(".md")).toList()) {
+            for (Path page :
+                    files.filter(file -> file.toString().endsWith(".md")).toList()) {
                 link.matcher(Files.readString(page))
                         .results()
                         .forEach(found -> linked.add(page.resolveSibling(found.group(1))));
             }
         }
 
-        assertThat(linked).hasSizeGreaterThan(100).allSatisfy(file -> assertThat(file).exists());
+        assertThat(linked)
+                .hasSizeGreaterThan(100)
+                .allSatisfy(file -> assertThat(file).exists());
         assertThat(archive.resolve("README.md")).content().contains("bin/bourse run");
         assertThat(archive.resolve("docs/node_modules")).doesNotExist();
         assertThat(Program.runOrThrow("find", archive.toString(), "!", "-perm", "-o=r"))

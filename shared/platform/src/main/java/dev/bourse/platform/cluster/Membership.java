@@ -99,7 +99,11 @@ public final class Membership {
      * @throws StartFailure if the configuration is wrong or a port is taken
      */
     public static Future<Membership> join(
-            ClusterOptions options, ProcessIdentity identity, Telemetry telemetry, Clock clock, UnaryOperator<VertxBuilder> vertx) {
+            ClusterOptions options,
+            ProcessIdentity identity,
+            Telemetry telemetry,
+            Clock clock,
+            UnaryOperator<VertxBuilder> vertx) {
         QuorumCheck quorumCheck =
                 new QuorumCheck(options.quorum().minimum(), options.quorum().size());
         PauseDetector pauseDetector = new PauseDetector();

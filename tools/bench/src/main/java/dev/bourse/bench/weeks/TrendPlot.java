@@ -36,8 +36,8 @@ final class TrendPlot {
         List<String> rows = new ArrayList<>();
         panels.forEach((panel, all) -> {
             rows.add(text("%n%-28s %12s %12s %12s", panel, "first third", "second third", "last third"));
-            all.forEach((name, points) -> rows.add(text(
-                    "%-28s %12.1f %12.1f %12.1f", name, mean(points, 0), mean(points, 1), mean(points, 2))));
+            all.forEach((name, points) -> rows.add(
+                    text("%-28s %12.1f %12.1f %12.1f", name, mean(points, 0), mean(points, 1), mean(points, 2))));
         });
         return rows;
     }
@@ -75,8 +75,7 @@ final class TrendPlot {
             String points = shown.get(number).getValue().stream()
                     .map(point -> text(
                             "%.0f,%.0f",
-                            LEFT + WIDTH * point.minute() / minutes,
-                            top + HEIGHT * (1 - point.value() / step / LINES)))
+                            LEFT + WIDTH * point.minute() / minutes, top + HEIGHT * (1 - point.value() / step / LINES)))
                     .collect(Collectors.joining(" "));
             String colour = COLOURS.get(number);
             int y = top + 8 + 20 * number;

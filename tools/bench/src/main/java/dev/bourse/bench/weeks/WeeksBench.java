@@ -113,9 +113,19 @@ public final class WeeksBench implements Callable<Integer> {
         for (double minute = 0; minute < minutes; minute = (System.nanoTime() - began) / 60e9) {
             ProcessHandle process = bourse.process().toHandle();
             trends.add(MEMORY, "private, of Bourse", minute, privateMegabytes(process));
-            trends.add(MEMORY, "heap, committed", minute, bourse.metric("jvm_memory_committed_bytes{area=\"heap\"") / MEGABYTE);
+            trends.add(
+                    MEMORY,
+                    "heap, committed",
+                    minute,
+                    bourse.metric("jvm_memory_committed_bytes{area=\"heap\"") / MEGABYTE);
             trends.add(MEMORY, "heap, in use", minute, bourse.metric("jvm_memory_used_bytes{area=\"heap\"") / MEGABYTE);
-            trends.add(MEMORY, "private, of its servers", minute, process.descendants().mapToDouble(WeeksBench::privateMegabytes).sum());
+            trends.add(
+                    MEMORY,
+                    "private, of its servers",
+                    minute,
+                    process.descendants()
+                            .mapToDouble(WeeksBench::privateMegabytes)
+                            .sum());
             trends.add(COUNTS, "threads", minute, entries(process, "task"));
             trends.add(COUNTS, "open files", minute, entries(process, "fd"));
             for (Map.Entry<String, Long> store : diskBytes(folder).entrySet()) {

@@ -30,7 +30,8 @@ record SharedDatabase(Map<String, String> logins, Path folder) {
     /** Starts a server if the settings name none. */
     Optional<EmbeddedPostgres> start() {
         return logins.isEmpty()
-                ? Optional.of(EmbeddedPostgres.at(folder, FreePorts.tcp()).start().keepRunning())
+                ? Optional.of(
+                        EmbeddedPostgres.at(folder, FreePorts.tcp()).start().keepRunning())
                 : Optional.empty();
     }
 }

@@ -175,7 +175,8 @@ final class ExchangeOutputReader extends ModelHost<ExchangeTrades> {
             pending = true;
         }
         long now = nanoTime();
-        boolean due = pace.dueInNanos(ticks.size(), now) <= 0 && current.blocks().isEmpty();
+        boolean due =
+                pace.dueInNanos(ticks.size(), now) <= 0 && current.blocks().isEmpty();
         if (pending && (due || ticks.size() >= BLOCK_TICKS)) {
             pending = false;
             pace.handedOver(ticks.size(), now);

@@ -15,7 +15,10 @@ final class BlockPaceTest {
 
     @Test
     void ticksOfAQuietMarketDoNotWait() {
-        assertThat(blocks(1_000, 10, 1)).filteredOn(size -> size > 0).hasSize(100).containsOnly(1);
+        assertThat(blocks(1_000, 10, 1))
+                .filteredOn(size -> size > 0)
+                .hasSize(100)
+                .containsOnly(1);
     }
 
     @Test

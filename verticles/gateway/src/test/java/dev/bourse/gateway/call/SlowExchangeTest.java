@@ -87,14 +87,16 @@ class SlowExchangeTest {
     @Test
     void ofWorkThatSharesATimerOnlyThatWhichIsStillOpenTimesOut(Vertx vertx) {
         Timeouts timeouts = new Timeouts(vertx, Duration.ofMillis(20));
-        List<Promise<String>> work = Stream.generate(Promise::<String>promise).limit(3).toList();
+        List<Promise<String>> work =
+                Stream.generate(Promise::<String>promise).limit(3).toList();
         List<Integer> expired = new CopyOnWriteArrayList<>();
 
         vertx.getOrCreateContext().runOnContext(now -> {
-            IntStream.range(0, 3).forEach(each -> timeouts.watch(work.get(each).future(), () -> {
-                expired.add(each);
-                work.get(each).complete("late");
-            }));
+            IntStream.range(0, 3)
+                    .forEach(each -> timeouts.watch(work.get(each).future(), () -> {
+                        expired.add(each);
+                        work.get(each).complete("late");
+                    }));
             work.get(1).complete("in time");
         });
         work.getLast().future().await();

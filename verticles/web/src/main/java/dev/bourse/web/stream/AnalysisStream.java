@@ -80,8 +80,8 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
                 clock,
                 telemetry,
                 this);
-        OnDemandTimer rounds = new OnDemandTimer(
-                vertx.getOrCreateContext(), limits.interval().toMillis(), () -> {
+        OnDemandTimer rounds =
+                new OnDemandTimer(vertx.getOrCreateContext(), limits.interval().toMillis(), () -> {
                     sockets.check();
                     sendSignals();
                     sendStates();

@@ -95,7 +95,8 @@ public final class DiskMap implements MapStore<Object, Object> {
     public static List<DiskMap> ofInstruments(Config config) {
         return NAMES.stream()
                 .filter(name -> !name.equals("bourse.news") && !name.equals("bourse.chat"))
-                .map(name -> (DiskMap) config.getMapConfig(name).getMapStoreConfig().getImplementation())
+                .map(name ->
+                        (DiskMap) config.getMapConfig(name).getMapStoreConfig().getImplementation())
                 .toList();
     }
 

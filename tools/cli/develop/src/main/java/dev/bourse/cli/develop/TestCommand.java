@@ -138,7 +138,8 @@ final class TestCommand implements Callable<Integer> {
             await(started);
         }
         try (ExecutorService slots = Executors.newFixedThreadPool(PROCESSORS)) {
-            Map<Boolean, List<TestJob>> jobs = plan.longJobs().stream().collect(Collectors.partitioningBy(TestPlan::runsAlone));
+            Map<Boolean, List<TestJob>> jobs =
+                    plan.longJobs().stream().collect(Collectors.partitioningBy(TestPlan::runsAlone));
             await(start(jobs.getOrDefault(false, List.of()), slots, tree, report));
             for (TestJob job : jobs.getOrDefault(true, List.of())) {
                 await(start(List.of(job), slots, tree, report));

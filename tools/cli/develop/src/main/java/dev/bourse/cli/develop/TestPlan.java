@@ -76,7 +76,9 @@ record TestPlan(Path root, TestSelection selection, List<String> properties, boo
         return jobs(selection.longTests(), true);
     }
 
-    /** Whether a long job starts whole clusters. Two of those on a small machine starve each other until both time out. */
+    /**
+     * Whether a long job starts whole clusters. Two of those on a small machine starve each other until both time out.
+     */
     static boolean runsAlone(TestJob longJob) {
         return List.of("tools/chaos", "tools/checks").contains(longJob.folder());
     }

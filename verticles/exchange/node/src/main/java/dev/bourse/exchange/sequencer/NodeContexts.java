@@ -189,9 +189,10 @@ final class NodeContexts {
 
     ClusteredServiceContainer.Context service(ClusteredService service, CpuPin pin) {
         // The client that the container would create for itself never stops polling.
-        Aeron aeron = Aeron.connect(AeronContexts.client(options.driverDirectory().toString(), errors)
-                .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
-                .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE));
+        Aeron aeron =
+                Aeron.connect(AeronContexts.client(options.driverDirectory().toString(), errors)
+                        .subscriberErrorHandler(RethrowingErrorHandler.INSTANCE)
+                        .awaitingIdleStrategy(YieldingIdleStrategy.INSTANCE));
         return new ClusteredServiceContainer.Context()
                 .aeron(aeron)
                 .ownsAeronClient(true)

@@ -59,8 +59,9 @@ final class Purge {
         long keepFrom = positions.get(positions.size() - options.journal().retainedSnapshots());
         purgeBefore(journal, keepFrom);
         // The log lists every snapshot that was ever taken, so asking for each would take longer from day to day.
-        Set<Long> stored =
-                ArchiveRecording.all(archive).stream().map(ArchiveRecording::id).collect(Collectors.toCollection(HashSet::new));
+        Set<Long> stored = ArchiveRecording.all(archive).stream()
+                .map(ArchiveRecording::id)
+                .collect(Collectors.toCollection(HashSet::new));
         for (RecordingLog.Entry entry : snapshots) {
             if (entry.logPosition < keepFrom && stored.remove(entry.recordingId)) {
                 archive.purgeRecording(entry.recordingId);

@@ -7,8 +7,8 @@ import java.util.Arrays;
  * A hash table that finds the entry of an id. It is divided into buckets of {@value #SLOTS} slots, which are half a
  * cache line. An entry is in the bucket of its hash, or in one of the next buckets if that one was full.
  *
- * <p>The first word of a bucket, its <em>head</em>, has a <em>tag</em> for each slot: eight bits of the entry's hash, or
- * 0 if the slot is empty. It also counts the entries that did not fit into the bucket. So for most new ids, one word
+ * <p>The first word of a bucket, its <em>head</em>, has a <em>tag</em> for each slot: eight bits of the entry's hash,
+ * or 0 if the slot is empty. It also counts the entries that did not fit into the bucket. So for most new ids, one word
  * shows that they are new and where they go. {@link ClientIds} stores the slot of each entry. Not thread-safe.
  */
 final class ClientIdIndex {
