@@ -133,7 +133,7 @@ class OneNodeTest {
                 options.secrets(),
                 options.timeouts(),
                 options.journal(),
-                new NodeOptions.NodeResources(1 << 20, 4 << 20, 1_000, 1_000),
+                new NodeOptions.NodeResources(1 << 20, 4 << 20, 1_000, 1_000, NodeOptions.NodeResources.ANY_CPU),
                 options.sessions());
         try (SequencerNode node = start();
                 TestClient client = client(node);
