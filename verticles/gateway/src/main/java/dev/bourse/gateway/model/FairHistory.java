@@ -64,10 +64,7 @@ final class FairHistory<T> {
             return aged;
         }
         Holder holder = byId.computeIfAbsent(holderOf.applyAsInt(aged), Holder::new);
-        // A holder that would have as many items as the largest one loses its own, so the order of holders stays.
-        if (older == maxOlder
-                && !holder.items.isEmpty()
-                && holder.items.size() + 1 >= bySize.last().items.size()) {
+        if (older == maxOlder && holder.items.size() >= bySize.last().items.size()) {
             holder.items.add(aged);
             return holder.items.remove();
         }
