@@ -1,5 +1,5 @@
 /**
- * The binary gateway: the trading calls of REST as SBE messages over TCP. Requests flow in and become calls. Answers
+ * The binary gateway: the trading calls of REST as SBE messages over TCP. Requests flow in and become commands. Answers
  * and the events of orders flow out.
  */
 @NullMarked
