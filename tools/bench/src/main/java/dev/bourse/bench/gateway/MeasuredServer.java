@@ -1,6 +1,7 @@
 package dev.bourse.bench.gateway;
 
 import dev.bourse.bench.process.ChildJvm;
+import dev.bourse.bench.process.LauncherFlags;
 import dev.bourse.exchange.ExchangeOptions;
 import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.output.FollowedOutputs;
@@ -74,7 +75,7 @@ final class MeasuredServer {
     static ChildJvm start(ServerKind kind, Path folder, int exchangePort, List<String> settings) {
         List<Object> arguments = new ArrayList<>(List.of(kind.name(), folder, exchangePort));
         arguments.addAll(settings);
-        return ChildJvm.start(HEAP, MeasuredServer.class, arguments.toArray());
+        return ChildJvm.start(List.of(LauncherFlags.of("run", HEAP)), MeasuredServer.class, arguments.toArray());
     }
 
     /** Arguments: kind, folder, port of the exchange, and settings of gateway and node as {@code key=value}. */

@@ -23,7 +23,8 @@ final class ShortDays implements Clock {
         this.real = real;
         dayNanos = day.toNanos();
         began = real.monotonicNanos();
-        firstMidnight = Math.ceilDiv(real.nanos() + dayNanos, DAY_NANOS) * DAY_NANOS;
+        // A monotonic clock starts at the time of day.
+        firstMidnight = Math.ceilDiv(began + dayNanos, DAY_NANOS) * DAY_NANOS;
     }
 
     /** Runs all groups on this clock. The arguments are the seconds of a day, and settings. */

@@ -3,6 +3,7 @@ package dev.bourse.bench.weeks;
 import dev.bourse.bench.process.LauncherFlags;
 import dev.bourse.cli.cluster.GroupProcess;
 import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.process.JavaCommand;
 import java.io.BufferedReader;
@@ -156,10 +157,9 @@ public final class WeeksBench implements Callable<Integer> {
 
     /** The blocks in use by each store, whose files can be sparse. */
     private static Map<String, Long> diskBytes(Path folder) throws IOException {
-        Process du = new ProcessBuilder("sh", "-c", "du -sk data/*/ .bourse/*/")
+        Process du = ChildProcess.withoutLog(new ProcessBuilder("sh", "-c", "du -sk data/*/ .bourse/*/")
                 .directory(folder.toFile())
-                .redirectError(ProcessBuilder.Redirect.DISCARD)
-                .start();
+                .redirectError(ProcessBuilder.Redirect.DISCARD));
         try (BufferedReader lines = du.inputReader(StandardCharsets.UTF_8)) {
             return lines.lines()
                     .map(line -> line.split("\t", 2))
