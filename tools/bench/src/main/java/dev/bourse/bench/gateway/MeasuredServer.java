@@ -71,11 +71,11 @@ final class MeasuredServer {
 
     private MeasuredServer() {}
 
-    /** Starts a server process. It prints {@code ready PORT} when it listens. */
-    static ChildJvm start(ServerKind kind, Path folder, int exchangePort, List<String> settings) {
+    /** Starts a server process with the JVM flags of a command. It prints {@code ready PORT} when it listens. */
+    static ChildJvm start(ServerKind kind, String command, Path folder, int exchangePort, List<String> settings) {
         List<Object> arguments = new ArrayList<>(List.of(kind.name(), folder, exchangePort));
         arguments.addAll(settings);
-        return ChildJvm.start(List.of(LauncherFlags.of("run", HEAP)), MeasuredServer.class, arguments.toArray());
+        return ChildJvm.start(List.of(LauncherFlags.of(command, HEAP)), MeasuredServer.class, arguments.toArray());
     }
 
     /** Arguments: kind, folder, port of the exchange, and settings of gateway and node as {@code key=value}. */

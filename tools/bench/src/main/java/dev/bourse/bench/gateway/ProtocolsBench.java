@@ -55,6 +55,9 @@ public final class ProtocolsBench implements Callable<Integer> {
     @Option(names = "--forced", description = "Forces the journal to the disk, and a file in the null server.")
     private boolean forced;
 
+    @Option(names = "--g1", description = "Uses the collector of 'run' instead of that of 'start gateway'.")
+    private boolean g1;
+
     @Option(names = "--slow-reader", description = "Adds a reader of the outputs that falls ever further behind.")
     private boolean slowReader;
 
@@ -109,7 +112,8 @@ public final class ProtocolsBench implements Callable<Integer> {
     private List<ProtocolRun> measure(ServerKind kind) throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("bourse-bench");
         List<ProtocolRun> runs = new ArrayList<>();
-        try (ChildJvm server = MeasuredServer.start(kind, folder, exchangePort, serverSettings())) {
+        try (ChildJvm server =
+                MeasuredServer.start(kind, g1 ? "run" : "start-gateway", folder, exchangePort, serverSettings())) {
             ServerPorts ports = new ServerPorts(
                     Integer.parseInt(server.await("binary")),
                     Integer.parseInt(server.await("fix")),

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -81,6 +83,17 @@ class ScriptIT {
     }
 
     @Test
+    void theUsersCollectorReplacesThatOfTheCommand() throws Exception {
+        write(tree.resolve("tools/cli/jvm/start-gateway.flags"), "-XX:+UseZGC");
+        program(
+                folder.resolve("jdk/bin/java"),
+                "#!/bin/sh\nexec '" + System.getProperty("java.home") + "/bin/java' \"$@\"\n");
+
+        assertThat(collectorWith("-XX:MaxGCPauseMillis=5")).endsWith("Using The Z Garbage Collector");
+        assertThat(collectorWith("-XX:+UseG1GC")).endsWith("Using G1");
+    }
+
+    @Test
     void aDeletedSourceBuildsAgain() throws Exception {
         run("my tree/bourse", "run");
         try (Stream<Path> files = Files.walk(tree)) {
@@ -143,11 +156,23 @@ class ScriptIT {
         return "bourse: building " + module + ", the first time takes a minute or more";
     }
 
+    private String collectorWith(String flag) throws IOException {
+        return run(Map.of("BOURSE_JAVA_OPTIONS", flag + " -Xlog:gc --version"), "my tree/bourse", "start", "gateway")
+                .stream()
+                .filter(line -> line.contains("[gc] Using"))
+                .collect(Collectors.joining());
+    }
+
     private List<String> run(String program, String... arguments) throws IOException {
+        return run(Map.of(), program, arguments);
+    }
+
+    private List<String> run(Map<String, String> variables, String program, String... arguments) throws IOException {
         List<String> command = new ArrayList<>(List.of(folder.resolve(program).toString()));
         command.addAll(List.of(arguments));
         ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
         builder.environment().clear();
+        builder.environment().putAll(variables);
         builder.environment().put("PATH", folder.resolve("bin").toString());
         builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
         return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8)
