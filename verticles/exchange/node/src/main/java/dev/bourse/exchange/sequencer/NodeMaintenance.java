@@ -2,6 +2,7 @@ package dev.bourse.exchange.sequencer;
 
 import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.client.AeronContexts;
+import dev.bourse.platform.file.AtomicFiles;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
@@ -19,7 +20,7 @@ import org.agrona.concurrent.SleepingMillisIdleStrategy;
  * Maintains a node's disk. It archives the journal regularly and after each snapshot. After a snapshot it deletes
  * journal files, snapshots and outputs that are no longer retained. It deletes no part of the journal that is not
  * archived. It also ends the node if the disk is almost full, for example because archiving failed for too long. It has
- * two threads.
+ * three threads, so that a slow archive and a slow disk together do not stop the checks.
  */
 final class NodeMaintenance implements AutoCloseable {
     private static final long PERIOD_MILLIS = 500;
@@ -32,7 +33,7 @@ final class NodeMaintenance implements AutoCloseable {
     private final Archiver archiver;
     private final ErrorHandler errors;
     private final Consumer<String> end;
-    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2, work -> {
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(3, work -> {
         Thread thread = new Thread(work, "bourse-sequencer-maintenance");
         thread.setDaemon(true);
         return thread;
@@ -64,6 +65,9 @@ final class NodeMaintenance implements AutoCloseable {
     /** @param isCopied whether another node copies from this one. Nothing is deleted then, while there is room */
     void start(BooleanSupplier isCopied) {
         repeat(this::watchDisk);
+        if (options.journal().syncLevel() == 0) {
+            repeat(new WriteBehind(options.archiveDirectory(), AtomicFiles::force));
+        }
         repeat(() -> {
             if (!isCopied.getAsBoolean() || !DiskSpace.hasRoom(options)) {
                 clean();
