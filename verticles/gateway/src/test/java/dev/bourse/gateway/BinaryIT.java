@@ -25,7 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.function.UnaryOperator;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
@@ -139,7 +139,7 @@ class BinaryIT extends BinaryVenue {
     @Test
     void aWrongFieldIsNamed() throws Exception {
         BinaryMember member = loggedOn(logon -> {});
-        Map<String, UnaryOperator<PlaceOrderEncoder>> faults = Map.of(
+        Map<String, Consumer<PlaceOrderEncoder>> faults = Map.of(
                 "missing-field quantity", order -> order.quantity(0),
                 "missing-field stopPrice", order -> order.orderType(OrderType.OCO),
                 "invalid-field orderType", order -> order.orderType(OrderType.NULL_VAL),
@@ -148,8 +148,8 @@ class BinaryIT extends BinaryVenue {
                 "invalid-field account", order -> order.account(-1),
                 "invalid-field clientOrderId", order -> order.clientOrderId("a\nb"));
 
-        for (Map.Entry<String, UnaryOperator<PlaceOrderEncoder>> fault : faults.entrySet()) {
-            assertThat(place(member, order -> fault.getValue().apply(buy(order, "a"))))
+        for (Map.Entry<String, Consumer<PlaceOrderEncoder>> fault : faults.entrySet()) {
+            assertThat(place(member, order -> fault.getValue().accept(buy(order, "a"))))
                     .isEqualTo("400 " + fault.getKey());
         }
         member.client.cancel(order -> {});

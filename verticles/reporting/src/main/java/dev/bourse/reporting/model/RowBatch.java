@@ -274,7 +274,7 @@ public final class RowBatch {
             Prices prices = candle.prices();
             rows.put(of.minute * MINUTE).put(of.instrument);
             rows.put(prices.open()).put(prices.high()).put(prices.low()).put(prices.close());
-            rows.put(candle.volume()).put(Math.toIntExact(candle.trades()));
+            rows.put(candle.volume()).put(candle.trades());
         });
         return rows;
     }
