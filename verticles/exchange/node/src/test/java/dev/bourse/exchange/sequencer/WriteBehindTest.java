@@ -59,7 +59,9 @@ class WriteBehindTest {
             throw new IOException("Input/output error");
         });
 
-        assertThatThrownBy(writer::run).hasMessageContaining(folder.toString()).hasRootCauseMessage("Input/output error");
+        assertThatThrownBy(writer::run)
+                .hasMessageContaining(folder.toString())
+                .hasRootCauseMessage("Input/output error");
     }
 
     private Path written(String name, long millis) throws IOException {
