@@ -66,7 +66,7 @@ final class NodeMaintenance implements AutoCloseable {
     void start(BooleanSupplier isCopied) {
         repeat(this::watchDisk);
         if (options.journal().syncLevel() == 0) {
-            repeat(new WriteBehind(options.archiveDirectory(), AtomicFiles::force));
+            repeat(new JournalFlusher(options.archiveDirectory(), AtomicFiles::force));
         }
         repeat(() -> {
             if (!isCopied.getAsBoolean() || !DiskSpace.hasRoom(options)) {

@@ -13,7 +13,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-class WriteBehindTest {
+class JournalFlusherTest {
 
     @TempDir
     Path folder;
@@ -25,14 +25,14 @@ class WriteBehindTest {
         Path journal = written("0-0.rec", 5_000);
         Path outputs = written("1-0.rec", 5_000);
         written("archive-mark.dat", 5_000);
-        WriteBehind writer = new WriteBehind(folder, forced::add);
-        writer.run();
+        JournalFlusher flusher = new JournalFlusher(folder, forced::add);
+        flusher.run();
         assertThat(forced).containsExactlyInAnyOrder(journal, outputs);
 
         forced.clear();
         written("1-0.rec", 1_000);
-        writer.run();
-        writer.run();
+        flusher.run();
+        flusher.run();
 
         assertThat(forced).containsExactly(outputs);
     }
@@ -42,7 +42,7 @@ class WriteBehindTest {
         written("0-0.rec", 5_000);
         written("1-0.rec", 5_000);
 
-        new WriteBehind(folder, file -> {
+        new JournalFlusher(folder, file -> {
                     forced.add(file);
                     Files.delete(file);
                     AtomicFiles.force(file);
@@ -55,11 +55,11 @@ class WriteBehindTest {
     @Test
     void aFailingDiskIsReported() throws IOException {
         written("0-0.rec", 5_000);
-        WriteBehind writer = new WriteBehind(folder, file -> {
+        JournalFlusher flusher = new JournalFlusher(folder, file -> {
             throw new IOException("Input/output error");
         });
 
-        assertThatThrownBy(writer::run)
+        assertThatThrownBy(flusher::run)
                 .hasMessageContaining(folder.toString())
                 .hasRootCauseMessage("Input/output error");
     }

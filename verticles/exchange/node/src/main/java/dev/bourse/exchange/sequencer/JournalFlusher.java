@@ -15,7 +15,7 @@ import java.util.Map;
  * Writes the recordings of a node with sync level 0 to the disk in small steps. Linux would collect them for half a
  * minute and then write them all at once, and the next command would wait for that. Used by one thread at a time.
  */
-final class WriteBehind implements Runnable {
+final class JournalFlusher implements Runnable {
 
     private final Path folder;
     private final Forcing forcing;
@@ -26,7 +26,7 @@ final class WriteBehind implements Runnable {
         void force(Path file) throws IOException;
     }
 
-    WriteBehind(Path folder, Forcing forcing) {
+    JournalFlusher(Path folder, Forcing forcing) {
         this.folder = folder;
         this.forcing = forcing;
     }
