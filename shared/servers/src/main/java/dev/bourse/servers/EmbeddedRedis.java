@@ -3,13 +3,10 @@ package dev.bourse.servers;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.file.PrivateFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,7 +25,6 @@ public final class EmbeddedRedis implements AutoCloseable {
     private static final List<String> OWN_USERS = List.of("state", "classification", "gateway", "backup");
 
     private static final String APPEND_ONLY = "appendonlydir";
-    private static final int PAGE_BYTES = 4_096;
     private static final Pattern USER = Pattern.compile("(?m)^(user (\\w+) on >)PASSWORD");
 
     private final Path folder;
@@ -154,33 +150,12 @@ public final class EmbeddedRedis implements AutoCloseable {
         }
     }
 
-    /**
-     * A power cut can leave a file longer than what was written to it. Redis drops an incomplete last command itself,
-     * but refuses the zeros after it. That command was never answered, and a complete one ends with a line break.
-     */
-    private static void removeTrailingZeros(Path file) throws IOException {
-        try (FileChannel channel =
-                FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, LinkOption.NOFOLLOW_LINKS)) {
-            ByteBuffer page = ByteBuffer.allocate(PAGE_BYTES);
-            long end = channel.size();
-            int kept = 0;
-            while (kept == 0 && end > 0) {
-                long from = Math.max(0, end - PAGE_BYTES);
-                kept = channel.read(page.clear().limit((int) (end - from)), from);
-                for (; kept > 0 && page.get(kept - 1) == 0; kept--) {
-                    end--;
-                }
-            }
-            channel.truncate(end);
-        }
-    }
-
     private ServerProcess startProcess() throws IOException {
         Path data = ServerUser.REDIS.folder(folder.resolve("data"));
         if (Files.isDirectory(data.resolve(APPEND_ONLY), LinkOption.NOFOLLOW_LINKS)) {
             try (DirectoryStream<Path> files = Files.newDirectoryStream(data.resolve(APPEND_ONLY), "*.incr.aof")) {
                 for (Path file : files) {
-                    removeTrailingZeros(file);
+                    AppendOnlyFile.removeTornEnd(file);
                 }
             }
         }

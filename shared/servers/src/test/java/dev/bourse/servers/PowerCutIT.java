@@ -104,6 +104,22 @@ class PowerCutIT {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"", "*1\r\n$4\r\nEX"})
+    void aTornTransactionOfRedisIsDroppedAndDoesNotSwallowLaterChanges(String tornEnd) throws IOException {
+        storeInRedis();
+        String change = "*1\r\n$5\r\nMULTI\r\n*2\r\n$4\r\nINCR\r\n$5\r\nprice\r\n";
+        Files.writeString(
+                folder.resolve(CHANGES), change + "*1\r\n$4\r\nEXEC\r\n" + change + tornEnd, StandardOpenOption.APPEND);
+
+        for (String price : List.of(":44", ":45")) {
+            try (EmbeddedRedis redis = redis().start()) {
+                assertThat(call(redis, "INCR price")).isEqualTo(price);
+                redis.kill();
+            }
+        }
+    }
+
     @Test
     void redisDropsNoChangesBehindDamageButGivesItsOwnReasonAndTheCure() throws IOException {
         storeInRedis();
