@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
@@ -89,8 +90,11 @@ class ScriptIT {
                 folder.resolve("jdk/bin/java"),
                 "#!/bin/sh\nexec '" + System.getProperty("java.home") + "/bin/java' \"$@\"\n");
 
-        assertThat(collectorWith("-XX:MaxGCPauseMillis=5")).endsWith("Using The Z Garbage Collector");
-        assertThat(collectorWith("-XX:+UseG1GC")).endsWith("Using G1");
+        assertThat(collectorWith("BOURSE_JAVA_OPTIONS", "-XX:MaxGCPauseMillis=5"))
+                .endsWith("Using The Z Garbage Collector");
+        for (String variable : List.of("BOURSE_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
+            assertThat(collectorWith(variable, "-XX:+UseSerialGC")).endsWith("Using Serial");
+        }
     }
 
     @Test
@@ -156,9 +160,10 @@ class ScriptIT {
         return "bourse: building " + module + ", the first time takes a minute or more";
     }
 
-    private String collectorWith(String flag) throws IOException {
-        return run(Map.of("BOURSE_JAVA_OPTIONS", flag + " -Xlog:gc --version"), "my tree/bourse", "start", "gateway")
-                .stream()
+    private String collectorWith(String variable, String flag) throws IOException {
+        Map<String, String> variables = new HashMap<>(Map.of("BOURSE_JAVA_OPTIONS", "-Xlog:gc --version"));
+        variables.merge(variable, " " + flag, String::concat);
+        return run(variables, "my tree/bourse", "start", "gateway").stream()
                 .filter(line -> line.contains("[gc] Using"))
                 .collect(Collectors.joining());
     }
