@@ -64,12 +64,19 @@
         <include>clients</include>
         <include>clients/*</include>
         <include>clients/*/README.md</include>
+        <include>shared</include>
+        <include>shared/*</include>
+        <include>shared/*/README.md</include>
         <include>tools</include>
         <include>tools/*</include>
         <include>tools/*/README.md</include>
         <include>verticles</include>
         <include>verticles/*</include>
         <include>verticles/*/README.md</include>
+        <include>verticles/exchange/*</include>
+        <include>verticles/exchange/*/README.md</include>
+        <include>webroot</include>
+        <include>webroot/README.md</include>
       </includes>
       <excludes>
         <!-- The builder's passwords for the compose file. -->
