@@ -1,6 +1,7 @@
 package dev.bourse.database;
 
 import dev.bourse.market.snapshot.DataVersion;
+import dev.bourse.platform.telemetry.Logging;
 import java.sql.Connection;
 import java.sql.ResultSet;
 import java.sql.SQLException;
@@ -65,11 +66,13 @@ record Migrations(DatabaseOptions server, String schema) {
         }
         if (found.build() > DataVersion.NEWEST) {
             LOG.warn(
+                    Logging.FOR_THE_TERMINAL,
                     "a newer release has added to the tables of {}. This release runs with them, but only the newer"
                             + " one can restore their backups",
                     schema);
         } else if (found.build() > 0 && found.build() < DataVersion.NEWEST && hasAnyAfter(found)) {
             LOG.warn(
+                    Logging.FOR_THE_TERMINAL,
                     "adding to the tables of {}. The earlier release runs with them until the switch, but only this"
                             + " one can restore their backups from now on",
                     schema);

@@ -65,6 +65,8 @@ public final class Application {
     /** Stops the process once it has started. */
     private volatile Runnable stopping = () -> {};
 
+    private volatile boolean ending;
+
     Application(PrintStream out, PrintStream err, Clock clock, Group... groups) {
         this.clock = clock;
         this.groups = groups;
@@ -94,6 +96,7 @@ public final class Application {
     }
 
     private void end() {
+        ending = true;
         stopping.run();
         Logging.stop();
         Arrays.stream(groups).forEach(Group::release);
@@ -219,7 +222,8 @@ public final class Application {
             await(process, options.logging().console() ? log::info : out::println);
         } catch (InterruptedException | ExecutionException | RuntimeException failure) {
             unwatch.run();
-            err.println("bourse: " + userMessage(failure, log));
+            // A signal takes the servers away from the start, which is no fault.
+            err.println("bourse: " + (ending ? "stopped during the start" : userMessage(failure, log)));
             stop(process, false, log);
             return 1;
         }

@@ -6,6 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.encoder.PatternLayoutEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
+import ch.qos.logback.core.AppenderBase;
 import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.encoder.Encoder;
 import ch.qos.logback.core.joran.spi.ConsoleTarget;
@@ -13,10 +14,16 @@ import ch.qos.logback.core.rolling.RollingFileAppender;
 import ch.qos.logback.core.rolling.SizeAndTimeBasedRollingPolicy;
 import ch.qos.logback.core.util.FileSize;
 import dev.bourse.platform.config.StartFailure;
+import java.io.PrintStream;
 import org.slf4j.LoggerFactory;
+import org.slf4j.Marker;
+import org.slf4j.MarkerFactory;
 
 /** Configures the logging of a process. */
 public final class Logging {
+    /** Marks a warning that whoever starts the process must see, even if the log goes only to a file. */
+    public static final Marker FOR_THE_TERMINAL = MarkerFactory.getMarker("terminal");
+
     private static final String PATTERN = "%d{yyyy-MM-dd'T'HH:mm:ss.SSSXXX} %-5level [%thread] %logger{30} - %msg%n";
     private static final int DAYS = 7;
     private static final String FILE_SIZE = "100MB";
@@ -36,6 +43,8 @@ public final class Logging {
         set(options.levels());
         if (options.console()) {
             root.addAppender(console(context, options.format(), ConsoleTarget.SystemOut));
+        } else {
+            root.addAppender(terminal(context, System.err));
         }
         options.file().ifPresent(file -> root.addAppender(rolling(context, options, file.toString())));
     }
@@ -80,6 +89,20 @@ public final class Logging {
         // This one warns of each message that is under way while its partition is released, which the next owner gets
         // again. Its only other warning is for paused consumers, and Bourse pauses none.
         context.getLogger("io.vertx.core.eventbus.impl.MessageConsumerImpl").setLevel(Level.ERROR);
+    }
+
+    static AppenderBase<ILoggingEvent> terminal(LoggerContext context, PrintStream err) {
+        AppenderBase<ILoggingEvent> terminal = new AppenderBase<>() {
+            @Override
+            protected void append(ILoggingEvent event) {
+                if (event.getMarkerList() != null && event.getMarkerList().contains(FOR_THE_TERMINAL)) {
+                    err.println("bourse: warning: " + event.getFormattedMessage());
+                }
+            }
+        };
+        terminal.setContext(context);
+        terminal.start();
+        return terminal;
     }
 
     static ConsoleAppender<ILoggingEvent> console(

@@ -18,6 +18,7 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.file.VersionFile;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.telemetry.Health;
+import dev.bourse.platform.telemetry.Logging;
 import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
@@ -122,16 +123,19 @@ public final class ExchangeGroup implements Group {
     private static void warnOfTheWayBack(int stored, int agreed) {
         if (stored > agreed) {
             LOG.warn(
+                    Logging.FOR_THE_TERMINAL,
                     "cluster.max-version={} comes too late, because the exchange has switched to version {}. Only a"
                             + " restore leads back to the earlier release",
                     agreed,
                     stored);
         } else if (stored > 0 && stored < agreed) {
             LOG.warn(
+                    Logging.FOR_THE_TERMINAL,
                     "the exchange has version {}, and switches to {} when all nodes agree. After that, only a restore"
-                            + " leads back to the earlier release",
+                            + " leads back to the earlier release. To try this one first, start with --cluster.max-version={}",
                     stored,
-                    agreed);
+                    agreed,
+                    stored);
         }
     }
 
