@@ -127,7 +127,7 @@ public final class ReportingGroup extends ServiceGroup {
             Database database,
             FollowedOutputs.Source outputs,
             Future<Void> listening) {
-        ReportWriter writer = new ReportWriter(vertx, database, options.retention());
+        ReportWriter writer = new ReportWriter(vertx, database, options.retention(), node.clock());
         ReportingReader reader = ReportingReader.of(outputs, writer, node.clock(), options.acceptedGap());
         Reports reports = new Reports(database.pool(), options.calendar());
         Reconciliation reconciliation = new Reconciliation(vertx, outputs, reports);

@@ -46,6 +46,7 @@ public final class WriterProcess {
         return new ReportWriter(
                 vertx,
                 Database.of(vertx, DatabaseOptions.from(settings, "reporting")),
-                new ReportRetention(RETENTION, maxDailyRows));
+                new ReportRetention(RETENTION, maxDailyRows),
+                Clock.SYSTEM);
     }
 }

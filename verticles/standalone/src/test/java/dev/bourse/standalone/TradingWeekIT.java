@@ -33,6 +33,7 @@ import dev.bourse.marketdata.market.MarketModel;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.reporting.live.Replica;
 import dev.bourse.reporting.model.ReportingModel;
 import dev.bourse.reporting.query.Filter;
@@ -85,7 +86,7 @@ class TradingWeekIT {
         server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
         Settings settings = Settings.of(Map.of("database.url", server.url("reporting"), "calendar", "us-equities"));
         Database database = Database.of(vertx, DatabaseOptions.from(settings, "reporting"));
-        writer = new ReportWriter(vertx, database, ReportRetention.of(Duration.ofDays(30)));
+        writer = new ReportWriter(vertx, database, ReportRetention.of(Duration.ofDays(30)), Clock.SYSTEM);
         writer.start(() -> {});
         await().until(writer::isOpen);
         ReportingModel model = new ReportingModel(writer.stored());

@@ -24,7 +24,11 @@ final class SimulatedReporting extends FollowingGroup {
     @Override
     void launch() {
         NodesAsSource outputs = source();
-        writer = new ReportWriter(postgres.of(process()), ReportRetention.of(Duration.ofDays(1)), outputs.runtime());
+        writer = new ReportWriter(
+                postgres.of(process()),
+                ReportRetention.of(Duration.ofDays(1)),
+                outputs.runtime()::nanoTime,
+                outputs.runtime().random());
         reader = ReportingReader.of(outputs, writer, process().clock());
         writer.start(reader::restart);
         reader.start();

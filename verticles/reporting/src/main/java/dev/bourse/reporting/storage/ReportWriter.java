@@ -3,6 +3,7 @@ package dev.bourse.reporting.storage;
 import dev.bourse.database.Database;
 import dev.bourse.exchange.output.ClientRuntime;
 import dev.bourse.platform.flow.Backoff;
+import dev.bourse.platform.time.Clock;
 import dev.bourse.reporting.model.Rewind;
 import dev.bourse.reporting.model.RowBatch;
 import dev.bourse.reporting.model.StoredState;
@@ -13,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,10 +31,10 @@ public final class ReportWriter {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReportWriter.class);
     private static final long STANDBY_MILLIS = 1_000;
-    private static final long MAINTENANCE_NANOS = TimeUnit.HOURS.toNanos(1);
+    private static final long MAINTENANCE_MILLIS = TimeUnit.HOURS.toMillis(1);
 
     private final ReportDatabase database;
-    private final ClientRuntime runtime;
+    private final Clock clock;
     private final ReportRetention retention;
     private final Backoff backoff;
     private final AtomicLong rows = new AtomicLong();
@@ -52,14 +54,14 @@ public final class ReportWriter {
     private volatile String state = "not connected yet";
 
     /** @param retention which rows of past days are kept */
-    public ReportWriter(Vertx vertx, Database database, ReportRetention retention) {
-        this(new PostgresReports(vertx, database), retention, ClientRuntime.SYSTEM);
+    public ReportWriter(Vertx vertx, Database database, ReportRetention retention, Clock clock) {
+        this(new PostgresReports(vertx, database), retention, clock, ClientRuntime.SYSTEM.random());
     }
 
     /** Creates a writer for any kind of database. */
-    public ReportWriter(ReportDatabase database, ReportRetention retention, ClientRuntime runtime) {
-        this.runtime = runtime;
-        backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2), runtime.random());
+    public ReportWriter(ReportDatabase database, ReportRetention retention, Clock clock, RandomGenerator random) {
+        this.clock = clock;
+        backoff = new Backoff(Duration.ofMillis(100), Duration.ofSeconds(2), random);
         this.database = database;
         this.retention = retention;
     }
@@ -181,8 +183,8 @@ public final class ReportWriter {
     }
 
     private void maintain(ReportDatabase.Connection current) {
-        long now = runtime.nanoTime();
-        if (now - maintainedAt >= MAINTENANCE_NANOS) {
+        long now = clock.retentionMillis();
+        if (Math.abs(now - maintainedAt) >= MAINTENANCE_MILLIS) {
             maintainedAt = now;
             current.maintain(time, retention);
         }
@@ -228,7 +230,7 @@ public final class ReportWriter {
                     stored = loaded;
                     output = loaded.output();
                     time = loaded.time();
-                    maintainedAt = runtime.nanoTime() - MAINTENANCE_NANOS;
+                    maintainedAt = clock.retentionMillis() - MAINTENANCE_MILLIS;
                     state = "writing to " + database.address();
                     LOG.info("writing reports after output {} to {}", output, database.address());
                     backoff.reset();
