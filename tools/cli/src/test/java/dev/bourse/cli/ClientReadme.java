@@ -39,8 +39,9 @@ record ClientReadme(String name, Path folder, String address, int binaryPort) {
 
     /** The first query starts a process, which on a busy machine takes longer than a client waits. */
     private static final String AWAIT_FIRST_QUERY = """
+        import os
         from bourse_client import Bourse, Problem
-        bourse = Bourse.demo("%s")
+        bourse = Bourse.demo(os.environ["BOURSE_URL"])
         for attempt in range(10):
             try:
                 bourse.query("SELECT 1")
@@ -58,7 +59,7 @@ record ClientReadme(String name, Path folder, String address, int binaryPort) {
             "$PANDAS_PYTHON" -m venv --system-site-packages --without-pip venv
             pip() { venv/bin/python -m pip --isolated "$@" --no-index --ignore-installed; }
             """ + examples("bash") + "ls venv/lib/*/site-packages/bourse_client/py.typed");
-        Files.writeString(folder.resolve("wait.py"), AWAIT_FIRST_QUERY.formatted(address));
+        Files.writeString(folder.resolve("wait.py"), AWAIT_FIRST_QUERY);
         return shell("venv/bin/python wait.py; venv/bin/python trade.py");
     }
 

@@ -1,5 +1,7 @@
 package dev.bourse.platform.telemetry;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -44,7 +46,7 @@ public final class Logging {
         if (options.console()) {
             root.addAppender(console(context, options.format(), ConsoleTarget.SystemOut));
         } else {
-            root.addAppender(terminal(context, System.err));
+            root.addAppender(terminal(context, new PrintStream(ConsoleTarget.SystemErr.getStream(), true, UTF_8)));
         }
         options.file().ifPresent(file -> root.addAppender(rolling(context, options, file.toString())));
     }

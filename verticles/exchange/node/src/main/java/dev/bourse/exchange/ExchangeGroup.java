@@ -132,7 +132,8 @@ public final class ExchangeGroup implements Group {
             LOG.warn(
                     Logging.FOR_THE_TERMINAL,
                     "the exchange has version {}, and switches to {} when all nodes agree. After that, only a restore"
-                            + " leads back to the earlier release. To try this one first, start with --cluster.max-version={}",
+                            + " leads back to the earlier release. To try this one first, start with"
+                            + " --cluster.max-version={}",
                     stored,
                     agreed,
                     stored);
