@@ -18,7 +18,7 @@ import { wholePosition } from './whole-position.ts';
 const GATHER = 150;
 /** The least time between two rounds of messages. */
 const PAUSE = 1_000;
-/** A message waits no longer than this for the positions. */
+/** A message waits no longer than this for the positions. It is completed when they arrive. */
 const PATIENCE = 2_000;
 /** A round with more instruments, or an instrument with more kinds of orders, is summed up. */
 const MAX_PARTS = 3;
@@ -56,6 +56,8 @@ export class FillMessages {
   private portfolios: readonly Portfolio[] = [];
   /** The portfolio of the last round. */
   private announced: Portfolio | undefined;
+  /** The fills of the last round, while its message lacks the positions and no newer fill has come. */
+  private incomplete: readonly Fill[] | undefined;
   private isPlanned = false;
   private lastRound = -Infinity;
 
@@ -68,7 +70,7 @@ export class FillMessages {
   see(portfolio: Portfolio | undefined): void {
     const last = this.portfolios.at(-1);
     if (portfolio === undefined) {
-      [this.fills, this.portfolios, this.announced] = [[], [], undefined];
+      [this.fills, this.portfolios, this.announced, this.incomplete] = [[], [], undefined, undefined];
     } else if (portfolio !== last) {
       const kept = last && tradesOf(last) === tradesOf(portfolio) ? this.portfolios.slice(0, -1) : this.portfolios;
       this.portfolios = [...kept, portfolio].slice(-MAX_PORTFOLIOS);
@@ -79,6 +81,7 @@ export class FillMessages {
   take(event: AccountEvent, order: OpenOrder | undefined): boolean {
     if (event.event === 'executed') {
       this.fills.push({ event, order, before: this.portfolios.findLast(({ sequence }) => sequence < event.sequence) });
+      this.incomplete = undefined;
       this.plan();
       return true;
     }
@@ -122,7 +125,7 @@ export class FillMessages {
   }
 
   private announce(after: Portfolio | undefined): void {
-    const included = this.fills.filter(({ event }) => event.sequence <= (after?.sequence ?? 0));
+    const included = this.fills.filter((fill) => after !== undefined && includes(after, fill));
     const round = included.length > 0 ? included : this.fills;
     const { announced } = this;
     this.fills = this.fills.slice(round.length);
@@ -130,7 +133,22 @@ export class FillMessages {
     this.lastRound = this.clock.now();
     this.isPlanned = false;
     this.plan();
+    this.tell(round, announced, this.announced);
+    if (included.length === 0) {
+      void this.complete(round, announced);
+    }
+  }
 
+  /** Replaces a message that had to go without the positions. */
+  private async complete(round: readonly Fill[], announced: Portfolio | undefined): Promise<void> {
+    this.incomplete = round;
+    const after = await this.page.load();
+    if (after !== undefined && this.incomplete === round && round.every((fill) => includes(after, fill))) {
+      this.tell(round, announced, after);
+    }
+  }
+
+  private tell(round: readonly Fill[], announced: Portfolio | undefined, after: Portfolio | undefined): void {
     const bySymbol = grouped(round, ({ event }) => event.symbol);
     if (bySymbol.length > MAX_PARTS) {
       const count = formatDecimal(String(round.length));
@@ -142,7 +160,7 @@ export class FillMessages {
     for (const fills of bySymbol) {
       const { event, before } = fills[0] as Fill;
       const start = announced !== undefined && announced.sequence > (before?.sequence ?? -1) ? announced : before;
-      const [from, to] = [start, this.announced].map((each) => each && holdingOf(each, event.symbol));
+      const [from, to] = [start, after].map((each) => each && holdingOf(each, event.symbol));
       const orders = new Set(fills.map((fill) => parentOf(fill.event) ?? fill.event.orderId));
       const tone = fills.some((fill) => fill.reason !== undefined || fill.event.liquidation) ? 'warning' : 'success';
       this.page.notify(
@@ -176,6 +194,10 @@ const NO_HOLDING: Holding = { quantity: '0', boughtQuantity: '0', soldQuantity: 
 
 function holdingOf({ positions }: Portfolio, symbol: string): Holding {
   return wholePosition(positions, symbol) ?? NO_HOLDING;
+}
+
+function includes({ sequence }: Portfolio, { event }: Fill): boolean {
+  return event.sequence <= sequence;
 }
 
 function tradesOf({ positions }: Portfolio): string {

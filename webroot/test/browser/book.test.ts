@@ -308,6 +308,21 @@ describe('the ladder', () => {
     expect(await held()).toBe('0');
   });
 
+  it('completes the message of a fill when slow positions arrive', async () => {
+    const { page, network, stock, user } = await openShort();
+    await stock.offer('100.01', 100);
+    let arrive = (): void => undefined;
+    const arrived = new Promise<void>((resolve) => (arrive = resolve));
+    network.mock(/^\/v1\/positions/, ({ send }) => arrived.then(async () => ({ json: await send() })));
+    const told = page.getByTestId('toast').filter({ hasText: 'Bought 4' });
+
+    await user.api.buy(stock.symbol, 4);
+    await expect(told).toHaveText(`Bought 4 ${stock.symbol} at 100.01.`);
+    arrive();
+
+    await expect(told).toHaveText([/Position: short 6\.$/]);
+  });
+
   it('ends a confirmation when its facts change', async () => {
     const { page, stock, user, position, held } = await openShort();
     await stock.offer('100.01', 100);

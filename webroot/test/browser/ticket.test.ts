@@ -271,8 +271,8 @@ describe('the ticket', () => {
     await page.getByLabel('Do not ask again').press('Space');
     await expectSound(page, 'dialog');
     await confirm(page, 'Buy 50');
-    await expect(told).toHaveText([
-      /sent at once/,
+    await expect(told.first()).toContainText('sent at once');
+    await expect(told.filter({ hasNotText: 'sent at once' })).toHaveText([
       `Bought 49 ${stock.symbol} at 100.00. Still open: 1 of 50. Position: long 49.`,
     ]);
     await expect(page.locator('[data-panel=orders]')).toContainText('Take profit / stop loss');

@@ -10,10 +10,13 @@ function portfolio(sequence: number, sold = 0, realisedProfit = '0.00'): Portfol
   return { sequence, positions: [{ ...position, quantity: String(100 - sold) }] } as unknown as Portfolio;
 }
 
+type Answer = Portfolio | Promise<Portfolio>;
+const SLOW = new Promise<Portfolio>(() => undefined);
+
 function trader() {
   const timers: (() => void)[] = [];
   const said: string[] = [];
-  const answers: Portfolio[] = [];
+  const answers: Answer[] = [];
   const messages: FillMessages = new FillMessages(
     {
       load: async () => answers.shift(),
@@ -45,7 +48,7 @@ function trader() {
       { orderType: 'limit', quantity: '100', ...order } as OpenOrder,
     );
   /** Lets all time pass, while the gateway gives these answers. */
-  const hear = async (...portfolios: Portfolio[]): Promise<readonly string[]> => {
+  const hear = async (...portfolios: Answer[]): Promise<readonly string[]> => {
     answers.push(...portfolios);
     while (timers.length > 0) {
       timers.shift()?.();
@@ -98,6 +101,30 @@ describe('the message of a fill', () => {
       'TWAP: sold 10 ACME at 101.00. Profit 10.00 USD. Position: long 90.',
       'TWAP: sold 10 ACME at 102.00. Profit 20.00 USD. Position: long 80.',
     ]);
+  });
+
+  it('does not wait for slow positions, and is completed when they arrive', async () => {
+    const { sell, hear } = trader();
+    sell(2, '10', '101.00');
+    assert.deepEqual(await hear(SLOW, portfolio(2, 10, '10.00')), [
+      'Sold 10 ACME at 101.00.',
+      'Sold 10 ACME at 101.00. Profit 10.00 USD. Position: long 90.',
+    ]);
+  });
+
+  it('is not completed after a newer fill, or after a change of the account', async () => {
+    for (const hasNewerFill of [true, false]) {
+      const { messages, sell, hear } = trader();
+      let arrive: (answer: Portfolio) => void = () => assert.fail('nothing loads');
+      sell(2, '10', '101.00');
+      await hear(SLOW, new Promise((resolve) => (arrive = resolve)));
+      void (hasNewerFill ? sell(3, '5', '102.00') : messages.see(undefined));
+
+      arrive(portfolio(2, 10, '10.00'));
+      await setImmediate();
+
+      assert.doesNotMatch((await hear()).join(), /Position/);
+    }
   });
 
   it('has no result that includes other trades', async () => {
