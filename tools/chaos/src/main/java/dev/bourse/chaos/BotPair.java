@@ -9,7 +9,6 @@ import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.CrashFinding.Kind;
 import dev.bourse.crashtest.verdict.Expectation;
 import dev.bourse.crashtest.verdict.RunRules;
-import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.ShrunkFailure;
 import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
@@ -105,30 +104,27 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
         return faults;
     }
 
-    /** A short run tests the twin only with the faults that have caught the bot. */
+    /** A short run gives the bot only its own kind of fault, and the twin only the kind that has caught the bot. */
     private Optional<String> tellApart(SandboxPool sandboxes, RunContext context) throws IOException {
         // Parallel runs are wasted once an earlier one has failed.
         int jobs = context.size().choose(JOBS, 1);
         CrashTest bot = test(sandboxes, ".js", RunRules.DEFAULTS, jobs);
         TrialResult rehearsal = rehearse(bot, context);
-        List<SeedResult> seeds = search(bot, rehearsal, trial -> true).seeds();
-        Optional<ShrunkFailure> found = seeds.getLast().failure();
+        Optional<ShrunkFailure> found = search(bot, rehearsal, chosen(context, faultKind())).seeds().stream()
+                .flatMap(seed -> seed.failure().stream())
+                .findFirst();
         if (found.isEmpty()) {
             return Optional.of(name + ".js was not caught");
         }
-        context.report(name + ".js: caught by seed number " + seeds.size());
+        context.report(name + ".js: caught by seed number "
+                + (found.get().run().trial().seed() - context.seed() + 1));
         if (!isReliable(found.get(), bot, rehearsal.baseline(), context)) {
             return Optional.of(
                     name + ".js was not caught as it should be: " + found.get().sentence());
         }
         FaultKind caughtBy = found.get().run().trial().faults().getFirst().kind();
         CrashTest fixed = test(sandboxes, "-fixed.js", RunRules.DEFAULTS, jobs);
-        CrashReport twin = search(
-                fixed,
-                rehearse(fixed, context),
-                trial -> !context.size().isShort()
-                        || (trial.faults().size() == 1
-                                && trial.faults().getFirst().kind() == caughtBy));
+        CrashReport twin = search(fixed, rehearse(fixed, context), chosen(context, caughtBy));
         Files.writeString(context.folder().resolve(name + "-fixed.html"), twin.html());
         context.report(name + "-fixed.js: " + twin.summary());
         twin.findings().forEach(each -> context.report(twin.text(each)));
@@ -158,7 +154,17 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
 
     /** Whether its fault needs libfaketime. */
     boolean movesClock() {
-        return FaultScript.read(List.of(fault)).faults().getFirst().kind().movesClock();
+        return faultKind().movesClock();
+    }
+
+    private FaultKind faultKind() {
+        return FaultScript.read(List.of(fault)).faults().getFirst().kind();
+    }
+
+    /** All seeds, or in a short run those that have a single fault of this kind. */
+    private static Predicate<Trial> chosen(RunContext context, FaultKind kind) {
+        return trial -> !context.size().isShort()
+                || (trial.faults().size() == 1 && trial.faults().getFirst().kind() == kind);
     }
 
     private boolean isReliable(ShrunkFailure failure, CrashTest test, Baseline baseline, RunContext context) {

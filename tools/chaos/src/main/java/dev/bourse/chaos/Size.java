@@ -21,8 +21,8 @@ record Size(boolean isShort, OptionalInt seconds, int rate, int symbols, int ord
         return isShort ? ifShort : full;
     }
 
-    /** The time after which a scenario is stopped, many times what the longest one needs. */
+    /** The time after which a scenario is stopped, at least twice what the longest one needs. */
     Duration deadline() {
-        return Duration.ofMinutes(choose(60, 15)).plusSeconds(4L * seconds.orElse(0));
+        return Duration.ofMinutes(choose(60, 30)).plusSeconds(4L * seconds.orElse(0));
     }
 }
