@@ -270,8 +270,8 @@ describe('the ticket', () => {
     await page.keyboard.press('Enter');
     await page.getByLabel('Do not ask again').press('Space');
     await expectSound(page, 'dialog');
-    await confirm(page, 'Buy 50');
-    await expect(told.first()).toContainText('sent at once');
+    // The hint stays for 5 s, and a slow answer to the order must not outlast it.
+    await Promise.all([expect(told.first()).toContainText('sent at once'), confirm(page, 'Buy 50')]);
     await expect(told.filter({ hasNotText: 'sent at once' })).toHaveText([
       `Bought 49 ${stock.symbol} at 100.00. Still open: 1 of 50. Position: long 49.`,
     ]);
