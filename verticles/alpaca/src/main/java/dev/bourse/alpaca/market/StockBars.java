@@ -80,7 +80,7 @@ record StockBars(int count, Period unit, boolean forSplits, boolean forDividends
         // The first date can begin on the evening before.
         long from = span.from() - (isIntraday() ? 0 : DAY);
         // The last bar can end after the span. Twice its nominal length is enough for any day or month.
-        long reach = Math.min(span.until(), now) + 2 * count * (unit.seconds() * 1_000_000L);
+        long reach = Math.min(span.until(), now) + 2L * count * (unit.seconds() * 1_000_000L);
         long until = unit == Period.MINUTE && count == 1 ? Math.min(reach, minuteOf(now)) : reach;
         long stored = history.storedSince(parts());
         Map<Long, List<Candle>> bars =

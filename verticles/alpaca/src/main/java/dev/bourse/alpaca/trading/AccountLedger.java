@@ -146,7 +146,7 @@ final class AccountLedger {
                 venue.corporateActions().stream()
                         .filter(action ->
                                 action.isApplied(action.terms().kind()) && action.sequence() < event.sequence())
-                        .max(Comparator.comparing(CorporateAction::sequence))
+                        .max(Comparator.comparingLong(CorporateAction::sequence))
                         .ifPresent(action -> addAction(event, action, asset, before, after));
             // A fill has its own activity, which also shows what an operator has corrected.
             case ORDER, TRADE_CANCELLED, TRADE_CORRECTED, MARGIN -> {}

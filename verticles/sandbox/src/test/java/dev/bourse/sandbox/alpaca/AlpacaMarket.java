@@ -82,9 +82,9 @@ final class AlpacaMarket implements BeforeAllCallback, BeforeEachCallback, After
     }
 
     void bob(String symbol, String side, String quantity, String price) {
-        String order = "{'symbol':'%s','orderType':'limit','side':'%s','quantity':'%s','price':'%s'}";
-        own("bob", "POST", "/v1/order", order.formatted(symbol, side, quantity, price))
-                .json();
+        String order = "{'symbol':'%s','orderType':'limit','side':'%s','quantity':'%s','price':'%s'}"
+                .formatted(symbol, side, quantity, price);
+        own("bob", "POST", "/v1/order", order).json();
     }
 
     /** Moves the last price of ACME, through all orders that are in the way. */
