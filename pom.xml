@@ -40,7 +40,7 @@
     <module>verticles/reporting</module>
     <module>verticles/history</module>
     <module>verticles/simulator</module>
-    <module>tools/simulation</module>
+    <module>tools/backtest</module>
     <module>verticles/standalone</module>
     <module>verticles/sandbox</module>
     <module>tools/crashtest</module>
@@ -167,7 +167,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-servers</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-database</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-files</artifactId><version>${project.version}</version></dependency>
-      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-simulation</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-backtest</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-simulator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-junit</artifactId><version>${project.version}</version></dependency>

@@ -68,7 +68,7 @@
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>
-      <artifactId>bourse-simulation</artifactId>
+      <artifactId>bourse-backtest</artifactId>
     </dependency>
     <dependency>
       <groupId>dev.bourse</groupId>

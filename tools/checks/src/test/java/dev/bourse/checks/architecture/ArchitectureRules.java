@@ -330,7 +330,7 @@ final class ArchitectureRules {
                 .resideInAnyPackage(
                         root + ".standalone..",
                         root + ".cli..",
-                        root + ".simulation..",
+                        root + ".backtest..",
                         root + ".simulator..",
                         root + ".bench..",
                         root + ".chaos..");

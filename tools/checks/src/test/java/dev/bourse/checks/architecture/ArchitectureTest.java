@@ -38,8 +38,8 @@ class ArchitectureTest {
     private static final Set<String> READERS_WITHOUT_TOPIC = Set.of(
             ROOT + ".chaos.outputs.CommittedLog$Ids",
             ROOT + ".cli.simulate.SimulationFiles",
-            ROOT + ".simulation.backtest.Broker$Marks",
-            ROOT + ".simulation.backtest.CoreAccount",
+            ROOT + ".backtest.Broker$Marks",
+            ROOT + ".backtest.CoreAccount",
             ROOT + ".simulator.SimulatedExchange$Refusals",
             ROOT + ".simulator.facts.MarketFacts");
 

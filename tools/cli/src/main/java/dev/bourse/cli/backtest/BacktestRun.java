@@ -2,11 +2,11 @@ package dev.bourse.cli.backtest;
 
 import dev.bourse.cli.analyse.NamedEngines;
 import dev.bourse.cli.strategy.BacktestTrader;
-import dev.bourse.simulation.backtest.BacktestListener;
-import dev.bourse.simulation.backtest.BacktestResult;
-import dev.bourse.simulation.backtest.BacktestTerms;
-import dev.bourse.simulation.backtest.Broker;
-import dev.bourse.simulation.backtest.OrderStatus;
+import dev.bourse.backtest.BacktestListener;
+import dev.bourse.backtest.BacktestResult;
+import dev.bourse.backtest.BacktestTerms;
+import dev.bourse.backtest.Broker;
+import dev.bourse.backtest.OrderStatus;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;

@@ -14,7 +14,7 @@ import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.simulation.backtest.Broker;
+import dev.bourse.backtest.Broker;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OutputObserver;
 import dev.bourse.simulator.SimulatedExchange;

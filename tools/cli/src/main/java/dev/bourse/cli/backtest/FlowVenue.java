@@ -5,7 +5,7 @@ import dev.bourse.cli.simulate.CrowdOptions;
 import dev.bourse.cli.strategy.BacktestTrader;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.replay.MarketRecording;
-import dev.bourse.simulation.backtest.Broker;
+import dev.bourse.backtest.Broker;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.SimulatedExchange;
 import dev.bourse.simulator.crowd.Crowd;

@@ -1,6 +1,6 @@
 package dev.bourse.cli.backtest;
 
-import dev.bourse.simulation.backtest.ContractTerms;
+import dev.bourse.backtest.ContractTerms;
 import java.math.BigDecimal;
 import java.time.LocalDate;
 import java.time.format.DateTimeFormatter;

@@ -7,7 +7,7 @@ import dev.bourse.cli.strategy.StrategyDialogue;
 import dev.bourse.cli.strategy.StrategyLink;
 import dev.bourse.cli.strategy.StrategyProcess;
 import dev.bourse.cli.strategy.StrategyRequest;
-import dev.bourse.simulation.backtest.BacktestResult;
+import dev.bourse.backtest.BacktestResult;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -7,7 +7,7 @@ import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.simulation.backtest.RecordedInstrument;
+import dev.bourse.backtest.RecordedInstrument;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;

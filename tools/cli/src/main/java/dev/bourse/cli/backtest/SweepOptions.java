@@ -2,7 +2,7 @@ package dev.bourse.cli.backtest;
 
 import static dev.bourse.cli.backtest.AccountOptions.refused;
 
-import dev.bourse.simulation.backtest.Measure;
+import dev.bourse.backtest.Measure;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,8 +2,8 @@ package dev.bourse.cli.backtest;
 
 import dev.bourse.market.calendar.Durations;
 import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.simulation.backtest.BacktestTerms;
-import dev.bourse.simulation.backtest.FollowSignals;
+import dev.bourse.backtest.BacktestTerms;
+import dev.bourse.backtest.FollowSignals;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;
