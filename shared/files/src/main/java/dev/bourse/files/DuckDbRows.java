@@ -1,5 +1,7 @@
 package dev.bourse.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.bourse.files.layout.PlainTrades;
 import dev.bourse.files.layout.Row;
 import dev.bourse.files.library.DuckDb;
@@ -207,11 +209,10 @@ final class DuckDbRows implements RowSource {
         }
 
         private void copy(DuckDBReadableVector vector, List<Row> rows) {
-            RawVector texts = new RawVector(vector);
             for (int index = 0; index < vector.rowCount(); index++) {
                 ended = vector.isNull(index);
                 if (!ended) {
-                    rows.add(new Row(++number, names, texts.bytes(index)));
+                    rows.add(new Row(++number, names, vector.getString(index).getBytes(UTF_8)));
                 }
             }
         }

@@ -1,5 +1,7 @@
 package dev.bourse.files;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import dev.bourse.files.layout.Cell;
 import dev.bourse.files.layout.PlainTrades;
 import java.sql.Connection;
@@ -12,7 +14,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.duckdb.DuckDBChunkedResult;
+import org.duckdb.DuckDBColumnType;
+import org.duckdb.DuckDBDataChunkReader;
 import org.duckdb.DuckDBPreparedStatement;
+import org.duckdb.DuckDBReadableVector;
 
 /**
  * Reads the plain trades at the start of a Parquet file. It takes only the columns that are used, and numbers and times
@@ -61,11 +66,7 @@ final class ParquetTrades {
                         statement.unwrap(DuckDBPreparedStatement.class).query()) {
             boolean plain = true;
             while (plain && result.nextChunk()) {
-                int rows = (int) result.chunk().rowCount();
-                for (int index = 0; index < readers.length; index++) {
-                    readers[index].load(new RawVector(result.chunk().vector(index)), rows);
-                }
-                plain = take(rows);
+                plain = take(result.chunk());
             }
         } catch (SQLException ignored) {
             // The general reader will hit the same bad value or damage, and can report its row.
@@ -73,10 +74,12 @@ final class ParquetTrades {
         return taken;
     }
 
-    private boolean take(int rows) {
-        for (int row = 0; row < rows; row++) {
-            for (Reader reader : readers) {
-                reader.show(row);
+    private boolean take(DuckDBDataChunkReader chunk) {
+        DuckDBReadableVector[] vectors = new DuckDBReadableVector[readers.length];
+        Arrays.setAll(vectors, chunk::vector);
+        for (int row = 0; row < chunk.rowCount(); row++) {
+            for (int column = 0; column < readers.length; column++) {
+                readers[column].read(vectors[column], row);
             }
             if (!trades.take(taken + 1)) {
                 return false;
@@ -93,8 +96,6 @@ final class ParquetTrades {
         private final String sql;
         private final boolean floating;
         private final int decimals;
-        private long[] values = {};
-        private byte[] texts = {};
 
         Reader(Column column, Cell cell) {
             Matcher decimal = DECIMAL.matcher(column.type());
@@ -124,23 +125,17 @@ final class ParquetTrades {
             return "coalesce(try_cast(%1$s AS %2$s), (-1)::%2$s)".formatted(value, type);
         }
 
-        void load(RawVector vector, int rows) {
-            values = values.length < rows ? new long[rows] : values;
+        void read(DuckDBReadableVector vector, int row) {
             if (type == Cell.Type.TEXT) {
-                texts = vector.copyTexts(texts, values, rows);
-            } else {
-                vector.copyNumbers(values, rows);
-            }
-        }
-
-        void show(int row) {
-            long value = values[row];
-            if (type == Cell.Type.TEXT) {
-                cell.setText(texts, (int) (value >>> Integer.SIZE), (int) value);
+                byte[] text = vector.getString(row).getBytes(UTF_8);
+                cell.setText(text, 0, text.length);
             } else if (floating) {
-                cell.setDouble(Double.longBitsToDouble(value));
+                cell.setDouble(vector.getDouble(row));
+            } else if (vector.getType() == DuckDBColumnType.DECIMAL) {
+                cell.set(
+                        type, vector.getBigDecimal(row).movePointRight(decimals).longValueExact(), decimals);
             } else {
-                cell.set(type, value, decimals);
+                cell.set(type, vector.getLong(row), 0);
             }
         }
     }
