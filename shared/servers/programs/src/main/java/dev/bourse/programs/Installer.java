@@ -50,7 +50,7 @@ public final class Installer {
      * The installer of this user. Its cache is {@code ~/.cache/bourse}, or {@code bourse} in {@code XDG_CACHE_HOME}.
      * That of root is {@code /var/cache/bourse}, because root runs PostgreSQL as a user who cannot enter root's home.
      *
-     * @param notes receives a line before and after each installation, which the user should see
+     * @param notes receives one line for each installation, which the user should see
      */
     public static Installer ofThisUser(Consumer<String> notes) {
         String configured = System.getenv().getOrDefault("XDG_CACHE_HOME", "");
@@ -148,7 +148,7 @@ public final class Installer {
     private Optional<Path> attempt(
             ExternalProgram program, String source, Work<List<String>> installation, List<String> failures) {
         Path folder = cache.resolve(program.id());
-        notes.accept("this machine has no " + program.title() + ", installing it from " + source + " into " + folder);
+        notes.accept("installing " + program.title() + " from " + source + " into " + folder);
         try {
             Folders.delete(folder);
             List<String> packages = installation.run();
@@ -157,7 +157,6 @@ public final class Installer {
                     .findFirst()
                     .orElseThrow(() -> new IOException("its packages have no " + program.title() + " that runs here"));
             Files.write(folder.resolve(COMPLETE), packages);
-            notes.accept("installed " + String.join(", ", packages));
             return Optional.of(executable);
         } catch (IOException failed) {
             failures.add(source + ": " + failed.getMessage());

@@ -19,7 +19,7 @@ public final class Programs {
 
     /** The server of Redis or Valkey. Before version 7, a client without the password could exhaust its memory. */
     public static final ExternalProgram REDIS = ExternalProgram.named(
-                    "redis", "Redis 7 or newer, or Valkey", "redis-server", "valkey-server")
+                    "redis", "Redis or Valkey 7 or newer", "redis-server", "valkey-server")
             .answering(" v=([7-9]|\\d\\d)\\.", "--version")
             .fromDebian("redis-server", "redis-tools")
             .fromConda("valkey-server")

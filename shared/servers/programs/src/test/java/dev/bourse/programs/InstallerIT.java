@@ -57,10 +57,8 @@ class InstallerIT {
         assertThat(Subprocess.answer(redis, "--version").orElseThrow())
                 .startsWith("Redis server v=7.0.15 " + cache.resolve("redis/root/usr/lib"));
         assertThat(notes)
-                .containsExactly(
-                        "this machine has no Redis 7 or newer, or Valkey, installing it from Debian into "
-                                + cache.resolve("redis"),
-                        "installed redis-server 5:7.0.15");
+                .containsExactly("installing Redis or Valkey 7 or newer from Debian into " + cache.resolve("redis"));
+        assertThat(cache.resolve("redis/packages.txt")).hasContent("redis-server 5:7.0.15");
     }
 
     @Test
@@ -69,7 +67,7 @@ class InstallerIT {
         conda();
 
         assertThat(installer().provide(Programs.REDIS)).isEqualTo(cache.resolve("redis/bin/valkey-server"));
-        assertThat(notes).last().isEqualTo("installed valkey-server 9.1.0");
+        assertThat(cache.resolve("redis/packages.txt")).hasContent("valkey-server 9.1.0");
     }
 
     @Test
@@ -82,7 +80,7 @@ class InstallerIT {
                 .toList();
 
         assertThat(asked.stream().map(CompletableFuture::join)).containsOnly(cache.resolve("redis/bin/valkey-server"));
-        assertThat(notes).hasSize(2);
+        assertThat(notes).hasSize(1);
     }
 
     @Test
@@ -110,7 +108,7 @@ class InstallerIT {
         script("bin/brew", "exit 1");
 
         assertThatThrownBy(() -> installer().provide(Programs.REDIS))
-                .hasMessage("this machine has no Redis 7 or newer, or Valkey. Install it with: brew install valkey");
+                .hasMessage("this machine has no Redis or Valkey 7 or newer. Install it with: brew install valkey");
     }
 
     private Installer installer() {

@@ -22,8 +22,21 @@ import org.junit.jupiter.api.io.TempDir;
  * arguments stand in for Java and Maven.
  */
 class ScriptIT {
-    private static final List<String> TOOLS =
-            List.of("dirname", "readlink", "grep", "find", "head", "mkdir", "ln", "rm", "touch", "mv", "sleep");
+    private static final List<String> TOOLS = List.of(
+            "dirname",
+            "readlink",
+            "grep",
+            "find",
+            "head",
+            "mkdir",
+            "ln",
+            "rm",
+            "touch",
+            "mv",
+            "sleep",
+            "ls",
+            "tail",
+            "cp");
     private static final String SOURCE = "verticles/state/src/main/java/A.java";
 
     @TempDir
@@ -36,7 +49,9 @@ class ScriptIT {
     void aTree() throws IOException {
         folder = folder.toRealPath();
         tree = folder.resolve("my tree");
-        script = Files.readString(Path.of(System.getProperty("bourse.root", "../../.."), "bourse"));
+        // The JDKs of this machine must stay out of sight.
+        script = Files.readString(Path.of(System.getProperty("bourse.root", "../../.."), "bourse"))
+                .replaceAll(" (/usr/lib/jvm|/usr/java|/opt|/Library)/", " /nowhere$1/");
         program(tree.resolve("bourse"), script);
         for (String file : List.of("pom.xml", "cluster.xml", "docs/reference/settings.md", SOURCE, "webroot/a")) {
             write(tree.resolve(file), "");
@@ -51,9 +66,14 @@ class ScriptIT {
         program(folder.resolve("jdk/bin/javac"), "");
         program(folder.resolve("bin/mvn"), """
             #!/bin/sh
+            [ "$2" != --version ] || { echo 'Apache Maven 3.8.7'; exit; }
             while [ "$1" != -pl ]; do [ "$1" != -f ] || root=${2%/*}; shift; done
             mkdir -p "$root/$2/target" && touch "$root/$2/target/bourse-${2##*/}.jar"
             """);
+        program(folder.resolve("bin/node"), "#!/bin/sh\necho v20.19.0\n");
+        program(folder.resolve("bin/npm"), "");
+        program(folder.resolve("bin/id"), "#!/bin/sh\necho 1000\n");
+        program(folder.resolve("bin/uname"), "#!/bin/sh\necho Linux\n");
         for (String tool : TOOLS) {
             Path real = Stream.of("/usr/bin", "/bin")
                     .map(place -> Path.of(place, tool))
@@ -131,7 +151,7 @@ class ScriptIT {
 
     @Test
     void aFailedBuildStartsNothing() throws Exception {
-        program(folder.resolve("bin/mvn"), "#!/bin/sh\nexit 1\n");
+        program(folder.resolve("bin/mvn"), "#!/bin/sh\n[ \"$2\" = --version ] && echo 'Apache Maven 4.0.0'\n");
 
         assertThat(run("my tree/bourse", "run"))
                 .containsExactly(building("tools/cli"), "bourse: the build failed, see the lines above");
@@ -147,13 +167,118 @@ class ScriptIT {
     }
 
     @Test
-    void aMissingJdkIsReported() throws Exception {
-        program(tree.resolve("bourse"), script.replace("JAVA_VERSION=\"25", "JAVA_VERSION=\"none"));
+    void missingAndOutdatedToolsAreInstalledOnceWithOneLineEach() throws Exception {
+        aMachineWithOutdatedTools();
+        conda("");
 
+        assertThat(run("my tree/bourse", "test"))
+                .startsWith(
+                        installing("JDK 25", "jdk"),
+                        installing("Maven 3.8+", "maven"),
+                        installing("Node.js 20.19+ or 22.12+", "node"),
+                        building("tools/cli/develop"),
+                        "-Xmx1g");
+        assertThat(run("my tree/bourse", "test")).noneMatch(line -> line.startsWith("bourse:"));
+    }
+
+    @Test
+    void onlyTheCommandsForDevelopersGetTheInstalledToolsOnTheirPath() throws Exception {
+        program(folder.resolve("jdk/bin/java"), "#!/bin/sh\nnode --version\n");
+        aMachineWithOutdatedTools();
+        conda("");
+
+        assertThat(run("my tree/bourse", "test")).endsWith("v24.0.0");
+        assertThat(run("my tree/bourse", "sandbox")).endsWith("v18.20.4");
+    }
+
+    @Test
+    void aFailedInstallationShowsItsCauseAndIsRetried() throws Exception {
+        aMachineWithOutdatedTools();
+        conda("case $5 in */node) echo 'no network'; exit 1 ;; esac");
+
+        assertThat(run("my tree/bourse", "run"))
+                .endsWith(
+                        "no network",
+                        "bourse: this machine lacks Node.js 20.19+ or 22.12+."
+                                + " Install with: conda install --channel conda-forge nodejs=24");
+
+        conda("");
+        assertThat(run("my tree/bourse", "run"))
+                .startsWith(installing("Node.js 20.19+ or 22.12+", "node"), building("tools/cli"));
+    }
+
+    @Test
+    void withoutCondaOneCommandInstallsEverythingThatIsMissing() throws Exception {
+        aMachineWithOutdatedTools();
+        String lacks = "bourse: this machine lacks JDK 25, Maven 3.8+, Node.js 20.19+ or 22.12+. Install with: ";
+
+        aptCache("18.20.4+dfsg-1");
         assertThat(run("my tree/bourse", "run"))
                 .singleElement()
                 .asString()
-                .startsWith("bourse: needs Java 25 with the program javac, and found none in JAVA_HOME");
+                .startsWith(lacks + "conda install --channel conda-forge openjdk=25 maven=3 nodejs=24");
+
+        program(folder.resolve("bin/brew"), "");
+        assertThat(run("my tree/bourse", "run")).containsExactly(lacks + "brew install openjdk@25 maven node");
+
+        aptCache("20.19.2+dfsg-1");
+        assertThat(run("my tree/bourse", "run"))
+                .containsExactly(lacks + "sudo apt-get install openjdk-25-jdk-headless maven nodejs npm");
+    }
+
+    @Test
+    void aBuiltTreeRunsWithoutTheBuildTools() throws Exception {
+        run("my tree/bourse", "run");
+        Files.delete(folder.resolve("bin/mvn"));
+        Files.delete(folder.resolve("bin/node"));
+
+        assertThat(run("my tree/bourse", "run")).startsWith("-Xmx1g");
+    }
+
+    @Test
+    void aNewerJdkGetsAWarning() throws Exception {
+        write(folder.resolve("jdk/release"), "JAVA_VERSION=\"26\"\n");
+
+        assertThat(run("my tree/bourse", "run"))
+                .startsWith("bourse: warning: Bourse is tested on JDK 25, and " + folder + "/jdk is newer")
+                .endsWith("run");
+    }
+
+    /** Replaces the JDK, Maven and Node.js with old versions, and keeps current ones as packages for conda. */
+    private void aMachineWithOutdatedTools() throws IOException {
+        Path packages = folder.resolve("packages");
+        Files.createDirectories(packages.resolve("jdk/lib"));
+        Files.move(folder.resolve("jdk"), packages.resolve("jdk/lib/jvm"));
+        Files.createDirectories(packages.resolve("jdk/lib/jvm/lib/security"));
+        Files.createSymbolicLink(
+                Files.createDirectories(packages.resolve("jdk/bin")).resolve("javac"), Path.of("../lib/jvm/bin/javac"));
+        program(packages.resolve("maven/bin/mvn"), Files.readString(folder.resolve("bin/mvn")));
+        program(packages.resolve("node/bin/node"), "#!/bin/sh\necho v24.0.0\n");
+        write(folder.resolve("jdk/release"), "JAVA_VERSION=\"17.0.15\"\n");
+        program(folder.resolve("jdk/bin/javac"), "");
+        program(folder.resolve("bin/mvn"), "#!/bin/sh\necho 'Apache Maven 3.6.3'\n");
+        program(folder.resolve("bin/node"), "#!/bin/sh\necho v18.20.4\n");
+    }
+
+    /** A conda client that lists a hundred packages, and then runs this command. */
+    private void conda(String command) throws IOException {
+        program(folder.resolve("bin/micromamba"), """
+            #!/bin/sh
+            cp -RP "%s/packages/${5##*/}" "$5" && mkdir "$5/conda-meta"
+            printf '%s'
+            %s
+            """.formatted(folder, "a package\\n".repeat(100), command));
+    }
+
+    private void aptCache(String versionOfNode) throws IOException {
+        program(folder.resolve("bin/apt-cache"), """
+            #!/bin/sh
+            case $3 in nodejs) echo 'Version: %s' ;; maven) echo 'Version: 3.9.9-1' ;; *) echo 'Version: 25.0.1+8-1' ;; esac
+            """.formatted(versionOfNode));
+    }
+
+    private String installing(String title, String name) {
+        return "bourse: installing " + title + " from conda-forge into " + folder + "/my cache/bourse/" + name;
     }
 
     private static String building(String module) {
@@ -179,6 +304,7 @@ class ScriptIT {
         builder.environment().clear();
         builder.environment().putAll(variables);
         builder.environment().put("PATH", folder.resolve("bin").toString());
+        builder.environment().put("XDG_CACHE_HOME", folder.resolve("my cache").toString());
         builder.environment().put("JAVA_HOME", folder.resolve("jdk").toString());
         return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8)
                 .lines()
