@@ -14,6 +14,7 @@
   </licenses>
 
   <modules>
+    <module>shared/testing</module>
     <module>shared/market</module>
     <module>shared/platform</module>
     <module>shared/servers/programs</module>
@@ -56,6 +57,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
     <maven.compiler.release>25</maven.compiler.release>
+    <javac.warnings>-Werror</javac.warnings>
 
     <!-- libraries -->
     <vertx.version>5.2.3</vertx.version>
@@ -130,7 +132,7 @@
     <jvm.tests>-ea -Xmx2g -XX:+UseSerialGC -Xmn32m -XX:+UseTransparentHugePages -Xlog:pagesize=off -XX:MetaspaceSize=200m -XX:+UnlockDiagnosticVMOptions -XX:-BytecodeVerificationRemote -Djava.util.concurrent.ForkJoinPool.common.parallelism=2 -Djunit.jupiter.execution.timeout.default=10m -Djunit.jupiter.execution.timeout.threaddump.enabled=true -Djunit.platform.discovery.issue.severity.critical=WARNING -Dhazelcast.config.schema.validation.enabled=false -Djqwik.database= -Djqwik.reporting.onlyfailures=true -Dvertx.logger-delegate-factory-class-name=io.vertx.core.logging.SLF4JLogDelegateFactory</jvm.tests>
     <!-- Most tests end before the second compiler of the JVM would have paid off. -->
     <jvm.compilers>-XX:TieredStopAtLevel=1</jvm.compilers>
-    <!-- Maven alone runs the default tier. -->
+    <!-- Only './bourse test' runs the long tests, when asked for all tests or for a class by name. -->
     <excludedGroups>long</excludedGroups>
     <!-- The number of JVMs among which the test classes of a module are divided. -->
     <forkCount>1</forkCount>
@@ -160,6 +162,7 @@
       </dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-platform</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-platform</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-testing</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-market</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-develop</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-cli</artifactId><version>${project.version}</version></dependency>
@@ -253,7 +256,6 @@
       <!-- A module that knows no Vert.x does not get it through its tests. -->
       <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
     </dependency>
-    <dependency><groupId>net.jqwik</groupId><artifactId>jqwik</artifactId><scope>test</scope></dependency>
   </dependencies>
 
   <build>
@@ -348,7 +350,7 @@
               <rules>
                 <requireJavaVersion>
                   <version>[25,)</version>
-                  <message>Bourse needs a JDK 25, and Maven runs on ${java.version}. Point JAVA_HOME to one, or use ./bourse, which looks for it.</message>
+                  <message>Bourse needs JDK 25 or newer, but Maven runs on ${java.version}. Set JAVA_HOME, or use ./bourse, which finds or installs a JDK.</message>
                 </requireJavaVersion>
                 <requireMavenVersion><version>[3.8,)</version></requireMavenVersion>
               </rules>
@@ -366,7 +368,7 @@
           <showWarnings>true</showWarnings>
           <compilerArgs>
             <arg>-Xlint:all,-processing,-serial,-this-escape,-restricted,-classfile,-options,-requires-automatic,-path</arg>
-            <arg>-Werror</arg>
+            <arg>${javac.warnings}</arg>
           </compilerArgs>
         </configuration>
       </plugin>
@@ -433,6 +435,22 @@
   </build>
 
   <profiles>
+    <!-- A newer compiler can have new warnings, which must not fail a user's build. -->
+    <profile>
+      <id>newer-jdk</id>
+      <activation><jdk>[26,)</jdk></activation>
+      <properties><javac.warnings>-nowarn</javac.warnings></properties>
+    </profile>
+    <!-- Every module with tests gets jqwik with fixed seeds. In a profile, because shared/testing cannot depend on itself. -->
+    <profile>
+      <id>tests</id>
+      <activation>
+        <file><exists>${basedir}/src/test/java</exists></file>
+      </activation>
+      <dependencies>
+        <dependency><groupId>dev.bourse</groupId><artifactId>bourse-testing</artifactId><scope>test</scope></dependency>
+      </dependencies>
+    </profile>
     <!--
       Generates the codecs of a module's SBE schemas. The module names them in codecs.schemas, and the folder of one's
       package in codecs.package. Unchanged schemas are skipped, or each build would compile all that depends on them.

@@ -52,6 +52,15 @@
               <arguments><argument>test</argument></arguments>
             </configuration>
           </execution>
+          <execution>
+            <id>check</id>
+            <phase>integration-test</phase>
+            <goals><goal>exec</goal></goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <arguments><argument>check</argument></arguments>
+            </configuration>
+          </execution>
         </executions>
       </plugin>
     </plugins>

@@ -1,4 +1,4 @@
-# Every change runs what a contributor runs. The work is in './bourse test', so a failure can be repeated on a laptop.
+# Runs './bourse test' and './bourse test --integration' for every change, so a failure can be reproduced on a laptop.
 name: test
 
 on:

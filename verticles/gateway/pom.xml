@@ -80,11 +80,10 @@
           </execution>
           <execution>
             <id>generator</id>
-            <phase>generate-test-resources</phase>
+            <phase>pre-integration-test</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <outputDirectory>${project.build.directory}/generator</outputDirectory>
-              <skip>${maven.test.skip}</skip>
               <stripVersion>true</stripVersion>
               <silent>true</silent>
               <artifactItems>

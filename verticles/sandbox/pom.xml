@@ -78,19 +78,17 @@
         <executions>
           <execution>
             <id>binance-clients</id>
-            <phase>generate-test-resources</phase>
+            <phase>pre-integration-test</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <skip>${maven.test.skip}</skip>
               <executable>${maven.multiModuleProjectDirectory}/clients/binance/install</executable>
             </configuration>
           </execution>
           <execution>
             <id>alpaca-clients</id>
-            <phase>generate-test-resources</phase>
+            <phase>pre-integration-test</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <skip>${maven.test.skip}</skip>
               <executable>${maven.multiModuleProjectDirectory}/clients/alpaca/install</executable>
             </configuration>
           </execution>

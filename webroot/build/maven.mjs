@@ -64,12 +64,16 @@ const STEPS = /** @type {Record<string, () => void>} */ ({
             npx('tsc', '-p', `${CLIENT}/tsconfig.test.json`);
         });
     },
-    test: () => {
+    // Formatting and types.
+    check: () => {
         STEPS['compile-tests']?.();
         unlessSame('check', TEST_INPUTS, true, () => {
             npm('run', '--silent', 'format:check');
             npm('run', '--silent', 'check');
         });
+    },
+    test: () => {
+        STEPS['compile-tests']?.();
         runTests(CLIENT, CLIENT_TESTS, '.test.js');
         STEPS['unit-test']?.();
     },

@@ -1,5 +1,5 @@
 name: set-up
-description: Installs what the README asks for. './bourse test' installs the rest.
+description: Installs the JDKs and Node.js. './bourse test' installs the rest.
 
 runs:
   using: composite

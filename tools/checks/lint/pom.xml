@@ -33,6 +33,7 @@
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-chaos-venues</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-bench</artifactId><scope>test</scope></dependency>
     <dependency><groupId>dev.bourse</groupId><artifactId>bourse-release</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>dev.bourse</groupId><artifactId>bourse-testing</artifactId><scope>test</scope></dependency>
     <dependency><groupId>com.tngtech.archunit</groupId><artifactId>archunit-junit5</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.fabric8</groupId><artifactId>kubernetes-client-api</artifactId><scope>test</scope></dependency>
     <dependency><groupId>org.ta4j</groupId><artifactId>ta4j-core</artifactId><scope>test</scope></dependency>

@@ -2,7 +2,7 @@ import { describe } from 'node:test';
 import { expect, it, open } from './harness/index.ts';
 
 describe('the first thing to try in the README', () => {
-  it('works on the whole page: a demo account, a stock, and a trade with the simulated market @live', async () => {
+  it('works on the whole page: a demo account, a stock, and a trade with the simulated market @live @smoke', async () => {
     const { page } = await open();
     const ticket = page.locator('[data-panel=ticket]');
     await expect(page.getByRole('radio', { name: 'Watch' })).toBeChecked();

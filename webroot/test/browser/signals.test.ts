@@ -2,6 +2,16 @@ import { describe } from 'node:test';
 import { expect, expectSound, it, newStock, open, operator, reply } from './harness/index.ts';
 
 describe('signals', () => {
+  it('arrive in an open page when a trade has passed data, state and classification @live @smoke', async () => {
+    const stock = await newStock();
+    const { page } = await open({ path: `?panels=signals#${stock.symbol}` });
+    await page.getByRole('radio', { name: 'This instrument' }).press('Enter');
+
+    await stock.trade('100.10', 7);
+
+    await expect(page.locator('[data-panel=signals] tbody tr')).toHaveText([/Above\s*100.10\s*The short average/]);
+  });
+
   it('are listed with their reason, and calculated again on request', async () => {
     const stock = await newStock();
     const { page } = await open({ path: `?panels=signals#${stock.symbol}` });

@@ -1,5 +1,6 @@
 package dev.bourse.backtest;
 
+import dev.bourse.backtest.OrderStatus.Event;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
@@ -10,7 +11,6 @@ import dev.bourse.exchange.state.Adjustment;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.message.Signal;
-import dev.bourse.backtest.OrderStatus.Event;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OrderFlow;
 import dev.bourse.simulator.OutputObserver;

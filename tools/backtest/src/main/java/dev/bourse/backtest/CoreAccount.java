@@ -1,5 +1,6 @@
 package dev.bourse.backtest;
 
+import dev.bourse.backtest.BacktestListing.Currency;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.account.Money;
@@ -12,7 +13,6 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.RejectedDecoder;
 import dev.bourse.exchange.state.CorporateAction;
-import dev.bourse.backtest.BacktestListing.Currency;
 import dev.bourse.simulator.OutputObserver;
 import dev.bourse.simulator.SimulatedExchange;
 import java.math.BigDecimal;

@@ -1,5 +1,7 @@
 package dev.bourse.backtest;
 
+import dev.bourse.backtest.BacktestListener.FillKind;
+import dev.bourse.backtest.OrderStatus.Event;
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.message.CommandWriter;
@@ -27,8 +29,6 @@ import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.risk.BrokenRule;
 import dev.bourse.exchange.state.Adjustment;
-import dev.bourse.backtest.BacktestListener.FillKind;
-import dev.bourse.backtest.OrderStatus.Event;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OutputObserver;
 import dev.bourse.simulator.SimulatedExchange;

@@ -38,7 +38,7 @@ class BotPairsIT {
         SANDBOXES.close();
     }
 
-    /** Each run starts Node.js with ccxt, so the default tier has one pair. */
+    /** Each run starts Node.js with ccxt, so the integration tier has one pair. */
     static List<BotPair> pairs() {
         return BotPair.ALL.stream()
                 .filter(pair -> Boolean.getBoolean("bourse.all") || pair.name().equals("retry"))

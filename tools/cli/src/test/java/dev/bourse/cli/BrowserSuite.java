@@ -20,10 +20,10 @@ import org.junit.jupiter.api.DynamicTest;
  * property {@code browser} selects some by their files or by parts of their names, with commas between them.
  *
  * @param owner the class whose method {@code thePageWorksInChromium} runs them
- * @param filter the argument that selects the tests for its server
+ * @param filter the arguments that select the tests for its server
  * @param environment tells the tests where the server is, and how they become its operator
  */
-record BrowserSuite(Class<?> owner, String filter, Map<String, String> environment) {
+record BrowserSuite(Class<?> owner, List<String> filter, Map<String, String> environment) {
     private static final Path WEBROOT = Command.ROOT.resolve("webroot");
     private static final String HARNESS = "./target/test/webroot/test/browser/harness/";
     private static final long TIMEOUT_MINUTES = 45;
@@ -47,8 +47,8 @@ record BrowserSuite(Class<?> owner, String filter, Map<String, String> environme
                 "--test-reporter=" + HARNESS + "reporter.js",
                 "--test-reporter-destination=stderr",
                 "--test-force-exit",
-                HARNESS + "suite.js",
-                filter);
+                HARNESS + "suite.js");
+        node.command().addAll(filter);
         node.command().addAll(selection());
         node.environment().putAll(environment);
         node.environment().putAll(Map.of("BOURSE_RESULTS", results.toString(), "BOURSE_PATIENCE", "90"));

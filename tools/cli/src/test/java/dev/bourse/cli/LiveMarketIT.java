@@ -76,7 +76,7 @@ class LiveMarketIT {
     @Order(Integer.MAX_VALUE)
     Stream<DynamicTest> thePageWorksInChromium() throws Exception {
         Map<String, String> server = Map.of("BOURSE_SERVER", address(), "BOURSE_PASSWORD_FILE", passwordFile());
-        return new BrowserSuite(LiveMarketIT.class, "--with=@live", server).run();
+        return new BrowserSuite(LiveMarketIT.class, List.of("--with=@live", "--without=@smoke"), server).run();
     }
 
     @Test

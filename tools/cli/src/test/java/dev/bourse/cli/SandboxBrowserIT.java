@@ -4,6 +4,7 @@ import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.simulator.crowd.CrowdScenario;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
@@ -29,7 +30,7 @@ class SandboxBrowserIT {
         try {
             Map<String, String> server =
                     Map.of("BOURSE_SERVER", sandbox.url(), "BOURSE_SANDBOX_TOKEN", sandbox.token());
-            return new BrowserSuite(SandboxBrowserIT.class, "--without=@live", server).run();
+            return new BrowserSuite(SandboxBrowserIT.class, List.of("--without=@live"), server).run();
         } finally {
             sandbox.stop().await();
         }

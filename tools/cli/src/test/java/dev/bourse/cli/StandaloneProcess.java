@@ -24,26 +24,44 @@ record StandaloneProcess(Process process, String page, List<String> printed) {
             List.of("management", "web", "gateway", "fix", "marketdata", "reporting", "history");
     private static final long TIMEOUT_MINUTES = 5;
 
-    /** Starts the process in a folder, and returns when it is ready. */
+    /** Starts the process in a folder, from the classes of this JVM, and returns when it is ready. */
     static StandaloneProcess start(Path folder, int exchangePort, String... settings) throws IOException {
-        List<String> arguments =
-                new ArrayList<>(List.of("run", "--exchange.port=" + exchangePort, "--exchange.sync-level=0"));
-        SERVERS.forEach(server -> arguments.add("--" + server + ".port=0"));
-        arguments.addAll(List.of(settings));
-        return launch(folder, arguments);
+        return launch(folder, fromClassPath(), run(exchangePort, settings));
+    }
+
+    /** The same with the real script and the built jars, as a user starts it. */
+    static StandaloneProcess startByScript(Path folder, int exchangePort, String... settings) throws IOException {
+        Map<String, String> environment = Map.of(
+                "JAVA_HOME", System.getProperty("java.home"),
+                "BOURSE_JAVA_OPTIONS", String.join(" ", JavaCommand.QUICK_START));
+        return launch(folder, Command.prepare(environment, Command.script()), run(exchangePort, settings));
     }
 
     /** Starts {@code ./bourse inspect --at}, and returns when it shows the moment. */
     static StandaloneProcess inspect(Path folder, Path archive, long micros) throws IOException {
         return launch(
-                folder, List.of("inspect", "--at=" + micros, "--archive=" + archive, "--to=restored", "--web.port=0"));
+                folder,
+                fromClassPath(),
+                List.of("inspect", "--at=" + micros, "--archive=" + archive, "--to=restored", "--web.port=0"));
     }
 
-    private static StandaloneProcess launch(Path folder, List<String> arguments) throws IOException {
-        List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx1g"));
-        command.addAll(arguments);
-        ProcessBuilder builder =
-                Command.prepare(Map.of(), command.toArray(String[]::new)).directory(folder.toFile());
+    private static List<String> run(int exchangePort, String... settings) {
+        List<String> arguments =
+                new ArrayList<>(List.of("run", "--exchange.port=" + exchangePort, "--exchange.sync-level=0"));
+        SERVERS.forEach(server -> arguments.add("--" + server + ".port=0"));
+        arguments.addAll(List.of(settings));
+        return arguments;
+    }
+
+    private static ProcessBuilder fromClassPath() {
+        return Command.prepare(
+                Map.of(),
+                JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx1g")).toArray(String[]::new));
+    }
+
+    private static StandaloneProcess launch(Path folder, ProcessBuilder builder, List<String> arguments)
+            throws IOException {
+        builder.directory(folder.toFile()).command().addAll(arguments);
         List<String> printed = new CopyOnWriteArrayList<>();
         GroupProcess started = new GroupProcess(arguments.getFirst(), builder, folder.resolve("out.log"), printed::add);
         return new StandaloneProcess(started.process(), started.awaitPage(), printed);

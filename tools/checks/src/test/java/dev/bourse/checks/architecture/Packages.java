@@ -52,6 +52,8 @@ final class Packages {
             "servers",
             "programs",
             "release",
+            // A hook of jqwik, which reads system properties.
+            "testing",
             // Documents of the API, which are JSON objects of Vert.x.
             "platform.api",
             // Sockets, files, the cluster and the process itself.

@@ -1,8 +1,8 @@
 package dev.bourse.cli.backtest;
 
-import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.backtest.BacktestTerms;
 import dev.bourse.backtest.ContractTerms;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.MathContext;

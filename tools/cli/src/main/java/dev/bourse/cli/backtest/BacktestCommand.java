@@ -1,14 +1,14 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.backtest.Backtest;
+import dev.bourse.backtest.BacktestTerms;
+import dev.bourse.backtest.FollowSignals;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.InputFiles;
 import dev.bourse.cli.analyse.NamedEngines;
 import dev.bourse.cli.analyse.ResultFolder;
 import dev.bourse.cli.simulate.CrowdOptions;
 import dev.bourse.files.table.TableFormat;
-import dev.bourse.backtest.Backtest;
-import dev.bourse.backtest.BacktestTerms;
-import dev.bourse.backtest.FollowSignals;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

@@ -1,13 +1,13 @@
 package dev.bourse.cli.backtest;
 
-import dev.bourse.files.table.Column;
-import dev.bourse.files.table.TableFormat;
-import dev.bourse.files.table.TableWriter;
-import dev.bourse.market.message.Signal;
 import dev.bourse.backtest.BacktestListener;
 import dev.bourse.backtest.BacktestResult;
 import dev.bourse.backtest.Measure;
 import dev.bourse.backtest.report.ReportPage;
+import dev.bourse.files.table.Column;
+import dev.bourse.files.table.TableFormat;
+import dev.bourse.files.table.TableWriter;
+import dev.bourse.market.message.Signal;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.backtest.BacktestResult;
+import dev.bourse.backtest.report.ReportPage;
 import dev.bourse.cli.analyse.NamedEngines;
 import dev.bourse.cli.analyse.ResultFolder;
 import dev.bourse.files.table.TableFormat;
-import dev.bourse.backtest.BacktestResult;
-import dev.bourse.backtest.report.ReportPage;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;

@@ -1,12 +1,12 @@
 package dev.bourse.cli.backtest;
 
-import dev.bourse.cli.analyse.NamedEngines;
-import dev.bourse.cli.strategy.BacktestTrader;
 import dev.bourse.backtest.BacktestListener;
 import dev.bourse.backtest.BacktestResult;
 import dev.bourse.backtest.BacktestTerms;
 import dev.bourse.backtest.Broker;
 import dev.bourse.backtest.OrderStatus;
+import dev.bourse.cli.analyse.NamedEngines;
+import dev.bourse.cli.strategy.BacktestTrader;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.List;

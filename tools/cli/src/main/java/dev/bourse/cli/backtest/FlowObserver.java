@@ -1,5 +1,6 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.backtest.Broker;
 import dev.bourse.cli.strategy.BacktestTrader;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
@@ -14,7 +15,6 @@ import dev.bourse.exchange.protocol.OrderReplacedDecoder;
 import dev.bourse.exchange.protocol.OrderRestedDecoder;
 import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.backtest.Broker;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.OutputObserver;
 import dev.bourse.simulator.SimulatedExchange;

@@ -1,11 +1,11 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.backtest.Broker;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.simulate.CrowdOptions;
 import dev.bourse.cli.strategy.BacktestTrader;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.replay.MarketRecording;
-import dev.bourse.backtest.Broker;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.SimulatedExchange;
 import dev.bourse.simulator.crowd.Crowd;

@@ -1,5 +1,6 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.backtest.BacktestResult;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.NamedEngines;
 import dev.bourse.cli.strategy.PythonPackage;
@@ -7,7 +8,6 @@ import dev.bourse.cli.strategy.StrategyDialogue;
 import dev.bourse.cli.strategy.StrategyLink;
 import dev.bourse.cli.strategy.StrategyProcess;
 import dev.bourse.cli.strategy.StrategyRequest;
-import dev.bourse.backtest.BacktestResult;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.backtest.BacktestResult;
+import dev.bourse.backtest.Measure;
 import dev.bourse.files.table.Column;
 import dev.bourse.files.table.TableFormat;
 import dev.bourse.files.table.TableWriter;
-import dev.bourse.backtest.BacktestResult;
-import dev.bourse.backtest.Measure;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.math.BigDecimal;

@@ -1,10 +1,10 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.backtest.FileMarket;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.InputFiles;
 import dev.bourse.cli.analyse.InputReport;
 import dev.bourse.files.Recording;
-import dev.bourse.backtest.FileMarket;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,5 +1,6 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.backtest.RecordedInstrument;
 import dev.bourse.files.Recording;
 import dev.bourse.files.layout.FileTick;
 import dev.bourse.files.record.FeedReport;
@@ -7,7 +8,6 @@ import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.backtest.RecordedInstrument;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.Duration;

@@ -1,5 +1,7 @@
 package dev.bourse.cli.backtest;
 
+import dev.bourse.backtest.ClosedBar;
+import dev.bourse.backtest.FileMarket;
 import dev.bourse.classification.evaluation.ReplayedEngines;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.NamedEngines;
@@ -14,8 +16,6 @@ import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
-import dev.bourse.backtest.ClosedBar;
-import dev.bourse.backtest.FileMarket;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayDeque;

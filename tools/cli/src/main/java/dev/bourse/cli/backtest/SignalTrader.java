@@ -1,10 +1,10 @@
 package dev.bourse.cli.backtest;
 
-import dev.bourse.cli.strategy.BacktestTrader;
-import dev.bourse.market.message.Signal;
 import dev.bourse.backtest.Backtest;
 import dev.bourse.backtest.Broker;
 import dev.bourse.backtest.OrderStatus;
+import dev.bourse.cli.strategy.BacktestTrader;
+import dev.bourse.market.message.Signal;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

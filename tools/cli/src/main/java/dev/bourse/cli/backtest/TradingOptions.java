@@ -1,9 +1,9 @@
 package dev.bourse.cli.backtest;
 
-import dev.bourse.market.calendar.Durations;
-import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.backtest.BacktestTerms;
 import dev.bourse.backtest.FollowSignals;
+import dev.bourse.market.calendar.Durations;
+import dev.bourse.market.calendar.TradingCalendar;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.ArrayList;

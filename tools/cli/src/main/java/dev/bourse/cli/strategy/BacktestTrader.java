@@ -1,7 +1,7 @@
 package dev.bourse.cli.strategy;
 
-import dev.bourse.market.message.Signal;
 import dev.bourse.backtest.BacktestListener;
+import dev.bourse.market.message.Signal;
 import dev.bourse.simulator.Headline;
 import java.math.BigDecimal;
 import java.util.List;

@@ -1,11 +1,11 @@
 package dev.bourse.cli.strategy;
 
-import dev.bourse.market.bar.BarSize;
-import dev.bourse.market.calendar.TradingCalendar;
-import dev.bourse.market.message.Signal;
 import dev.bourse.backtest.Broker;
 import dev.bourse.backtest.OrderStatus;
 import dev.bourse.backtest.TradingAccount;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.message.Signal;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.Headline;
 import io.vertx.core.json.Json;

@@ -1,5 +1,9 @@
 package dev.bourse.cli.strategy;
 
+import dev.bourse.backtest.BacktestListener.Fill;
+import dev.bourse.backtest.BacktestListener.FillKind;
+import dev.bourse.backtest.Broker;
+import dev.bourse.backtest.OrderStatus;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
@@ -11,10 +15,6 @@ import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.Rejections;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
-import dev.bourse.backtest.BacktestListener.Fill;
-import dev.bourse.backtest.BacktestListener.FillKind;
-import dev.bourse.backtest.Broker;
-import dev.bourse.backtest.OrderStatus;
 import dev.bourse.simulator.FlowInstrument;
 import java.math.BigDecimal;
 import java.math.RoundingMode;

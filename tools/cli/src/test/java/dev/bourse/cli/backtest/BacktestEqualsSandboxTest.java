@@ -2,6 +2,11 @@ package dev.bourse.cli.backtest;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.backtest.BacktestListener;
+import dev.bourse.backtest.BacktestTerms;
+import dev.bourse.backtest.Broker;
+import dev.bourse.backtest.ContractTerms;
+import dev.bourse.backtest.OrderStatus;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.margin.Portfolio;
 import dev.bourse.exchange.message.CommandWriter;
@@ -19,11 +24,6 @@ import dev.bourse.sandbox.market.MarketInputLog;
 import dev.bourse.sandbox.market.MarketPace;
 import dev.bourse.sandbox.market.SandboxMarket;
 import dev.bourse.sandbox.scenario.SandboxScenario;
-import dev.bourse.backtest.BacktestListener;
-import dev.bourse.backtest.BacktestTerms;
-import dev.bourse.backtest.Broker;
-import dev.bourse.backtest.ContractTerms;
-import dev.bourse.backtest.OrderStatus;
 import dev.bourse.simulator.FlowCommands;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.FlowStart;

@@ -10,6 +10,7 @@ import java.util.concurrent.ExecutionException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Unmatched;
 
@@ -55,11 +56,19 @@ public final class Develop {
         System.err.println("bourse: " + line);
     }
 
-    @Command(name = "build", description = "Builds all jars, with the fat jar of each group, and checks the sources.")
+    @Command(
+            name = "build",
+            description = "Builds all jars, with the fat jar of each verticle group, and runs the linters.")
     static final class Build implements Callable<Integer> {
+        @Parameters(
+                paramLabel = "GROUP",
+                description = "Builds only the fat jars of these groups, such as data or state, without the linters.")
+        List<String> groups = new ArrayList<>();
+
         @Override
         public Integer call() throws IOException {
-            return new Workspace().buildAll("lint");
+            Workspace tree = new Workspace();
+            return groups.isEmpty() ? tree.buildAll("lint") : new FatJars(tree).build(groups);
         }
     }
 

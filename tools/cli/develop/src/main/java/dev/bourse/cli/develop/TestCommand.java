@@ -30,11 +30,11 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Runs one of the two tiers of tests, or the named tests. */
+/** Runs a {@link TestTier}, or the named tests. */
 @Command(
         name = "test",
-        description = "Runs the tests that each commit must pass, or only the named ones, and installs the programs"
-                + " that they need.")
+        description = "Runs the unit tests and the smoke tests, or only the named tests, and installs the programs that"
+                + " they need.")
 final class TestCommand implements Callable<Integer> {
     private static final String SEED = "bourse.seed";
     /** The slowest job takes up to twenty minutes on two cores. */
@@ -44,14 +44,21 @@ final class TestCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "TEST",
-            description = "A class such as OrderBookTest, one method as CLASS#METHOD, or a folder such as"
-                    + " verticles/state. A named class also runs its long tests.")
+            description = "A class such as OrderBookTest, one method as CLASS#METHOD, or a path such as"
+                    + " verticles/state. A path selects the unit and integration tests that cover it. A named class"
+                    + " also runs its long tests.")
     List<String> names = new ArrayList<>();
 
     @Option(
+            names = "--integration",
+            description = "Runs the integration tests instead. Without names, it also runs the format, architecture"
+                    + " and documentation checks.")
+    boolean integration;
+
+    @Option(
             names = "--all",
-            description = "Adds the long tests, larger sizes and a new random seed. Without names, it also runs Error"
-                    + " Prone and Checkstyle, and builds the site and the release.")
+            description = "Runs the unit, integration and long tests, with larger sizes and a new random seed. Without"
+                    + " names, it also runs Error Prone and Checkstyle, and builds the site and the release.")
     boolean all;
 
     @Option(names = "--coverage", description = "Also reports which code the tests reach.")
@@ -66,7 +73,7 @@ final class TestCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException, ExecutionException {
         Workspace tree = new Workspace();
-        TestSelection selection = new TestSelection(tree.root(), all);
+        TestSelection selection = new TestSelection(tree.root(), tier());
         (names.isEmpty() ? List.of(".") : names).forEach(selection::add);
         if (coverage && !names.isEmpty()) {
             throw new IllegalArgumentException("--coverage measures a whole tier, so it takes no names of tests");
@@ -93,9 +100,22 @@ final class TestCommand implements Callable<Integer> {
             if (report.isGreen() && !unknown.isEmpty()) {
                 throw new IllegalArgumentException("no test has the name " + String.join(" or ", unknown));
             }
+            if (report.isGreen() && report.isEmpty()) {
+                throw new IllegalArgumentException("no test ran. Add --all to include the long tests");
+            }
             report.finish();
             return report.isGreen() ? 0 : 1;
         }
+    }
+
+    private TestTier tier() {
+        if (all && integration) {
+            throw new IllegalArgumentException("--all includes --integration, so use only one of them");
+        }
+        if (all || integration) {
+            return all ? TestTier.ALL : TestTier.INTEGRATION;
+        }
+        return names.isEmpty() ? TestTier.UNIT : TestTier.UNIT_AND_INTEGRATION;
     }
 
     /** Only a run of a whole tier deletes earlier logs, so that they remain while a single failed test is repeated. */
@@ -121,16 +141,15 @@ final class TestCommand implements Callable<Integer> {
         boolean isTier = names.isEmpty();
         try (ExecutorService slots = Executors.newFixedThreadPool(2 * PROCESSORS)) {
             System.out.println("Building what the tests need" + (isTier ? ", which takes minutes in a new clone" : ""));
-            List<Future<?>> started = start(isTier ? List.of(TestPlan.FORMAT) : List.of(), slots, tree, report);
-            Future<?> programs = slots.submit(() -> {
-                if (plan.selection().hasIntegrationTests()) {
-                    providePrograms(tree);
-                }
-            });
+            boolean checksFormat = isTier && plan.selection().tier().hasIntegrationTests();
+            List<Future<?>> started = start(checksFormat ? List.of(TestPlan.FORMAT) : List.of(), slots, tree, report);
+            Future<?> programs = slots.submit(() -> providePrograms(tree, plan.selection()));
             report.expect(1);
-            Workspace.Build build = () -> run(plan.build(isTier), tree, report);
-            if (!(isTier ? tree.buildAll(build) : build.run())) {
+            if (!tree.build(plan.modules(), () -> run(plan.build(), tree, report))) {
                 return;
+            }
+            if (coverage) {
+                plan.deleteCoverage();
             }
             programs.get();
             started.addAll(start(isTier && all ? TestPlan.FURTHER_CHECKS : List.of(), slots, tree, report));
@@ -170,11 +189,19 @@ final class TestCommand implements Callable<Integer> {
     }
 
     /** PostgreSQL and Redis are required. A test that needs any other program is skipped if that is missing. */
-    private static void providePrograms(Workspace tree) {
+    private static void providePrograms(Workspace tree, TestSelection selection) {
         Installer installer = Installer.ofThisUser(Develop::tell);
-        installer.provide(Programs.POSTGRES);
-        installer.provide(Programs.REDIS);
-        export(tree, "BOURSE_CHROMIUM", installer, Programs.CHROMIUM);
+        if (selection.startsPrograms()) {
+            installer.provide(Programs.POSTGRES);
+            installer.provide(Programs.REDIS);
+            export(tree, "BOURSE_CHROMIUM", installer, Programs.CHROMIUM);
+        }
+        if (selection.needsAllPrograms()) {
+            provideOptionalPrograms(tree, installer);
+        }
+    }
+
+    private static void provideOptionalPrograms(Workspace tree, Installer installer) {
         export(tree, "PANDAS_PYTHON", installer, Programs.PANDAS);
         export(tree, "PYDANTIC_PYTHON", installer, Programs.PYDANTIC);
         export(tree, "CERTIFI_PYTHON", installer, Programs.CERTIFI);

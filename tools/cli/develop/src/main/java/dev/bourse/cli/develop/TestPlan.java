@@ -1,7 +1,6 @@
 package dev.bourse.cli.develop;
 
 import static java.util.stream.Collectors.groupingBy;
-import static java.util.stream.Collectors.joining;
 import static java.util.stream.Collectors.toList;
 
 import dev.bourse.cli.develop.TestSelection.Chosen;
@@ -44,31 +43,57 @@ record TestPlan(Path root, TestSelection selection, List<String> properties, boo
             "coverage", ".", Workspace.maven("-q -Pcoverage -DskipTests -Dfat-jars.skip verify"), "test --coverage");
 
     private static final TestJob PAGE =
-            new TestJob("webroot", "webroot", List.of("build/maven.sh", "test"), "test webroot");
+            new TestJob("webroot", "webroot", List.of("build/maven.sh", "test"), "test webroot/test/unit");
+    private static final TestJob PAGE_CHECKS = new TestJob(
+            "webroot format and types", "webroot", List.of("build/maven.sh", "check"), "test webroot/test/unit");
     private static final String LAUNCHER_MODULE = "tools/cli/develop";
     private static final String CLASS_PATH = "target/test.classpath";
 
-    /** Builds all modules, or those of the chosen tests. Only long tests get the fat jars and the release. */
-    TestJob build(boolean everything) {
-        Stream<String> modules = Stream.concat(
-                selection.quickTests().stream().map(Chosen::module),
-                selection.hasPage() ? Stream.of(LAUNCHER_MODULE, "webroot") : Stream.of(LAUNCHER_MODULE));
+    /** The modules of the chosen tests. */
+    List<String> modules() {
+        return Stream.concat(
+                        selection.quickTests().stream().map(Chosen::module),
+                        selection.hasPage() ? Stream.of(LAUNCHER_MODULE, "webroot") : Stream.of(LAUNCHER_MODULE))
+                .distinct()
+                .toList();
+    }
+
+    /**
+     * Builds {@link #modules} and their dependencies. Only integration tests get third-party clients, which Maven
+     * installs in the phase {@code pre-integration-test}. Only long tests get the fat jars and the release.
+     */
+    TestJob build() {
         String arguments = String.join(
                 " ",
-                "-q -T 1C -DskipTests package dependency:build-classpath -Dmdep.outputFile=" + CLASS_PATH,
+                "-q -T 1C -DskipTests",
+                selection.needsAllPrograms() ? "pre-integration-test" : "package",
+                "dependency:build-classpath -Dmdep.outputFile=" + CLASS_PATH,
                 selection.longTests().isEmpty() ? "-Dfat-jars.skip" : "-Prelease",
                 coverage ? "-Pcoverage" : "",
-                everything ? "" : modules.distinct().collect(joining(",", "-am -pl ", "")));
+                "-am -pl " + String.join(",", modules()));
         return new TestJob("build", ".", Workspace.maven(arguments), "test");
     }
 
     /** The jobs of the tests without the tag {@code long}. They read what {@link #build} has written. */
     List<TestJob> quickJobs() throws IOException {
         List<TestJob> jobs = jobs(selection.quickTests(), false);
-        if (selection.hasPage()) {
+        if (selection.hasPage() && selection.tier().hasUnitTests()) {
             jobs.add(jobs.size() / 2, PAGE);
         }
+        if (selection.hasPage() && selection.tier().hasIntegrationTests()) {
+            jobs.add(jobs.size() / 2, PAGE_CHECKS);
+        }
         return jobs;
+    }
+
+    /** Deletes the coverage data of earlier runs, which the report would otherwise include. */
+    void deleteCoverage() throws IOException {
+        try (Stream<Path> files =
+                Files.find(root, 5, (file, _) -> file.toString().matches(".*/target/[^/]+\\.exec"))) {
+            for (Path file : files.toList()) {
+                Files.delete(file);
+            }
+        }
     }
 
     /** The jobs of the tests with the tag {@code long}. */

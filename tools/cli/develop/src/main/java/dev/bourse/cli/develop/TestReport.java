@@ -85,6 +85,10 @@ final class TestReport {
         return failed == 0;
     }
 
+    synchronized boolean isEmpty() {
+        return passed + failed + skipped == 0;
+    }
+
     /** Whether a class has reported a test. After {@code #}, the name can have a method, with {@code *} in it. */
     synchronized boolean hasTestsOf(String name) {
         Pattern tests = Pattern.compile("\\Q" + name.replace("*", "\\E.*\\Q") + "\\E(#.*)?");
@@ -111,7 +115,7 @@ final class TestReport {
             skippedByReason.forEach((why, types) -> console.accept("  " + String.join(", ", types) + ": " + why));
         }
         if (!repeats.isEmpty()) {
-            console.accept("\nTo repeat the failures:");
+            console.accept("\nTo rerun the failed tests:");
             repeats.forEach(command -> console.accept("  " + command));
         }
         console.accept("\nThe run took " + time() + ". Its logs are in " + logs);
@@ -207,7 +211,7 @@ final class TestReport {
             failed++;
             failures++;
             repeats.add(repeat);
-            console.accept("\nFAILED %s\n%s  Log: %s\n  To repeat it: %s\n"
+            console.accept("\nFAILED %s\n%s  Log: %s\n  To rerun it: %s\n"
                     .formatted(
                             what,
                             lines.stream().map(line -> "    " + line + "\n").collect(joining()),

@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** The tests that one run consists of: a whole tier, or the classes, methods and folders that the user has named. */
 final class TestSelection {
@@ -27,7 +28,7 @@ final class TestSelection {
     private static final List<Path> PAGE = List.of(Path.of("webroot"), Path.of("clients/typescript"));
 
     private final Path root;
-    private final boolean all;
+    private final TestTier tier;
     private final List<Source> sources;
     private final List<Chosen> quick = new ArrayList<>();
     private final List<Chosen> slow = new ArrayList<>();
@@ -40,62 +41,96 @@ final class TestSelection {
      * @param selector the class's full name, with {@code #} and a method if only that is chosen
      * @param bytes the size of the source, as a guess of how long its tests take
      */
-    record Chosen(String module, String selector, int bytes) {}
-
-    private record Source(Path file, String module, String type, String text) {
-        /** Whether the class declares a method, or could inherit it. */
-        boolean mayHave(String method) {
-            return text.contains(" " + method + "(")
-                    || text.contains(type.replaceFirst(".*\\.", "class ") + " extends ");
+    record Chosen(String module, String selector, int bytes) {
+        String simpleName() {
+            return selector.replaceFirst("#.*", "").replaceFirst(".*\\.", "");
         }
     }
 
-    /** @param all whether a folder includes its tests with the tag {@code long}, as a named class always does */
-    TestSelection(Path root, boolean all) throws IOException {
+    private record Source(Path file, String module, String type, String text) {
+        String simpleName() {
+            return type.replaceFirst(".*\\.", "");
+        }
+
+        /** Whether the class declares a method, or could inherit it. */
+        boolean mayHave(String method) {
+            return text.contains(" " + method + "(") || text.contains("class " + simpleName() + " extends ");
+        }
+    }
+
+    /** @param tier limits the tests of a folder. A named class always runs all its tests */
+    TestSelection(Path root, TestTier tier) throws IOException {
         this.root = root;
-        this.all = all;
+        this.tier = tier;
         this.sources = sources(root);
     }
 
     /**
-     * Adds a class such as {@code OrderBookTest}, one of its methods after a {@code #}, or all tests below a path.
+     * Adds a class such as {@code OrderBookTest}, one of its methods after a {@code #}, or the tests that cover a path.
      *
-     * @param name a path counts from the root of the tree, which is {@code .}
-     * @throws IllegalArgumentException if no test has this name or lies there
+     * @param name a path is relative to the root of the tree, which is {@code .}
+     * @throws IllegalArgumentException if that selects no test
      */
     TestSelection add(String name) {
         String type = name.replaceFirst("#.*", "");
+        String suffix = name.substring(type.length());
         Path place = root.resolve(type).normalize();
-        boolean isFolder = Files.isDirectory(place);
-        boolean isPage = Files.exists(place)
-                && PAGE.stream().map(root::resolve).anyMatch(page -> page.startsWith(place) || place.startsWith(page));
-        List<Source> found = sources.stream()
-                .filter(source ->
-                        source.file().startsWith(place) || source.file().endsWith(type + ".java"))
-                .toList();
-        if (found.isEmpty() && !isPage) {
-            throw new IllegalArgumentException(
-                    "'" + type + "' is neither a class of tests nor a folder with tests" + similarTo(type));
+        List<Source> classes = Files.isDirectory(place) ? List.of() : find(type);
+        if (classes.isEmpty() && Files.exists(place) && suffix.isEmpty()) {
+            addCovering(place, name);
+            return this;
         }
-        String method = name.substring(type.length()).replace("#", "");
-        if (method.matches("\\w+") && found.stream().noneMatch(source -> source.mayHave(method))) {
+        if (classes.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "'" + type + "' is neither a test class nor a path in the repository" + similarTo(type));
+        }
+        String method = suffix.replace("#", "");
+        if (method.matches("\\w+") && classes.stream().noneMatch(source -> source.mayHave(method))) {
             throw new IllegalArgumentException(type + " has no method '" + method + "'");
         }
-        for (Source source : found) {
-            Chosen chosen = new Chosen(
-                    source.module(),
-                    source.type() + name.substring(type.length()),
-                    source.text().length());
-            quick.add(chosen);
-            if (!isFolder) {
-                named.add(source.type().replaceFirst(".*\\.", "") + name.substring(type.length()));
-            }
-            if ((all || !isFolder) && source.text().contains(LONG)) {
-                slow.add(chosen);
-            }
+        for (Source source : classes) {
+            choose(source, suffix, true);
+            named.add(source.simpleName() + suffix);
         }
-        hasPage |= isPage;
         return this;
+    }
+
+    private void addCovering(Path place, String name) {
+        boolean isPage =
+                PAGE.stream().map(root::resolve).anyMatch(page -> page.startsWith(place) || place.startsWith(page));
+        List<Source> covering = CoveringTests.of(root.relativize(place)).stream()
+                .flatMap(tests -> find(tests).stream())
+                .filter(source -> tier.includes(source.module(), source.simpleName()))
+                .sorted(Comparator.comparing(Source::file))
+                .toList();
+        if (covering.isEmpty() && !isPage) {
+            throw new IllegalArgumentException(
+                    "no " + (tier == TestTier.INTEGRATION ? "integration " : "") + "test covers '" + name + "'");
+        }
+        covering.forEach(source -> choose(source, "", tier == TestTier.ALL));
+        hasPage |= isPage;
+    }
+
+    /** The test classes with this name, or below this path. */
+    private List<Source> find(String name) {
+        Path place = root.resolve(name).normalize();
+        return sources.stream()
+                .filter(source ->
+                        source.file().startsWith(place) || source.file().endsWith(name + ".java"))
+                .toList();
+    }
+
+    private void choose(Source source, String method, boolean withLongTests) {
+        Chosen chosen = new Chosen(
+                source.module(), source.type() + method, source.text().length());
+        quick.add(chosen);
+        if (withLongTests && source.text().contains(LONG)) {
+            slow.add(chosen);
+        }
+    }
+
+    TestTier tier() {
+        return tier;
     }
 
     /** The classes whose tests without the tag {@code long} are chosen. */
@@ -113,20 +148,29 @@ final class TestSelection {
         return List.copyOf(named);
     }
 
-    /** Whether the unit tests of the page and of the TypeScript client are chosen. */
+    /** Whether the web UI and the TypeScript client are chosen. */
     boolean hasPage() {
         return hasPage;
     }
 
     /** Whether a test may start other programs, as only the classes named {@code *IT} do. */
-    boolean hasIntegrationTests() {
-        return quick.stream().anyMatch(chosen -> chosen.selector().matches(".*IT(#.*)?"));
+    boolean startsPrograms() {
+        return integrationTests().findAny().isPresent();
+    }
+
+    /** Whether a test may need more than the smoke tests do, such as Python or third-party trading clients. */
+    boolean needsAllPrograms() {
+        return !integrationTests().allMatch(TestTier.SMOKE_TESTS::contains);
+    }
+
+    private Stream<String> integrationTests() {
+        return quick.stream().map(Chosen::simpleName).filter(type -> type.endsWith("IT"));
     }
 
     private String similarTo(String name) {
         String stem = name.toLowerCase(Locale.ROOT).replaceFirst("(tests?|it)$", "");
         List<String> similar = sources.stream()
-                .map(source -> source.type().replaceFirst(".*\\.", ""))
+                .map(Source::simpleName)
                 .filter(type -> type.toLowerCase(Locale.ROOT).contains(stem))
                 .sorted(Comparator.comparingInt(String::length))
                 .limit(3)

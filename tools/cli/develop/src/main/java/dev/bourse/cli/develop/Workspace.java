@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 /** The source tree, in which Maven and npm run. Each call blocks, and returns the exit code of the program. */
 final class Workspace {
     /** The modules that the script starts. It rebuilds a module unless the module's stamp is newer than all sources. */
-    private static final List<String> STARTED = List.of("cli", "bench", "chaos");
+    private static final List<String> STARTED = List.of("tools/cli", "tools/bench", "tools/chaos");
 
     /** Builds the site of the documents, in the folder {@code docs}. It fails on a dead link. */
     static final List<String> BUILD_SITE =
@@ -28,7 +28,7 @@ final class Workspace {
             new ConcurrentHashMap<>(Map.of("JAVA_HOME", System.getProperty("java.home")));
     private volatile Runnable beforeStop = () -> {};
 
-    /** A call of Maven that builds all modules. */
+    /** A call of Maven. */
     interface Build {
         /** Returns whether it has succeeded. */
         boolean run() throws IOException;
@@ -68,23 +68,28 @@ final class Workspace {
 
     /** Builds all modules in a profile of Maven, without running their tests. */
     int buildAll(String profile) throws IOException {
-        return buildAll(() -> run(".", maven("-q -T 3 -DskipTests package -P" + profile)) == 0) ? 0 : 1;
+        return build(STARTED, () -> run(".", maven("-q -T 3 -DskipTests package -P" + profile)) == 0) ? 0 : 1;
     }
 
-    /** Runs a build, and tells the script that it need not build again. Returns whether the build has succeeded. */
-    boolean buildAll(Build build) throws IOException {
+    /** Runs a build, and tells the script that these modules are up to date. Returns whether the build succeeded. */
+    boolean build(List<String> modules, Build build) throws IOException {
         Path began = Files.writeString(
                 Files.createDirectories(root.resolve("target")).resolve("built.began"), "began\n");
         FileTime time = Files.getLastModifiedTime(began);
-        for (String name : STARTED) {
+        List<Path> started =
+                STARTED.stream().filter(modules::contains).map(root::resolve).toList();
+        for (Path module : started) {
             // A jar lists its libraries, and Maven would not rebuild it if only their versions changed.
-            Files.deleteIfExists(root.resolve("tools/" + name + "/target/bourse-" + name + ".jar"));
+            Files.deleteIfExists(module.resolve("target/bourse-" + module.getFileName() + ".jar"));
         }
-        boolean isBuilt = build.run();
-        for (String name : isBuilt ? STARTED : List.<String>of()) {
-            Files.setLastModifiedTime(Files.writeString(began.resolveSibling("built-" + name), ""), time);
+        if (!build.run()) {
+            return false;
         }
-        return isBuilt;
+        for (Path module : started) {
+            Files.setLastModifiedTime(
+                    Files.writeString(began.resolveSibling("built-" + module.getFileName()), ""), time);
+        }
+        return true;
     }
 
     int run(String folder, List<String> command) throws IOException {
@@ -104,9 +109,7 @@ final class Workspace {
         try {
             process = builder.start();
         } catch (IOException missing) {
-            throw new IOException(
-                    "needs Maven 3.8 and Node.js 20.19 or newer, and '" + command.getFirst() + "' is not on the PATH",
-                    missing);
+            throw new IOException("cannot start " + command.getFirst() + ": " + missing.getMessage(), missing);
         }
         process.getOutputStream().close();
         var _ = process.onExit()

@@ -46,7 +46,7 @@ class TestReportTest {
                 .contains(
                         "FAILED TestReportTest$Mixed#fails",
                         "    java.lang.IllegalStateException: the sum is wrong",
-                        "  To repeat it: ./bourse test 'TestReportTest$Mixed#fails' --all",
+                        "  To rerun it: ./bourse test 'TestReportTest$Mixed#fails' --all",
                         "FAILED TestReportTest$Mixed#makesTests the second",
                         "  TestReportTest$Mixed: there is no printer")
                 .noneMatch(line -> line.contains("java.base/"))

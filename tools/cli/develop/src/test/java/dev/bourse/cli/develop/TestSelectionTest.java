@@ -1,11 +1,14 @@
 package dev.bourse.cli.develop;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.cli.develop.TestSelection.Chosen;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -13,6 +16,10 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** From the names that a user gives to the jobs that run. */
 class TestSelectionTest {
+    private static final Path REPOSITORY = Path.of(System.getProperty("bourse.root", "../../.."))
+            .toAbsolutePath()
+            .normalize();
+
     @TempDir
     Path root;
 
@@ -26,11 +33,24 @@ class TestSelectionTest {
                 "verticles/state/src/test/java/b/Fixture.java",
                 "clients/typescript/package.json",
                 "tools/cli/src/test/java/c/HelpTest.java",
-                "tools/cli/src/test/java/c/RunIT.java")) {
+                "tools/cli/src/test/java/c/RunIT.java",
+                "tools/cli/src/test/java/c/SmokeIT.java",
+                "tools/checks/src/test/java/d/ArchitectureTest.java",
+                "verticles/state/src/main/java/b/Window.java",
+                "verticles/binance/src/test/java/e/ProtocolTest.java",
+                "verticles/sandbox/src/test/java/dev/bourse/sandbox/binance/OrdersIT.java",
+                "verticles/sandbox/src/test/java/dev/bourse/sandbox/ClockIT.java",
+                "LICENSE")) {
             write(file, "void matches() {}");
         }
         write("tools/cli/src/test/java/c/FatJarIT.java", "@Tag(\"long\")\nclass FatJarIT {}");
-        for (String module : List.of("verticles/exchange/core", "verticles/state", "tools/cli")) {
+        for (String module : List.of(
+                "verticles/exchange/core",
+                "verticles/state",
+                "verticles/binance",
+                "verticles/sandbox",
+                "tools/cli",
+                "tools/checks")) {
             write(module + "/pom.xml", module.equals("tools/cli") ? "<forkCount>2</forkCount>" : "");
             write(module + "/target/test.classpath", "library.jar");
         }
@@ -42,77 +62,150 @@ class TestSelectionTest {
 
     @Test
     void aMethodBuildsItsModuleAndRunsAloneWithTheFlagsOfThePom() throws IOException {
-        TestPlan plan = plan("OrderBookTest#matches", false);
+        TestPlan plan = plan("OrderBookTest#matches");
 
-        assertThat(plan.build(false).command())
+        assertThat(plan.build().command())
                 .contains("-Dfat-jars.skip")
                 .endsWith("-am", "-pl", "verticles/exchange/core,tools/cli/develop");
         assertThat(tests(plan.quickJobs())).containsExactly("verticles/exchange/core: !long a.OrderBookTest#matches");
         assertThat(plan.quickJobs().getFirst().command()).contains("--opens", "-ea", "-Xmx2g", "-Dkey=a value");
-        assertThat(plan.selection().hasIntegrationTests()).isFalse();
+        assertThat(plan.selection().startsPrograms()).isFalse();
     }
 
     @Test
-    void theDefaultTierHasEachClassOnceAndNoLongTest() throws IOException {
-        TestPlan plan = plan(".", false);
+    void theFirstTierHasTheUnitAndSmokeTestsAndBuildsAndInstallsNothingElse() throws IOException {
+        TestPlan plan = plan(".", TestTier.UNIT);
 
         assertThat(tests(plan.quickJobs()))
                 .containsExactly(
-                        "tools/cli 1: !long c.FatJarIT c.RunIT",
-                        "tools/cli 2: !long c.HelpTest",
+                        "tools/cli 1: !long c.HelpTest",
+                        "tools/cli 2: !long c.SmokeIT",
                         "webroot: test",
-                        "verticles/state: !long b.StateIT b.WindowTest",
-                        "verticles/exchange/core: !long a.OrderBookTest");
+                        "verticles/binance: !long e.ProtocolTest",
+                        "verticles/exchange/core: !long a.OrderBookTest",
+                        "verticles/state: !long b.WindowTest");
         assertThat(plan.longJobs()).isEmpty();
-        assertThat(plan.build(true).command()).contains("-Dfat-jars.skip").doesNotContain("-Prelease", "-pl");
+        assertThat(plan.modules()).doesNotContain("tools/checks");
+        assertThat(plan.build().command()).contains("package", "-Dfat-jars.skip");
+        assertThat(plan.selection().startsPrograms()).isTrue();
+        assertThat(plan.selection().needsAllPrograms()).isFalse();
+    }
+
+    @Test
+    void theIntegrationTierHasEveryOtherItAndTheChecks() throws IOException {
+        TestPlan plan = plan(".", TestTier.INTEGRATION);
+
+        assertThat(tests(plan.quickJobs()))
+                .containsExactlyInAnyOrder(
+                        "tools/cli 1: !long c.FatJarIT",
+                        "tools/cli 2: !long c.RunIT",
+                        "tools/checks: !long d.ArchitectureTest",
+                        "verticles/sandbox: !long dev.bourse.sandbox.ClockIT dev.bourse.sandbox.binance.OrdersIT",
+                        "verticles/state: !long b.StateIT",
+                        "webroot format and types: check");
+        assertThat(plan.longJobs()).isEmpty();
+        assertThat(plan.build().command()).contains("pre-integration-test", "-Dfat-jars.skip");
+        assertThat(plan.selection().needsAllPrograms()).isTrue();
+    }
+
+    @Test
+    void theTwoTiersOfCiRunEachClassOfTheRepositoryOnce() throws IOException {
+        List<Chosen> unit = inRepository(".", TestTier.UNIT);
+        List<Chosen> both = new ArrayList<>(unit);
+        both.addAll(inRepository(".", TestTier.INTEGRATION));
+
+        assertThat(both).containsExactlyInAnyOrderElementsOf(inRepository(".", TestTier.ALL));
+        assertThat(unit.stream().map(Chosen::simpleName).filter(type -> type.endsWith("IT")))
+                .containsExactlyInAnyOrderElementsOf(TestTier.SMOKE_TESTS);
     }
 
     @Test
     void allAddsTheLongTestsAndWhatTheyNeed() throws IOException {
-        TestPlan plan = plan(".", true);
+        TestPlan plan = plan(".", TestTier.ALL);
 
-        assertThat(tests(plan.quickJobs())).isEqualTo(tests(plan(".", false).quickJobs()));
+        assertThat(tests(plan.quickJobs())).isEqualTo(tests(plan(".").quickJobs()));
         assertThat(tests(plan.longJobs())).containsExactly("tools/cli long: long c.FatJarIT");
-        assertThat(plan.build(true).command()).contains("-Prelease").doesNotContain("-Dfat-jars.skip");
+        assertThat(plan.build().command()).contains("-Prelease").doesNotContain("-Dfat-jars.skip");
     }
 
     @Test
     void aLongClassRunsIfItIsNamedButNotIfItsFolderIs() throws IOException {
-        assertThat(tests(plan("FatJarIT", false).longJobs())).containsExactly("tools/cli long: long c.FatJarIT");
-        assertThat(plan("./tools/cli/", false).longJobs()).isEmpty();
+        assertThat(tests(plan("FatJarIT").longJobs())).containsExactly("tools/cli long: long c.FatJarIT");
+        assertThat(plan("./tools/cli/").longJobs()).isEmpty();
+    }
+
+    @Test
+    void aFolderAlsoRunsTheTestsThatCoverItInOtherModules() throws IOException {
+        assertThat(tests(plan("verticles/binance/").quickJobs()))
+                .containsExactly(
+                        "verticles/binance: !long e.ProtocolTest",
+                        "verticles/sandbox: !long dev.bourse.sandbox.binance.OrdersIT");
+        assertThat(tests(plan("verticles/binance/src/test").quickJobs()))
+                .containsExactly("verticles/binance: !long e.ProtocolTest");
+    }
+
+    @Test
+    void productionCodeIsCoveredByTheTestsOfItsModule() throws IOException {
+        for (String path : List.of("verticles/state/src/main/java/b", "verticles/state/src/main/java/b/Window.java")) {
+            assertThat(tests(plan(path).quickJobs())).containsExactly("verticles/state: !long b.StateIT b.WindowTest");
+        }
+        assertThat(tests(plan("verticles/state", TestTier.INTEGRATION).quickJobs()))
+                .containsExactly("verticles/state: !long b.StateIT");
+    }
+
+    @Test
+    void theTableOfCoveringTestsNamesOnlyWhatTheRepositoryHas() throws IOException {
+        TestSelection selection = new TestSelection(REPOSITORY, TestTier.ALL);
+
+        CoveringTests.BY_FOLDER.forEach((folder, tests) -> {
+            assertThat(REPOSITORY.resolve(folder)).isDirectory();
+            assertThatCode(() -> tests.forEach(selection::add)).doesNotThrowAnyException();
+        });
     }
 
     @Test
     void anInheritedMethodCanBeNamed() throws IOException {
         write("verticles/state/src/test/java/b/WideWindowTest.java", "class WideWindowTest extends WindowTest {}");
 
-        assertThat(tests(plan("WideWindowTest#matches", false).quickJobs()))
+        assertThat(tests(plan("WideWindowTest#matches").quickJobs()))
                 .containsExactly("verticles/state: !long b.WideWindowTest#matches");
     }
 
     @Test
     void thePageHasItsTestsToo() throws IOException {
-        TestPlan plan = plan("clients/typescript", false);
+        TestPlan plan = plan("clients/typescript");
 
-        assertThat(plan.build(false).command()).endsWith("tools/cli/develop,webroot");
-        assertThat(tests(plan.quickJobs())).containsExactly("webroot: test");
+        assertThat(plan.build().command()).endsWith("tools/cli/develop,webroot");
+        assertThat(tests(plan.quickJobs()))
+                .containsExactlyInAnyOrder("webroot: test", "webroot format and types: check");
     }
 
     @Test
-    void aSelectionThatWouldRunNothingIsRefused() {
-        assertThatThrownBy(() -> plan("OrderBookTest#nope", false)).hasMessage("OrderBookTest has no method 'nope'");
-        assertThatThrownBy(() -> plan("webroot/nonsense", false)).hasMessageContaining("is neither");
+    void aSelectionThatWouldRunNothingIsRejected() {
+        assertThatThrownBy(() -> plan("OrderBookTest#nope")).hasMessage("OrderBookTest has no method 'nope'");
+        assertThatThrownBy(() -> plan("webroot/nonsense")).hasMessageContaining("is neither");
+        assertThatThrownBy(() -> plan("LICENSE")).hasMessage("no test covers 'LICENSE'");
+        assertThatThrownBy(() -> plan("verticles/exchange", TestTier.INTEGRATION))
+                .hasMessage("no integration test covers 'verticles/exchange'");
     }
 
     @Test
-    void anUnknownNameIsRefusedWithSimilarOnes() {
-        assertThatThrownBy(() -> plan("OrderBook", false))
-                .hasMessage("'OrderBook' is neither a class of tests nor a folder with tests, did you mean"
+    void anUnknownNameIsRejectedWithSimilarOnes() {
+        assertThatThrownBy(() -> plan("OrderBook"))
+                .hasMessage("'OrderBook' is neither a test class nor a path in the repository, did you mean"
                         + " OrderBookTest?");
     }
 
-    private TestPlan plan(String name, boolean all) throws IOException {
-        return new TestPlan(root, new TestSelection(root, all).add(name), List.of("key=a value"), false);
+    private TestPlan plan(String name) throws IOException {
+        return plan(name, TestTier.UNIT_AND_INTEGRATION);
+    }
+
+    private TestPlan plan(String name, TestTier tier) throws IOException {
+        return new TestPlan(root, new TestSelection(root, tier).add(name), List.of("key=a value"), false);
+    }
+
+    private static List<Chosen> inRepository(String name, TestTier tier) throws IOException {
+        return new TestSelection(REPOSITORY, tier).add(name).quickTests();
     }
 
     /** The name of each job, and the arguments of its program. */

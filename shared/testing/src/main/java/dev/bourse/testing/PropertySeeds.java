@@ -1,4 +1,4 @@
-package dev.bourse.cli.develop;
+package dev.bourse.testing;
 
 import net.jqwik.api.lifecycle.AroundPropertyHook;
 import net.jqwik.api.lifecycle.PropagationMode;

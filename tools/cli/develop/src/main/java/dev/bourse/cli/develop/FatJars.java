@@ -1,0 +1,52 @@
+package dev.bourse.cli.develop;
+
+import java.io.IOException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+
+/** Builds the fat jars of some verticle groups, which is much faster than building and linting everything. */
+record FatJars(Workspace tree) {
+    private static final List<String> GROUPS = List.of(
+            "data",
+            "state",
+            "classification",
+            "web",
+            "exchange",
+            "gateway",
+            "fix",
+            "marketdata",
+            "reporting",
+            "history");
+
+    /**
+     * Builds the jars, prints the command that starts each one, and returns Maven's exit code.
+     *
+     * @throws IllegalArgumentException if a name is not that of a group
+     */
+    int build(List<String> groups) throws IOException {
+        List<String> modules = groups.stream().map(FatJars::moduleOf).distinct().toList();
+        Develop.tell("building the fat jars of " + String.join(", ", groups));
+        int code = tree.run(
+                ".",
+                Workspace.maven("-q -T 1C -Dmaven.test.skip -DskipTests package -am -pl " + String.join(",", modules)));
+        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
+        for (String module : code == 0 ? modules : List.<String>of()) {
+            try (DirectoryStream<Path> jars =
+                    Files.newDirectoryStream(tree.root().resolve(module + "/target"), "*-fat.jar")) {
+                jars.forEach(
+                        jar -> System.out.println(java + " -jar " + tree.root().relativize(jar)));
+            }
+        }
+        return code;
+    }
+
+    private static String moduleOf(String group) {
+        if (!GROUPS.contains(group)) {
+            throw new IllegalArgumentException(
+                    "GROUP must be one of " + String.join(", ", GROUPS) + ", but is '" + group + "'");
+        }
+        return "verticles/" + (group.equals("exchange") ? "exchange/node" : group);
+    }
+}
