@@ -27,7 +27,7 @@ final class CoveringTests {
             covered("clients/junit", "SandboxExtensionIT"),
             covered("clients/python", "LiveMarketIT", "StrategiesIT"),
             covered("clients/typescript", "LiveMarketIT"),
-            covered("docs", CHECKS + "document", "FilesDocumentIT", "HistoryDocumentIT", "TutorialsIT"),
+            covered("docs", CHECKS + "document", "FilesDocumentIT", "HistoryDocumentIT", "TutorialsIT", "ClusterTutorialIT"),
             covered("k8s", CHECKS + "manifest"),
             covered("tools/backtest", CLI + "backtest", "StrategiesIT"),
             covered("tools/chaos/venues", "VenueIT"),
