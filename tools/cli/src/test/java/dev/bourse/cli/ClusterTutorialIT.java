@@ -47,7 +47,10 @@ class ClusterTutorialIT {
     void theReadmeStartsTheClusterAsTheTutorialDoes() throws IOException {
         assertThat(Command.ROOT.resolve("docs").resolve(TUTORIAL))
                 .content()
-                .containsSubsequence(DocumentExamples.of("../README.md", "sh").getFirst().lines().toList());
+                .containsSubsequence(DocumentExamples.of("../README.md", "sh")
+                        .getFirst()
+                        .lines()
+                        .toList());
     }
 
     @Test
@@ -61,7 +64,8 @@ class ClusterTutorialIT {
         assumeTrue(
                 Command.run(environment, "sh", "-c", needs).code() == 0,
                 "there is no prometheus, no iproute2 or no user namespace");
-        Files.createSymbolicLink(folder.resolve("verticles"), Command.ROOT.resolve("verticles").toAbsolutePath());
+        Files.createSymbolicLink(
+                folder.resolve("verticles"), Command.ROOT.resolve("verticles").toAbsolutePath());
         Command.writeScript(folder);
         Files.writeString(folder.resolve("tutorial.sh"), script());
 
@@ -99,8 +103,8 @@ class ClusterTutorialIT {
         Stream<Path> programs = Stream.concat(
                 Stream.of(Path.of(JavaCommand.java())),
                 Installer.ofThisUser(note -> {}).find(Programs.PROMTOOL).stream());
-        return programs.map(program -> program.getParent() + ":").collect(Collectors.joining())
-                + System.getenv("PATH") + ":/usr/sbin";
+        return programs.map(program -> program.getParent() + ":").collect(Collectors.joining()) + System.getenv("PATH")
+                + ":/usr/sbin";
     }
 
     /** Connects with the name and the address that the tutorial gives for Management Center. */
@@ -111,7 +115,8 @@ class ClusterTutorialIT {
             ClientConfig config = new ClientConfig().setClusterName("bourse");
             config.getNetworkConfig().addAddress("127.0.0.1:5801");
             HazelcastInstance client = HazelcastClient.newHazelcastClient(config);
-            System.out.println("the client sees " + client.getCluster().getMembers().size() + " members");
+            System.out.println(
+                    "the client sees " + client.getCluster().getMembers().size() + " members");
             client.shutdown();
         }
     }

@@ -210,13 +210,12 @@ class ScriptIT {
     @Test
     void withoutCondaOneCommandInstallsEverythingThatIsMissing() throws Exception {
         aMachineWithOutdatedTools();
-        String lacks = "bourse: this machine lacks JDK 25, Maven 3.8+, Node.js 20.19+ or 22.12+. Install with: ";
+        String lacks = "bourse: this machine lacks JDK 25, Maven 3.8+, Node.js 20.19+ or 22.12+, and has no conda"
+                + " client (micromamba, mamba or conda) for automatic setup. Install with: ";
 
         aptCache("18.20.4+dfsg-1");
         assertThat(run("my tree/bourse", "run"))
-                .singleElement()
-                .asString()
-                .startsWith(lacks + "conda install --channel conda-forge openjdk=25 maven=3 nodejs=24");
+                .containsExactly(lacks + "conda install --channel conda-forge openjdk=25 maven=3 nodejs=24");
 
         program(folder.resolve("bin/brew"), "");
         assertThat(run("my tree/bourse", "run")).containsExactly(lacks + "brew install openjdk@25 maven node");
