@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Scanners know only what the bill of materials lists, so it must have the libraries inside the jars too. */
-class BundledLibrariesTest {
+class BundledLibrariesIT {
     private static final Path ROOT = Path.of(System.getProperty("bourse.root"));
     private static final Path BUILT = ROOT.resolve("tools/cli/target");
     /** The names under which makers move the classes of others into their own packages. */
