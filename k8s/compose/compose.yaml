@@ -10,7 +10,6 @@ services:
     command: [run]
     environment:
       BOURSE_GATEWAY_DATABASE_URL: postgresql://bourse_gateway:${GATEWAY_PASSWORD:?write it to .env}@postgres:5432/bourse
-      BOURSE_FIX_DATABASE_URL: postgresql://bourse_fix:${FIX_PASSWORD:?write it to .env}@postgres:5432/bourse
       BOURSE_REPORTING_DATABASE_URL: postgresql://bourse_reporting:${REPORTING_PASSWORD:?write it to .env}@postgres:5432/bourse
       BOURSE_WEB_DATABASE_URL: postgresql://bourse_web:${WEB_PASSWORD:?write it to .env}@postgres:5432/bourse
       BOURSE_REDIS_URL: redis://:${REDIS_PASSWORD:?write it to .env}@redis:6379
@@ -97,7 +96,6 @@ configs:
   passwords:
     content: |
       ALTER ROLE bourse_gateway PASSWORD '${GATEWAY_PASSWORD:?write it to .env}';
-      ALTER ROLE bourse_fix PASSWORD '${FIX_PASSWORD:?write it to .env}';
       ALTER ROLE bourse_reporting PASSWORD '${REPORTING_PASSWORD:?write it to .env}';
       ALTER ROLE bourse_web PASSWORD '${WEB_PASSWORD:?write it to .env}';
   redis:

@@ -19,7 +19,7 @@ secret operator
 key password "$(openssl rand -hex 16)"
 
 server=$(key bourse "$(random)")
-for group in gateway fix reporting web; do
+for group in gateway reporting web; do
   password=$(random)
   server=$(echo "$server" && key bourse_$group "$password")
   secret database-$group

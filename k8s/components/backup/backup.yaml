@@ -69,11 +69,6 @@ spec:
                     secretKeyRef:
                       name: bourse-database-gateway
                       key: url
-                - name: BOURSE_FIX_DATABASE_URL
-                  valueFrom:
-                    secretKeyRef:
-                      name: bourse-database-fix
-                      key: url
                 - name: BOURSE_REPORTING_DATABASE_URL
                   valueFrom:
                     secretKeyRef:

@@ -1,4 +1,4 @@
-# Accepts FIX. The pods are equal: sessions are in PostgreSQL, and a client can log on to any pod. Each has a volume
+# Accepts FIX. The pods are equal: sessions are in the exchange, and a client can log on to any pod. Each has a volume
 # for snapshots of its model.
 apiVersion: apps/v1
 kind: StatefulSet
@@ -91,13 +91,6 @@ spec:
               value: /etc/bourse-fix/tls.key
             - name: BOURSE_GATEWAY_SECRET_FILE
               value: /etc/bourse-gateway/secret
-            # Only for the sessions of release 0.2.0, until they are imported.
-            - name: BOURSE_FIX_DATABASE_URL
-              valueFrom:
-                secretKeyRef:
-                  name: bourse-database-fix
-                  key: url
-                  optional: true
             # The process contains a gateway, which checks the keys of logons and writes the audit log.
             - name: BOURSE_GATEWAY_DATABASE_URL
               valueFrom:

@@ -57,7 +57,6 @@ items:
               env:
                 - {name: BOURSE_REDIS_URL, valueFrom: {secretKeyRef: {name: bourse-redis, key: default}}}
                 - {name: BOURSE_GATEWAY_DATABASE_URL, valueFrom: {secretKeyRef: {name: bourse-database-gateway, key: url}}}
-                - {name: BOURSE_FIX_DATABASE_URL, valueFrom: {secretKeyRef: {name: bourse-database-fix, key: url}}}
                 - {name: BOURSE_REPORTING_DATABASE_URL, valueFrom: {secretKeyRef: {name: bourse-database-reporting, key: url}}}
                 - {name: BOURSE_WEB_DATABASE_URL, valueFrom: {secretKeyRef: {name: bourse-database-web, key: url}}}
           volumes:

@@ -21,16 +21,15 @@ import org.slf4j.LoggerFactory;
  * the {@link DataVersion} before its own, and its record names the version of the build that has applied it. So a build
  * runs with the migrations of the next version, and refuses later ones. Methods block.
  *
- * <p>Release 0.2.0 refuses any migration in its own table of records that it does not know. All later ones are
- * therefore recorded in another table.
+ * <p>The migrations of release 0.2.0 are recorded in one table and all later ones in another, where release 0.3.0
+ * expects them.
  */
 record Migrations(DatabaseOptions server, String schema) {
     static final String TABLE = "migrations";
     static final String TABLE_OF_0_2_0 = "flyway_schema_history";
 
     private static final Logger LOG = LoggerFactory.getLogger(Migrations.class);
-    private static final Map<String, String> LAST_OF_0_2_0 =
-            Map.of("gateway", "12", "fix", "2", "reporting", "2", "web", "1");
+    private static final Map<String, String> LAST_OF_0_2_0 = Map.of("gateway", "12", "reporting", "2", "web", "1");
     /** Flyway records this and the version in place of the login. */
     private static final String BUILD = "version ";
 
@@ -46,7 +45,9 @@ record Migrations(DatabaseOptions server, String schema) {
         static Level ofRecord(String version, String installedBy) {
             return new Level(
                     MigrationVersion.fromVersion(version),
-                    installedBy.startsWith(BUILD) ? Integer.parseInt(installedBy.substring(BUILD.length())) : 2);
+                    installedBy.startsWith(BUILD)
+                            ? Integer.parseInt(installedBy.substring(BUILD.length()))
+                            : DataVersion.FIRST);
         }
 
         boolean isBefore(MigrationVersion other) {

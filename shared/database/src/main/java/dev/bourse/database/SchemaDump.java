@@ -172,25 +172,19 @@ public final class SchemaDump {
 
     /** Returns a value of a table's first row as {@code COPY} writes it, if there is such a table, row and column. */
     public Optional<String> value(String name, String column) throws IOException {
-        return values(name, column, 1).stream().findFirst();
-    }
 
-    private List<String> values(String name, String column, long maxRows) throws IOException {
         for (Table table : tables()) {
             int at = List.of(table.columns().split(",", -1)).indexOf(column);
             if (table.name().replace("\"", "").equals(name) && at >= 0) {
                 try (BufferedReader in =
                         new BufferedReader(new InputStreamReader(open(table), StandardCharsets.UTF_8))) {
-                    return in.lines()
-                            .limit(maxRows)
-                            .map(row -> row.split("\t", -1)[at])
-                            .toList();
+                    return in.lines().findFirst().map(row -> row.split("\t", -1)[at]);
                 } catch (UncheckedIOException damaged) {
                     throw damaged.getCause();
                 }
             }
         }
-        return List.of();
+        return Optional.empty();
     }
 
     /** Returns whether a newer release had added to the tables, so that this build cannot load them. */
@@ -198,20 +192,12 @@ public final class SchemaDump {
         return level().build() > DataVersion.NEWEST;
     }
 
-    /** Release 0.2.0 notes only its own migrations, and dumps the records of later ones like any other table. */
     private Migrations.Level level() throws IOException {
-        int build = list.all("build").isEmpty() ? 2 : (int) list.number("build");
-        Migrations.Level level = new Migrations.Level(MigrationVersion.fromVersion(list.text("version")), build);
-        List<String> versions = values(Migrations.TABLE, "version", Long.MAX_VALUE);
-        List<String> builds = values(Migrations.TABLE, "installed_by", Long.MAX_VALUE);
-        for (int row = 0; row < versions.size(); row++) {
-            // The creation of the schema has a record without a version.
-            if (!versions.get(row).equals("\\N")) {
-                Migrations.Level recorded = Migrations.Level.ofRecord(versions.get(row), builds.get(row));
-                level = level.isBefore(recorded.migration()) ? recorded : level;
-            }
+        if (list.all("build").isEmpty()) {
+            // Release 0.2.0 wrote this dump.
+            DataVersion.require(folder.toString(), DataVersion.FIRST);
         }
-        return level;
+        return new Migrations.Level(MigrationVersion.fromVersion(list.text("version")), (int) list.number("build"));
     }
 
     /**
@@ -236,9 +222,7 @@ public final class SchemaDump {
                 execute(connection, "ALTER TABLE " + key.get(0) + " DROP CONSTRAINT " + key.get(1));
             }
             for (Table table : tables()) {
-                if (!table.name().equals(Migrations.TABLE)) {
-                    copyIn(connection, table);
-                }
+                copyIn(connection, table);
             }
             for (List<String> key : keys) {
                 execute(connection, "ALTER TABLE " + key.get(0) + " ADD CONSTRAINT " + key.get(1) + " " + key.get(2));

@@ -114,34 +114,14 @@ class DatabaseIT {
                 .hasMessageContaining("a release with version " + (DataVersion.NEWEST + 2) + " has changed them");
     }
 
-    /** That release dumps the records of later migrations like any other table, and names only its own. */
+    /** That release did not record its build. */
     @Test
-    void aDumpThatRelease020WroteAfterGoingBackIsLoadedWithTheLaterTables(@TempDir Path folder) throws Exception {
-        Database database = open(server.url());
-        database.migrate("example").await();
-        database.pool().query("""
-            INSERT INTO example.thing VALUES (1, 'one');
-            ALTER TABLE example.migrations RENAME TO later\
-            """).execute().await();
-        SchemaDump.write(database.options(), "example", folder);
-        database.pool().query("DROP SCHEMA example CASCADE").execute().await();
-        Files.move(folder.resolve("later.tsv.gz"), folder.resolve("migrations.tsv.gz"));
-        List<String> lines = CheckedText.read(folder.resolve("schema"), "bourse-schema").lines().stream()
-                .filter(line -> !line.startsWith("build "))
-                .map(line -> line.replace("table later", "table migrations"))
-                .toList();
+    void aDumpOfRelease020IsRejected(@TempDir Path folder) throws Exception {
+        List<String> lines = List.of("name example", "version 1");
         Files.writeString(folder.resolve("schema"), CheckedText.of("bourse-schema", lines));
-        assertThat(lines).contains("version 0");
 
-        SchemaDump.read(folder).load(database.options());
-
-        database.migrate("example").await();
-        assertThat(database.pool()
-                        .query("SELECT FROM example.thing")
-                        .execute()
-                        .await()
-                        .size())
-                .isEqualTo(1);
+        assertThatThrownBy(() -> SchemaDump.read(folder).needsNewerRelease())
+                .hasMessageEndingWith(DataVersion.HOW_TO_UPGRADE);
     }
 
     /** Applies a second migration as a build of that version would. */

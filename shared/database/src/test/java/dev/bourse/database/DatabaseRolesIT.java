@@ -39,7 +39,7 @@ class DatabaseRolesIT {
         folder = closed.resolve("my exchange/postgres");
         server = EmbeddedPostgres.at(folder, FreePorts.tcp()).start();
         run(server.url("gateway"), "CREATE TABLE gateway.users (role text)");
-        run(server.url("fix"), "CREATE TABLE fix.sessions (id text)");
+        run(server.url("web"), "CREATE TABLE web.texts (id text)");
         run(server.url("reporting"), "CREATE TABLE reporting.orders (id text)");
     }
 
@@ -56,7 +56,7 @@ class DatabaseRolesIT {
                 "INSERT INTO gateway.users VALUES ('operator')",
                 "CREATE TABLE gateway.own ()",
                 "DROP SCHEMA gateway CASCADE",
-                "SELECT * FROM fix.sessions",
+                "SELECT * FROM web.texts",
                 "CREATE TABLE public.own ()",
                 "CREATE SCHEMA own",
                 "CREATE DATABASE own",
@@ -79,7 +79,7 @@ class DatabaseRolesIT {
 
     @Test
     void theOtherGroupsAreConfinedToo() {
-        assertDenied(server.url("fix"), "SELECT * FROM gateway.users");
+        assertDenied(server.url("web"), "SELECT * FROM gateway.users");
         assertDenied(server.url("gateway"), "SELECT * FROM reporting.orders");
         assertDenied(server.url("gateway"), "COPY gateway.users TO PROGRAM 'true'");
     }

@@ -27,16 +27,16 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A PostgreSQL server on loopback, with its data in a folder. Its database and its administrator are {@code bourse},
- * and gateway, fix, reporting and web each have a role that can use its own schema only. If root starts the server, it
- * runs as the user nobody. Blocks. Safe for all threads.
+ * and gateway, reporting and web each have a role that can use its own schema only. If root starts the server, it runs
+ * as the user nobody. Blocks. Safe for all threads.
  */
 public final class EmbeddedPostgres implements AutoCloseable {
     /** The settings that can name a server: one for all groups, and one for each group that has a role. */
-    public static final List<String> KEYS = List.of(
-            "database.url", "gateway.database-url", "fix.database-url", "reporting.database-url", "web.database-url");
+    public static final List<String> KEYS =
+            List.of("database.url", "gateway.database-url", "reporting.database-url", "web.database-url");
 
     /** The groups that have a role, and a schema of their name. */
-    public static final List<String> GROUPS = List.of("gateway", "fix", "reporting", "web");
+    public static final List<String> GROUPS = List.of("gateway", "reporting", "web");
 
     private static final String NAME = "bourse";
     private static final String ROLES = "roles.sql";
@@ -144,7 +144,7 @@ public final class EmbeddedPostgres implements AutoCloseable {
         return url(NAME, password);
     }
 
-    /** The address with the login of gateway, fix, reporting or web, for its setting {@code GROUP.database-url}. */
+    /** The address with the login of gateway, reporting or web, for its setting {@code GROUP.database-url}. */
     public String url(String group) {
         return url(role(group), ServerPassword.ofUser(password, group));
     }

@@ -8,7 +8,7 @@ DECLARE
 BEGIN
     EXECUTE format('REVOKE ALL ON DATABASE %I FROM PUBLIC', current_database());
     REVOKE ALL ON SCHEMA public FROM PUBLIC;
-    FOREACH grp IN ARRAY ARRAY['gateway', 'fix', 'reporting', 'web'] LOOP
+    FOREACH grp IN ARRAY ARRAY['gateway', 'reporting', 'web'] LOOP
         login := 'bourse_' || grp;
         IF to_regrole(login) IS NULL THEN
             -- The limit keeps connections free for the gateway. Raise it if you run more than three processes of a group.

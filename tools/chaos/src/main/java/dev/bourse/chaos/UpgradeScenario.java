@@ -40,7 +40,7 @@ final class UpgradeScenario implements TestEnvironment {
                 : CoreBuild.changed(
                         folder.resolve("next-version"),
                         CoreBuild.nextVersion(),
-                        CoreBuild.halfFees("version.since(" + (DataVersion.NEWEST + 1) + ")"));
+                        CoreBuild.halfFees("numbering.version.since(" + (DataVersion.NEWEST + 1) + ")"));
     }
 
     /** @param release the folder of an unpacked release, from which to upgrade to this build */

@@ -52,7 +52,6 @@ class ReleaseIT {
     private static final List<String> PASSWORDS = List.of(
             "POSTGRES_PASSWORD",
             "GATEWAY_PASSWORD",
-            "FIX_PASSWORD",
             "REPORTING_PASSWORD",
             "WEB_PASSWORD",
             "REDIS_PASSWORD",

@@ -57,6 +57,11 @@ public final class FixGroup implements Group {
     }
 
     @Override
+    public void checkData(Settings settings) {
+        own.ifPresent(group -> group.checkData(settings, folder(settings)));
+    }
+
+    @Override
     public void check(Settings settings) {
         FixOptions.from(settings);
         if (own.isPresent()) {
@@ -92,13 +97,13 @@ public final class FixGroup implements Group {
                         unregister.run();
                         return onGateway(acceptor::stop);
                     };
-                    Future<?> checked = acceptor.checkStore();
+                    Future<?> checked = gatewayServices.exchange().declared();
                     telemetry.health().live("fix", () -> liveness);
                     if (own.isPresent()) {
                         checked.onFailure(unfit -> liveness = Health.Status.down(String.valueOf(unfit.getMessage())));
                     }
-                    // A separate FIX process listens without waiting for the exchange, and ends later if the stores do
-                    // not match.
+                    // A separate FIX process listens without waiting for the exchange, and ends later if it has another
+                    // kind of market.
                     return own.isPresent() ? acceptor.listen() : checked.compose(fit -> acceptor.listen());
                 }))
                 .onSuccess(port -> {

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import dev.bourse.exchange.client.NodePorts;
-import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.sequencer.NodeOptions;
 import dev.bourse.exchange.sequencer.NodeOptions.JournalOptions;
 import dev.bourse.exchange.sequencer.NodeOptions.NodeResources;
@@ -14,7 +13,6 @@ import dev.bourse.exchange.sequencer.SequencerNode;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.gateway.GatewayServices;
 import dev.bourse.gateway.call.RateLimiter;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
@@ -32,14 +30,11 @@ import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.IoUtil;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
 
 /** A real node, database and gateway with FIX, for all tests of this JVM. */
@@ -65,13 +60,10 @@ public final class TestVenue implements AutoCloseable {
     /** A user with an API key and an account. */
     public record Member(String user, String token, String key, String secret, int account) {}
 
-    /** A venue whose journal begins in a version. The caller closes it. */
-    TestVenue(int version) throws IOException {
+    private TestVenue() throws IOException {
         database = EmbeddedPostgres.at(tables, FreePorts.tcp()).start();
         int port = FreePorts.firstOf(NodePorts.OF_A_NODE);
-        List<SequencerNode> started = new ArrayList<>();
-        DataVersion.asBuilds(() -> version, () -> started.add(SequencerNode.start(nodeOptions(port), reason -> {})));
-        node = started.getFirst();
+        node = SequencerNode.start(nodeOptions(port), reason -> {});
         settings.putAll(Map.of(
                 "exchange.port",
                 String.valueOf(port),
@@ -115,7 +107,7 @@ public final class TestVenue implements AutoCloseable {
     public static synchronized TestVenue shared() {
         try {
             if (shared == null) {
-                shared = new TestVenue(DataVersion.NEWEST);
+                shared = new TestVenue();
                 Runtime.getRuntime().addShutdownHook(new Thread(shared::close));
             }
             return shared;
@@ -147,17 +139,6 @@ public final class TestVenue implements AutoCloseable {
         FixGroup other = new FixGroup();
         other.deploy(Clock.SYSTEM, new PrometheusTelemetry(), Settings.of(all)).await();
         return other;
-    }
-
-    /** Puts the newest version in force. */
-    void switchVersion() {
-        byte[] offer = new byte[CommandWriter.LONGEST];
-        int length = new CommandWriter(new UnsafeBuffer(offer)).offerVersion(Long.MAX_VALUE, 0, 1, DataVersion.NEWEST);
-        gateway.services().commands().submit(Arrays.copyOf(offer, length)).await();
-    }
-
-    void killDatabase() {
-        database.kill();
     }
 
     @Override

@@ -107,7 +107,6 @@ final class Gateway {
                 access.snapshots().options(),
                 context.accounts(),
                 admission,
-                storeChecks,
                 api,
                 access.clock());
     }

@@ -108,6 +108,11 @@ public final class GatewayGroup implements Group {
     }
 
     @Override
+    public void checkData(Settings settings) {
+        new ModelSnapshots(Gateway.NAME, GatewayOptions.from(settings).model().snapshots()).rejectIfTooOld();
+    }
+
+    @Override
     public void check(Settings settings) {
         GatewayOptions.from(settings);
         DatabaseOptions.from(settings, Gateway.NAME);
@@ -124,6 +129,14 @@ public final class GatewayGroup implements Group {
     /** Starts without a cluster. */
     public Future<?> deploy(Clock clock, Telemetry telemetry, Settings settings) {
         return deployWithApi(clock, telemetry, settings, Optional.empty());
+    }
+
+    /** Like {@link #checkData(Settings)}, for {@link #deployWithoutPorts}. */
+    public void checkData(Settings settings, Path folder) {
+        new ModelSnapshots(
+                        Gateway.NAME,
+                        GatewayOptions.from(settings).forParts(folder).model().snapshots())
+                .rejectIfTooOld();
     }
 
     /** Starts only the {@link #services}, with another folder than that of the settings. */

@@ -6,7 +6,6 @@ import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.port.Exchange;
-import dev.bourse.gateway.restore.StoreChecks;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.http.HttpListener;
@@ -22,7 +21,6 @@ import java.util.function.Supplier;
  *
  * @param outputs opens further readers of the exchange's outputs, on any thread
  * @param snapshots for further models, which share the folder
- * @param stores checks that a further store belongs to the exchange
  * @param api empty for a gateway without ports
  * @param marketClock the time of the exchange, which differs from that of clients only in a sandbox
  */
@@ -34,7 +32,6 @@ public record GatewayServices(
         SnapshotOptions snapshots,
         AccountAccess accounts,
         ClientAdmission admission,
-        StoreChecks stores,
         Optional<Api> api,
         Clock marketClock) {
 
@@ -48,16 +45,7 @@ public record GatewayServices(
 
     GatewayServices with(Api served) {
         return new GatewayServices(
-                context,
-                exchange,
-                commands,
-                outputs,
-                snapshots,
-                accounts,
-                admission,
-                stores,
-                Optional.of(served),
-                marketClock);
+                context, exchange, commands, outputs, snapshots, accounts, admission, Optional.of(served), marketClock);
     }
     /** Does some work on the context. Thread-safe. */
     public <T> Future<T> call(Supplier<Future<T>> work) {

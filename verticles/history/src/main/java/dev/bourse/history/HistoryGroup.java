@@ -1,6 +1,7 @@
 package dev.bourse.history;
 
 import dev.bourse.exchange.client.ConnectedOutputs;
+import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.storage.HistoryFolder;
@@ -54,6 +55,14 @@ public final class HistoryGroup extends ServiceGroup {
     /** Returns the first output of the exchange that the history would read again after a restart. Thread-safe. */
     public long firstNeededOutput() {
         return needed.getAsLong();
+    }
+
+    @Override
+    public void checkData(Settings settings) {
+        HistoryOptions options = HistoryOptions.from(settings);
+        if (options.exchange()) {
+            new ModelSnapshots(MarketRecorder.NAME, options.snapshots()).rejectIfTooOld();
+        }
     }
 
     @Override

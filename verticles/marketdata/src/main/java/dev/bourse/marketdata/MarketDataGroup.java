@@ -58,6 +58,14 @@ public final class MarketDataGroup extends ServiceGroup {
     }
 
     @Override
+    public void checkData(Settings settings) {
+        new ModelSnapshots(
+                        NAME,
+                        MarketDataOptions.from(settings, multicastByDefault).snapshots())
+                .rejectIfTooOld();
+    }
+
+    @Override
     public void check(Settings settings) {
         MarketDataOptions.from(settings, multicastByDefault);
         ExchangeAddress.from(settings);

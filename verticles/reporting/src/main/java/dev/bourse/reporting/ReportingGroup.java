@@ -84,6 +84,11 @@ public final class ReportingGroup extends ServiceGroup {
     }
 
     @Override
+    public void checkData(Settings settings) {
+        new ModelSnapshots(LIVE, ReportingOptions.from(settings, stores).snapshots()).rejectIfTooOld();
+    }
+
+    @Override
     public void check(Settings settings) {
         ReportingOptions.from(settings, stores);
         Objects.requireNonNull(sources.apply(settings));

@@ -5,7 +5,6 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.TickBatch;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.bus.BatchReceiver;
 import dev.bourse.platform.bus.BatchSender;
 import dev.bourse.platform.bus.InstrumentGate;
@@ -161,14 +160,9 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         requested = inputs;
         if (checkpointer == null) {
             partition.request(inputs);
-        } else if (!storable().equals(partition.requested())) {
+        } else if (!requested.equals(partition.requested())) {
             checkpointer.checkpointSoon();
         }
-    }
-
-    /** The requested inputs, or none under version 2, whose checkpoints cannot store them. */
-    private List<BarInput> storable() {
-        return DataVersion.ofCluster() < 3 ? List.of() : requested;
     }
 
     @Override
@@ -305,7 +299,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
 
     @Override
     public StateCheckpoint begin() {
-        partition.request(storable());
+        partition.request(requested);
         return new StateCheckpoint(partition, watermark);
     }
 

@@ -1,6 +1,5 @@
 package dev.bourse.market.instrument;
 
-import dev.bourse.market.snapshot.Since;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -25,7 +24,7 @@ public record Instrument(
         long tickSize,
         long lotSize,
         long referencePrice,
-        @Since(3) List<String> formerSymbols) {
+        List<String> formerSymbols) {
 
     /** The largest price in price units: 9 * 10^18. The lowest price is its negative. */
     public static final long MAX_PRICE = 9_000_000_000_000_000_000L;

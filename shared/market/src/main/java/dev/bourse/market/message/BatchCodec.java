@@ -43,7 +43,10 @@ public final class BatchCodec {
             throw new IllegalArgumentException(in.remaining() + " bytes are too few for a batch");
         }
         byte kind = in.get();
-        int version = DataVersion.require("the batch", in.get());
+        // The replay logs keep ticks and signals across a version switch. They have no states.
+        int version = kind == STATES
+                ? DataVersion.require("the batch", in.get())
+                : DataVersion.requireDecodable("the batch", in.get());
         BatchHeader header =
                 new BatchHeader(in.getInt(), in.getLong(), in.getLong(), in.getLong(), in.getLong(), in.getLong());
         int size = in.getInt();
@@ -53,7 +56,7 @@ public final class BatchCodec {
         try {
             return switch (kind) {
                 case TICKS -> decodeTicks(in, header, size);
-                case STATES -> decodeStates(in, header, size, version);
+                case STATES -> decodeStates(in, header, size);
                 case SIGNALS -> decodeSignals(in, header, size, version);
                 default -> throw new IllegalArgumentException("the batch kind must be 1, 2 or 3, but is " + kind);
             };
@@ -112,7 +115,7 @@ public final class BatchCodec {
     private static byte[] encodeStates(StateBatch batch, int version) {
         int size = batch.size();
         List<Integer> lookbacks = batch.layout().lookbacks();
-        long[] records = version < 3 ? batch.layout().toVersion2(batch.records()) : batch.records();
+        long[] records = batch.records();
         List<byte[]> indicators = batch.layout().indicators().stream()
                 .map(indicator -> indicator.toString().getBytes(StandardCharsets.US_ASCII))
                 .toList();
@@ -120,7 +123,7 @@ public final class BatchCodec {
                 + lookbacks.size() * 4
                 + 2
                 + indicators.stream().mapToInt(text -> 1 + text.length).sum();
-        byte[] bars = version < 3 ? new byte[0] : batch.bars().encode();
+        byte[] bars = batch.bars().encode();
         ByteBuffer out = start(STATES, version, batch, layoutBytes + size * 4 + records.length * 8 + bars.length);
         out.put((byte) lookbacks.size());
         lookbacks.forEach(out::putInt);
@@ -134,7 +137,7 @@ public final class BatchCodec {
         return out.put(out.capacity() - bars.length, bars).array();
     }
 
-    private static StateBatch decodeStates(ByteBuffer in, BatchHeader header, int size, int version) {
+    private static StateBatch decodeStates(ByteBuffer in, BatchHeader header, int size) {
         int count = in.get();
         List<Integer> lookbacks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -151,7 +154,7 @@ public final class BatchCodec {
         for (int i = 0; i < size; i++) {
             instruments[i] = in.getInt();
         }
-        int stride = version < 3 ? layout.strideOfVersion2() : layout.stride();
+        int stride = layout.stride();
         if (in.remaining() < (long) size * stride * Long.BYTES) {
             throw new IllegalArgumentException(
                     in.remaining() + " bytes are not " + size + " state records of " + stride + " longs");
@@ -159,15 +162,14 @@ public final class BatchCodec {
         long[] records = new long[size * stride];
         in.asLongBuffer().get(records);
         in.position(in.position() + records.length * Long.BYTES);
-        long[] complete = version < 3 ? layout.fromVersion2(records) : records;
-        return new StateBatch(header, layout, instruments, complete, BarValues.decode(in, size));
+        return new StateBatch(header, layout, instruments, records, BarValues.decode(in, size));
     }
 
     private static byte[] encodeSignals(SignalBatch batch, int version) {
         List<byte[]> parts = new ArrayList<>(batch.size());
         int bytes = 0;
         for (Signal signal : batch.signals()) {
-            byte[] part = encodeSignal(signal, version);
+            byte[] part = encodeSignal(signal);
             parts.add(part);
             bytes += part.length;
         }
@@ -176,7 +178,7 @@ public final class BatchCodec {
         return out.array();
     }
 
-    private static byte[] encodeSignal(Signal signal, int version) {
+    private static byte[] encodeSignal(Signal signal) {
         byte[][] texts = {
             utf8(signal.symbol()),
             utf8(signal.source().engine()),
@@ -184,7 +186,7 @@ public final class BatchCodec {
             utf8(signal.signalClass())
         };
         byte[] template = utf8(signal.reasonTemplate());
-        int bytes = 4 + 3 * 8 + 2 + (version < 3 ? 0 : 1 + 2 + template.length);
+        int bytes = 4 + 3 * 8 + 2 + 1 + 2 + template.length;
         for (byte[] text : texts) {
             bytes += 2 + text.length;
         }
@@ -204,9 +206,7 @@ public final class BatchCodec {
             putText(out, utf8(input.name()));
             out.putLong(input.value()).put((byte) input.decimals());
         }
-        if (version >= 3) {
-            putText(out.put((byte) (signal.neutral() ? 1 : 0)), template);
-        }
+        putText(out.put((byte) (signal.neutral() ? 1 : 0)), template);
         return out.array();
     }
 

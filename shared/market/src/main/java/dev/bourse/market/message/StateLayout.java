@@ -3,7 +3,6 @@ package dev.bourse.market.message;
 import dev.bourse.market.indicator.BarIndicator;
 import dev.bourse.market.indicator.BarInput;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.SortedSet;
@@ -17,10 +16,6 @@ import java.util.TreeSet;
  * @param indicators the indicators over bars
  */
 public record StateLayout(List<Integer> lookbacks, List<BarIndicator> indicators) {
-    /** The index of the first column that version 3 added. */
-    private static final int FIRST_ADDED = StateField.PREVIOUS_CLOSE.ordinal();
-
-    private static final int ADDED = StateField.DECIMALS.ordinal() - FIRST_ADDED;
 
     /** @throws IllegalArgumentException if the lookbacks are not allowed. The message says what is allowed */
     public StateLayout {
@@ -69,36 +64,6 @@ public record StateLayout(List<Integer> lookbacks, List<BarIndicator> indicators
             stride += each.indicator().kind().lines().size();
         }
         return stride;
-    }
-
-    /** The number of longs in a record of version 2. */
-    public int strideOfVersion2() {
-        return stride() - ADDED;
-    }
-
-    /** Converts records of version 2. The columns that they lack have no value. */
-    public long[] fromVersion2(long[] records) {
-        int stride = stride();
-        int before = stride - ADDED;
-        long[] wide = new long[records.length / before * stride];
-        Arrays.fill(wide, StateField.ABSENT);
-        for (int from = 0, to = 0; to < wide.length; from += before, to += stride) {
-            System.arraycopy(records, from, wide, to, FIRST_ADDED);
-            System.arraycopy(records, from + FIRST_ADDED, wide, to + FIRST_ADDED + ADDED, before - FIRST_ADDED);
-        }
-        return wide;
-    }
-
-    /** Converts records to version 2. */
-    long[] toVersion2(long[] records) {
-        int stride = stride();
-        int before = stride - ADDED;
-        long[] narrow = new long[records.length / stride * before];
-        for (int from = 0, to = 0; from < records.length; from += stride, to += before) {
-            System.arraycopy(records, from, narrow, to, FIRST_ADDED);
-            System.arraycopy(records, from + FIRST_ADDED + ADDED, narrow, to + FIRST_ADDED, before - FIRST_ADDED);
-        }
-        return narrow;
     }
 
     /** The column after those of the lookbacks. */

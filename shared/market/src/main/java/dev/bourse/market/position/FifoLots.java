@@ -260,10 +260,10 @@ public final class FifoLots {
         }
     }
 
-    /** Adds shares and a gain whose history is not known. The cost has the sign of the shares. */
-    public void begin(LotSource source, long held, BigInteger cost, BigInteger gain) {
+    /** Adds shares whose history is not known. The cost has the sign of the shares. */
+    public void begin(LotSource source, long held, BigInteger cost) {
         trade(source, held > 0, 0, 0, new Terms(Math.abs(held), limited(held < 0 ? cost.negate() : cost)));
-        settledGains.merge(source.instrument(), gain, BigInteger::add);
+        settledGains.putIfAbsent(source.instrument(), BigInteger.ZERO);
     }
 
     /** Saves or loads the lots. */

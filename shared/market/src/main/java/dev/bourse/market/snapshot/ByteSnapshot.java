@@ -35,10 +35,10 @@ public final class ByteSnapshot extends Snapshot {
         return snapshot.toByteArray();
     }
 
-    /** Loads the result of {@link #save}. */
+    /** Loads the result of {@link #save}, which can be a log entry from before a version switch. */
     public static <T> T load(String name, Class<T> type, byte[] bytes) {
         ByteSnapshot snapshot = loading(bytes, ByteOrder.BIG_ENDIAN);
-        snapshot.useVersion(name, snapshot.room(name, 1).get());
+        snapshot.useDecodableVersion(name, snapshot.room(name, 1).get());
         T value = snapshot.value(name, type, null);
         snapshot.finish();
         return value;

@@ -4,14 +4,27 @@ import java.util.function.IntSupplier;
 
 /**
  * The version of everything that Bourse stores or sends to its own processes, and of the rules of the exchange. One
- * number covers all formats, so that a value can be part of several of them. Release 0.2.0 has version 2.
+ * number covers all formats, so that a value can be part of several of them. Release 0.3.0 has version 3.
  *
  * <p>The first change of a format or a rule after a release raises {@link #NEWEST}, and all changes until the next
  * release share that number. See {@code docs/guides/change-a-rule-or-a-format.md}.
  */
 public final class DataVersion {
-    /** The oldest version that this build reads. */
-    public static final int OLDEST = 2;
+    /** The version of the first release, see {@link #requireDecodable}. */
+    public static final int FIRST = 2;
+
+    /** The oldest version whose rules this build applies, and whose snapshots it loads. */
+    public static final int OLDEST = 3;
+
+    /** The release that switches to {@link #OLDEST}, and is the last to replay the version before it. */
+    public static final String OLDEST_RELEASE = "0.3.0";
+
+    /** Tells an operator how to bring data from the version before {@link #OLDEST} up to date. */
+    public static final String HOW_TO_UPGRADE = "Switch, snapshot and back up on release 0.3.0 first: start 0.3.0"
+            + " without cluster.max-version and with --exchange.snapshot-interval=10s --gateway.snapshot-interval=10s"
+            + " --marketdata.snapshot-interval=10s --reporting.snapshot-interval=10s --history.snapshot-interval=10s,"
+            + " wait one minute after it logs 'version 3 is in force', stop it, and run its './bourse backup FOLDER'."
+            + " See docs/operate/upgrade.md";
 
     /**
      * The newest version that this build supports. It is not a compile-time constant, because the compiler would inline
@@ -58,5 +71,14 @@ public final class DataVersion {
             throw new VersionException(what, version);
         }
         return (int) version;
+    }
+
+    /**
+     * Like {@link #require}, for data that outlives a version switch and needs no old rule. Formats that have never
+     * changed, such as manifests, are still written with version {@link #FIRST}. Log entries and imported FIX sessions
+     * keep the version in which they were written.
+     */
+    public static int requireDecodable(String what, long version) {
+        return version >= FIRST && version < OLDEST ? (int) version : require(what, version);
     }
 }

@@ -10,6 +10,8 @@ import java.lang.annotation.Target;
  *
  * <p>An older snapshot does not have the component. It is then loaded as 0, false, empty, the first constant of its
  * enum, or a record of such values.
+ *
+ * <p>On a record of a sealed interface, the annotation must stay forever, because it determines the stored number.
  */
 @Retention(RetentionPolicy.RUNTIME)
 @Target({ElementType.RECORD_COMPONENT, ElementType.TYPE})

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * the message of the {@link SnapshotException} that every method throws if it cannot load its field.
  *
  * <p>A snapshot begins with its {@link #version}. A field that a later version adds is transferred {@code if
- * (snapshot.since(3))}, and a component of a record is marked {@link Since}.
+ * (snapshot.since(4))}, and a component of a record is marked {@link Since}.
  *
  * <p>A subclass only has to encode {@link #number}. Not thread-safe.
  */
@@ -67,6 +67,11 @@ public abstract class Snapshot {
     public final int useVersion(String what, int stored) {
         version = DataVersion.require(what, stored);
         return version;
+    }
+
+    /** Like {@link #useVersion}, for data that outlives a version switch, see {@link DataVersion#requireDecodable}. */
+    public final void useDecodableVersion(String what, int stored) {
+        version = DataVersion.requireDecodable(what, stored);
     }
 
     /** Returns whether the snapshot has the fields that a version has added. */

@@ -9,6 +9,8 @@ import java.util.Optional;
 public final class VersionException extends IllegalArgumentException {
     private static final long serialVersionUID = 1L;
 
+    private final long version;
+
     VersionException(String what, long version) {
         super(what + " has version " + version + ", and this build of Bourse reads "
                 + (DataVersion.OLDEST == DataVersion.ofBuild()
@@ -16,7 +18,15 @@ public final class VersionException extends IllegalArgumentException {
                         : "versions " + DataVersion.OLDEST + " to " + DataVersion.ofBuild())
                 + (version > DataVersion.ofBuild()
                         ? ". A newer release wrote it, start that release"
-                        : ". An older build wrote it, upgrade one release at a time"));
+                        : version == DataVersion.OLDEST - 1
+                                ? ". " + DataVersion.HOW_TO_UPGRADE
+                                : ". An older build wrote it, upgrade one release at a time"));
+        this.version = version;
+    }
+
+    /** Returns whether the data is too old for this build, as opposed to too new. */
+    public boolean isTooOld() {
+        return version < DataVersion.OLDEST;
     }
 
     /** Returns the exception of this class among a failure and its causes. */

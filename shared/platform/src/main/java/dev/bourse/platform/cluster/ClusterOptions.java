@@ -100,7 +100,8 @@ public record ClusterOptions(
         if (max != 0 && max < DataVersion.OLDEST) {
             settings.fault(
                     "cluster.max-version",
-                    "must be 0 for any version, or at least " + DataVersion.OLDEST + ", but is " + max);
+                    "must be 0 for any version, or at least " + DataVersion.OLDEST + ", but is " + max
+                            + ". If an older version is in force: " + DataVersion.HOW_TO_UPGRADE);
         }
         return max < DataVersion.OLDEST ? DataVersion.NEWEST : Math.min(max, DataVersion.NEWEST);
     }

@@ -3,8 +3,8 @@ package dev.bourse.platform.config;
 import java.util.List;
 
 /**
- * The settings that release 0.2.0 had and this one does not. A process ignores them with a warning, so that it starts
- * with the settings of the earlier release.
+ * The settings that earlier releases had and this one does not. A process ignores them with a warning, so that it
+ * starts with the settings of the earlier release.
  */
 public final class RemovedSettings {
     /** The keys, in alphabetical order. */
@@ -37,6 +37,7 @@ public final class RemovedSettings {
             "exchange.session-timeout",
             "exchange.sessions",
             "exchange.startup-timeout",
+            "fix.database-url",
             "fix.max-sessions-of-user",
             "fix.max-unread",
             "gateway.exchange",

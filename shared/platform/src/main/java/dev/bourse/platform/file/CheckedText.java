@@ -31,7 +31,7 @@ public record CheckedText(String name, List<String> lines) {
 
     /** Returns the content of a file with these lines, none of which may contain a line break. */
     public static String of(String kind, List<String> lines) {
-        return of(kind, DataVersion.OLDEST, lines);
+        return of(kind, DataVersion.FIRST, lines);
     }
 
     /** Like {@link #of(String, List)}, for lines that only readers of a version understand. */
@@ -61,7 +61,8 @@ public record CheckedText(String name, List<String> lines) {
         if (!lines.getFirst().matches(kind + " \\d{1,9}")) {
             throw new IOException(file + " must begin with '" + kind + "' and a version");
         }
-        DataVersion.require(file.toString(), Integer.parseInt(lines.getFirst().substring(kind.length() + 1)));
+        DataVersion.requireDecodable(
+                file.toString(), Integer.parseInt(lines.getFirst().substring(kind.length() + 1)));
         return new CheckedText(file.toString(), lines.subList(1, lines.size()));
     }
 

@@ -11,8 +11,8 @@ import java.util.List;
 
 /**
  * The file that names the newest {@link DataVersion} in a folder. A process reads it before it opens anything else, so
- * that it refuses the folder of a newer release without having changed it. A missing or damaged file is written again,
- * because the data has its own versions too. Methods block.
+ * that it rejects a folder that is too old or too new without having changed it. A missing or damaged file is written
+ * again, because the data has its own versions too. Methods block.
  */
 public final class VersionFile {
     /** The name of the file. */
@@ -29,7 +29,9 @@ public final class VersionFile {
      */
     public static int require(Path folder) {
         try {
-            return (int) CheckedText.read(folder.resolve(NAME), KIND).number("version");
+            Path file = folder.resolve(NAME);
+            return DataVersion.require(
+                    file.toString(), CheckedText.read(file, KIND).number("version"));
         } catch (VersionException refused) {
             throw new StartFailure(refused.getMessage() + ". Nothing in the folder was changed", refused);
         } catch (IOException missingOrDamaged) {

@@ -1,5 +1,6 @@
 package dev.bourse.platform.launch;
 
+import dev.bourse.market.snapshot.VersionException;
 import dev.bourse.platform.cluster.HazelcastClock;
 import dev.bourse.platform.config.Setting;
 import dev.bourse.platform.config.SettingSources;
@@ -7,6 +8,7 @@ import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.config.store.ConfigurationOptions;
 import dev.bourse.platform.config.store.ProcessConfiguration;
+import dev.bourse.platform.file.VersionFile;
 import dev.bourse.platform.telemetry.LogLevels;
 import dev.bourse.platform.telemetry.Logging;
 import dev.bourse.platform.time.Clock;
@@ -158,6 +160,22 @@ public final class Application {
         }
     }
 
+    /**
+     * Rejects the files of an unsupported data version before any server or group has changed them. Blocks.
+     *
+     * @throws StartFailure with instructions for the operator
+     */
+    public static void checkData(Settings settings, Group... groups) {
+        try {
+            for (Group group : groups) {
+                group.checkData(settings);
+            }
+        } catch (VersionException unsupported) {
+            throw new StartFailure(unsupported.getMessage() + ". Nothing was changed", unsupported);
+        }
+        settings.text("log.folder").map(Path::of).ifPresent(VersionFile::require);
+    }
+
     /** Returns the exit code, or {@link #RUNNING} if the process has started. */
     int run(String[] arguments, Map<String, String> environment) {
         List<String> given = Arrays.asList(arguments);
@@ -173,6 +191,7 @@ public final class Application {
         }
         Optional<ProcessConfiguration> configuration;
         try {
+            checkData(Settings.of(sources), groups);
             configuration = configuration(Settings.of(sources));
         } catch (StartFailure failure) {
             err.println("bourse: " + failure.getMessage());

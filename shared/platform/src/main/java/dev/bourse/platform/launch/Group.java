@@ -15,6 +15,14 @@ public interface Group {
     String name();
 
     /**
+     * Checks that this build can use the group's files, and changes nothing. Called once, before {@link #prepare}, so
+     * the settings lack the shared configuration. Blocks.
+     *
+     * @throws dev.bourse.market.snapshot.VersionException if it cannot
+     */
+    default void checkData(Settings settings) {}
+
+    /**
      * Starts what the settings of all groups depend on, such as the server that has them. Called once, before the first
      * {@link #check}.
      *

@@ -1,6 +1,7 @@
 package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.SerializationConfig;
 import com.hazelcast.internal.serialization.InternalSerializationService;
@@ -12,10 +13,9 @@ import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
-import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateField;
-import dev.bourse.market.message.StateLayout;
 import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.snapshot.VersionException;
 import dev.bourse.platform.cluster.member.FirstValue;
 import dev.bourse.platform.cluster.ownership.AcquireLease;
 import dev.bourse.platform.cluster.ownership.GiveBackLease;
@@ -37,7 +37,6 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -51,8 +50,8 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Data that the first version wrote, into the cluster or onto the event bus, can still be read. The bytes in
- * {@code formats/1} never change. Later formats get their own files.
+ * Data that release 0.3.0 wrote into the cluster or onto the event bus can still be read. The bytes in
+ * {@code formats/3} never change. Those in {@code formats/2} stay in replay logs after a version switch.
  */
 @ExtendWith(OldestVersion.class)
 class FormatCompatibilityTest {
@@ -64,9 +63,6 @@ class FormatCompatibilityTest {
     private final InternalSerializationService cluster = service();
 
     static Stream<Arguments> batches() {
-        StateLayout layout = new StateLayout(List.of(20));
-        long[] record = new long[layout.strideOfVersion2()];
-        Arrays.setAll(record, column -> column == 4 ? StateField.ABSENT : 100L + column);
         Signal signal = new Signal(
                 5,
                 "^ÜBER",
@@ -85,15 +81,25 @@ class FormatCompatibilityTest {
                                 new long[] {3, 4},
                                 new long[] {-1, 6},
                                 new long[] {7, 0})),
-                Arguments.of("states", new StateBatch(HEADER, layout, new int[] {5}, layout.fromVersion2(record))),
                 Arguments.of("signals", new SignalBatch(HEADER, List.of(signal))));
     }
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("batches")
     void aBatchOfTheFirstVersionIsRead(String name, Batch batch) {
-        assertThat(BatchCodec.decode(ByteBuffer.wrap(bytes(name)))).isEqualTo(batch);
-        assertThat(BatchCodec.encode(batch)).isEqualTo(bytes(name));
+        assertThat(BatchCodec.decode(ByteBuffer.wrap(bytes(2, name)))).isEqualTo(batch);
+    }
+
+    @Test
+    void ticksAreWrittenAsTheLastReleaseReadsThem() {
+        assertThat(BatchCodec.encode(BatchCodec.decode(ByteBuffer.wrap(bytes(2, "ticks")))))
+                .isEqualTo(bytes("ticks"));
+    }
+
+    @Test
+    void statesOfTheFirstVersionAreRejected() {
+        assertThatThrownBy(() -> BatchCodec.decode(ByteBuffer.wrap(bytes(2, "states"))))
+                .isInstanceOf(VersionException.class);
     }
 
     static Stream<Arguments> forms() {
@@ -110,7 +116,7 @@ class FormatCompatibilityTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("forms")
-    void storedAndSentObjectsOfTheFirstVersionAreRead(String name, Object form) {
+    void storedAndSentObjectsOfTheLastReleaseAreRead(String name, Object form) {
         assertThat(read(name)).isEqualTo(form);
         assertThat(cluster.toData(form).toByteArray()).isEqualTo(bytes(name));
     }
@@ -131,7 +137,7 @@ class FormatCompatibilityTest {
     /** These types have no equals method, so the test writes the object again. */
     @ParameterizedTest(name = "{0}")
     @MethodSource("calls")
-    void logOperationsOfTheFirstVersionAreRead(String name, Object call) {
+    void logOperationsOfTheLastReleaseAreRead(String name, Object call) {
         assertThat(cluster.toData(call).toByteArray()).isEqualTo(bytes(name));
         assertThat(read(name)).hasSameClassAs(call);
         assertThat(cluster.toData(read(name)).toByteArray()).isEqualTo(bytes(name));
@@ -139,7 +145,7 @@ class FormatCompatibilityTest {
 
     @Test
     void aLogOfTheFirstVersionIsRead() {
-        PartitionLog log = PartitionLog.of(bytes("log"));
+        PartitionLog log = PartitionLog.of(bytes(2, "log"));
         assertThat(log.head())
                 .isEqualTo(new LogHead(7, 1, 2, log.head().bytes(), new LogMark(2, new byte[] {9}), new byte[0]));
         assertThat(log.read(0, 1_000).entries())
@@ -169,7 +175,12 @@ class FormatCompatibilityTest {
     }
 
     private static byte[] bytes(String name) {
-        try (InputStream in = FormatCompatibilityTest.class.getResourceAsStream("/formats/2/" + name + ".hex")) {
+        return bytes(3, name);
+    }
+
+    private static byte[] bytes(int version, String name) {
+        try (InputStream in =
+                FormatCompatibilityTest.class.getResourceAsStream("/formats/" + version + "/" + name + ".hex")) {
             String hex = new String(Objects.requireNonNull(in, name).readAllBytes(), StandardCharsets.US_ASCII);
             return HexFormat.of().parseHex(hex.replaceAll("\\s", ""));
         } catch (IOException unreadable) {

@@ -8,6 +8,7 @@ import dev.bourse.platform.config.StartFailure;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,5 +33,22 @@ class VersionFileTest {
 
         VersionFile.raise(folder, DataVersion.NEWEST);
         assertThat(VersionFile.require(folder)).isEqualTo(DataVersion.NEWEST);
+    }
+
+    @Test
+    void aFolderThatIsTooOldIsRejectedWithInstructions(@TempDir Path old) {
+        VersionFile.raise(old, DataVersion.OLDEST - 1);
+
+        assertThatThrownBy(() -> VersionFile.require(old))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageContaining(DataVersion.HOW_TO_UPGRADE);
+    }
+
+    @Test
+    void manifestsAndIndexesKeepTheFirstVersionWhichTheLastReleaseWrites(@TempDir Path other) throws IOException {
+        Path file = Files.writeString(other.resolve("index"), CheckedText.of("bourse-archive", List.of("end 7")));
+
+        assertThat(file).content().startsWith("bourse-archive 2\n");
+        assertThat(CheckedText.read(file, "bourse-archive").number("end")).isEqualTo(7);
     }
 }

@@ -29,7 +29,7 @@ class SecretsTest {
         base/classification | redis/classification management/token
         base/exchange | redis/reader exchange/*
         base/gateway | redis/gateway exchange/gateway gateway/secret database-gateway/url operator/password
-        components/fix/fix | redis/reader exchange/gateway gateway/secret database-gateway/url database-fix/url fix/*
+        components/fix/fix | redis/reader exchange/gateway gateway/secret database-gateway/url fix/*
         servers/postgres | postgres-server/*
         servers/redis | redis-server/*
         """)

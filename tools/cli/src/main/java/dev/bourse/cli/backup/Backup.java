@@ -2,6 +2,7 @@ package dev.bourse.cli.backup;
 
 import dev.bourse.cli.site.Site;
 import dev.bourse.database.SchemaDump;
+import dev.bourse.exchange.archive.ArchiveContents;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.backoffice.store.database.GatewayDatabase;
 import dev.bourse.platform.access.Secret;
@@ -155,10 +156,26 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
                 .toList();
     }
 
+    /** @throws dev.bourse.market.snapshot.VersionException if its journal has no snapshot that this build loads */
+    void requireSupportedVersion() {
+        try {
+            var _ = ArchiveContents.read(archive()).replayable();
+        } catch (IOException missingOrDamaged) {
+            // The other stores can be restored without the journal, and the code that needs it reports the damage.
+        }
+    }
+
+    /** Returns the schemas to restore. Release 0.3.0 also backed up {@code fix}, whose sessions are in the journal. */
+    List<String> schemas() {
+        return manifest.all("schema").stream()
+                .filter(schema -> !schema.equals("fix"))
+                .toList();
+    }
+
     /** Returns the dumps by their schemas. */
     Map<String, SchemaDump> dumps() throws IOException {
         Map<String, SchemaDump> dumps = new TreeMap<>();
-        for (String schema : manifest.all("schema")) {
+        for (String schema : schemas()) {
             dumps.put(schema, SchemaDump.read(of(Store.DATABASE).resolve(schema)));
         }
         return dumps;

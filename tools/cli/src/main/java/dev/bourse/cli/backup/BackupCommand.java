@@ -90,6 +90,7 @@ public final class BackupCommand implements Callable<Integer> {
         Set<Store> wanted = EnumSet.allOf(Store.class);
         skipped.forEach(wanted::remove);
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+        site.nodes().forEach(ArchiveContents::requireStartable);
         try (Servers servers = new Servers(site)) {
             StartFailure.unlessEmpty(BackupWriter.missing(site, wanted, servers));
             PrivateCopy.parentOf(folder.resolve(FolderLock.FILE));

@@ -71,7 +71,7 @@ final class BackupWriter {
         if (wanted.contains(Store.DATABASE) && !servers.hasDatabase()) {
             faults.add("there is no database in " + site.postgres() + ". Set database.url, or use --skip=database");
         }
-        for (String schema : List.of("gateway", "reporting", "fix")) {
+        for (String schema : List.of("gateway", "reporting")) {
             if (wanted.contains(Store.DATABASE)
                     && !site.databases().isEmpty()
                     && !site.databases().containsKey(schema)) {

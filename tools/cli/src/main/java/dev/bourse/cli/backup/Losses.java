@@ -117,28 +117,21 @@ final class Losses {
         return position.time();
     }
 
-    /** The reports of release 0.2.0 have no table of finer ticks. */
     private static void addDivisors(DatabaseOptions reports, LossLists lists) throws SQLException {
         read(reports, INSTRUMENTS, row -> lists.divisor(row.getInt(1), 0, row.getInt(7)));
         read(
                 reports,
-                "SELECT WHERE to_regclass('reporting.finer_ticks') IS NOT NULL",
-                exists -> read(
-                        reports,
-                        "SELECT instrument, output, divisor FROM reporting.finer_ticks",
-                        row -> lists.divisor(row.getInt(1), row.getLong(2), row.getInt(3))));
+                "SELECT instrument, output, divisor FROM reporting.finer_ticks",
+                row -> lists.divisor(row.getInt(1), row.getLong(2), row.getInt(3)));
     }
 
-    /** By output. The reports of release 0.2.0 have no such table. */
+    /** By output. */
     private static Map<Long, Long> baseFeesAfter(DatabaseOptions reports, long output) throws SQLException {
         Map<Long, Long> fees = new HashMap<>();
         read(
                 reports,
-                "SELECT WHERE to_regclass('reporting.base_fees') IS NOT NULL",
-                exists -> read(
-                        reports,
-                        "SELECT output, amount FROM reporting.base_fees WHERE output > " + output,
-                        row -> fees.put(row.getLong(1), row.getLong(2))));
+                "SELECT output, amount FROM reporting.base_fees WHERE output > " + output,
+                row -> fees.put(row.getLong(1), row.getLong(2)));
         return fees;
     }
 

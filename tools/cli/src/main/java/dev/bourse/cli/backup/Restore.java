@@ -74,7 +74,7 @@ final class Restore {
         }
         boolean isCluster = site.layout() == SiteLayout.PLAIN && site.members() > 1;
         if (stores.contains(Store.DATABASE) && (isCluster || !site.databases().isEmpty())) {
-            backup().manifest().all("schema").stream()
+            backup().schemas().stream()
                     .filter(schema -> !site.databases().containsKey(schema))
                     .forEach(schema -> faults.add(schema + ".database-url is not set, nor is database.url"));
         }

@@ -118,6 +118,9 @@ public final class RestoreCommand implements Callable<Integer> {
         Optional<Backup> backup = isArchive ? Optional.empty() : Optional.of(Backup.open(folder));
         Set<Store> stores = stores(backup);
         Site site = site(backup);
+        if (backup.isPresent()) {
+            backup.get().requireSupportedVersion();
+        }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         try (Servers servers = new Servers(site)) {
             Restore restore = new Restore(backup, stores, site, servers, out);

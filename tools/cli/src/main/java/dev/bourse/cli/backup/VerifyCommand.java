@@ -4,6 +4,7 @@ import dev.bourse.database.SchemaDump;
 import dev.bourse.exchange.archive.ArchiveContents;
 import dev.bourse.exchange.archive.ArchiveReplay;
 import dev.bourse.exchange.archive.JournalPoint;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.file.FileFailures;
 import dev.bourse.platform.redis.RedisDump;
 import java.io.IOException;
@@ -66,6 +67,7 @@ public final class VerifyCommand implements Callable<Integer> {
     }
 
     private void backup(Backup backup) throws IOException {
+        backup.requireSupportedVersion();
         Map<String, String> damage = new TreeMap<>();
         for (Store store : Store.values()) {
             Map<String, String> ofStore = backup.damage(store);
@@ -117,6 +119,10 @@ public final class VerifyCommand implements Callable<Integer> {
                     "journal of " + stretch.last().timelines().describe() + ", replayed from "
                             + (first.position() == 0 ? "the beginning" : first.describe()) + " to "
                             + stretch.last().describe());
+        }
+        if (!intact.replayable().equals(intact)) {
+            out().println("WARNING: the journal begins before version " + DataVersion.OLDEST + ". Only release "
+                    + DataVersion.OLDEST_RELEASE + " replays or restores that part");
         }
         if (!Journals.hasEnd(intact)) {
             faults.add("the journal of " + archive + " cannot be replayed to its end");

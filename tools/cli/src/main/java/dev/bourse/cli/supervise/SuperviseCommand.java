@@ -152,6 +152,11 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
         PortCheck.requireFree(
                 plan, settings.text("management.host", "127.0.0.1"), settings.text("web.host", "127.0.0.1"));
 
+        for (ClusterPlan.Member member : plan.members()) {
+            Application.checkData(
+                    Settings.of(SettingSources.read(member.arguments(), System.getenv())),
+                    GroupName.of(member.group()).create());
+        }
         Optional<EmbeddedRedis> redis = sharedRedis.start();
         if (trading) {
             LastStart.note(SiteLayout.TRADING, arguments, System.getenv());

@@ -8,7 +8,8 @@ import org.junit.jupiter.api.Test;
 
 class LoginsTest {
     private final Logins logins = new Logins(
-            group -> "user of " + group, Map.of("fix.database-url", "role of fix", "web.database-url", "role of web"));
+            group -> "user of " + group,
+            Map.of("reporting.database-url", "role of reporting", "web.database-url", "role of web"));
 
     @Test
     void onlyTheProcessThatTradesHasAllLoginsToTheDatabase() {
@@ -16,8 +17,8 @@ class LoginsTest {
         assertThat(environmentOf("web-2"))
                 .isEqualTo(Map.of("BOURSE_REDIS_URL", "user of web", "BOURSE_WEB_DATABASE_URL", "role of web"));
         assertThat(environmentOf("trading-1"))
-                .containsAllEntriesOf(
-                        Map.of("BOURSE_REDIS_URL", "user of gateway", "BOURSE_FIX_DATABASE_URL", "role of fix"));
+                .containsAllEntriesOf(Map.of(
+                        "BOURSE_REDIS_URL", "user of gateway", "BOURSE_REPORTING_DATABASE_URL", "role of reporting"));
     }
 
     private Map<String, String> environmentOf(String process) {

@@ -37,9 +37,6 @@ public record EvaluationRequest(StateBatch batch, int market) {
         int row = 0;
         for (String symbol : symbols) {
             long[] record = market.get(symbol);
-            if (record != null && record.length == layout.strideOfVersion2()) {
-                record = layout.fromVersion2(record);
-            }
             if (record != null && record.length == stride) {
                 System.arraycopy(record, 0, records, row * stride, stride);
             } else {

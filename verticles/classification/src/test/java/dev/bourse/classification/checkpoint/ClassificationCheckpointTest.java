@@ -28,7 +28,7 @@ class ClassificationCheckpointTest {
             0x1234);
 
     /** A checkpoint without the last batch of signals: magic number, version, watermark, engines, classes. */
-    private static final String WITHOUT_SIGNALS = "424f434c" + "00000002" + "0000018bcfe56800" + "00000002"
+    private static final String WITHOUT_SIGNALS = "424f434c" + "00000003" + "0000018bcfe56800" + "00000002"
             + "0000000572616e6765" + "0000000131" + "000000026161"
             + "0000000467617465" + "0000000132" + "000000026262"
             + "00000002"

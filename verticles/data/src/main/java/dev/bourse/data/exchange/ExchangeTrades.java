@@ -33,7 +33,6 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -249,7 +248,7 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
                     event.newShares(),
                     event.oldShares(),
                     TickFlags.SPLIT));
-        } else if (DataVersion.ofCluster() >= 3 && scale.check(event.priceCut(), 1) == RecordVerdict.ACCEPTED) {
+        } else if (scale.check(event.priceCut(), 1) == RecordVerdict.ACCEPTED) {
             verdict = RecordVerdict.ACCEPTED;
             ticks.add(new ExchangeTick(
                     number + 1,

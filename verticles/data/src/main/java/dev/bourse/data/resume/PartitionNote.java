@@ -63,7 +63,7 @@ public record PartitionNote(long watermark, Map<String, FeedPosition> positions)
             return START;
         }
         ByteBuffer in = ByteBuffer.wrap(written);
-        DataVersion.require("the note", in.get());
+        DataVersion.requireDecodable("the note", in.get());
         try {
             long watermark = in.getLong();
             Map<String, FeedPosition> positions = new LinkedHashMap<>();

@@ -92,10 +92,10 @@ final class PartitionRecoveryTest {
     @Test
     void version2IsReadAndNewerOnesAreRejected() {
         assertThat(PartitionNote.of(bytes(NOTE_2))).isEqualTo(NOTE);
-        assertThat(HexFormat.of().formatHex(NOTE.toBytes())).isEqualTo(NOTE_2);
+        assertThat(HexFormat.of().formatHex(NOTE.toBytes())).isEqualTo("03" + NOTE_2.substring(2));
         assertThat(PartitionMark.of(bytes(MARK_2))).isEqualTo(new PartitionMark(new long[] {0, 5}));
         assertThat(HexFormat.of().formatHex(new PartitionMark(new long[] {0, 5}).toBytes()))
-                .isEqualTo(MARK_2);
+                .isEqualTo("03" + MARK_2.substring(2));
 
         assertThatThrownBy(() -> PartitionNote.of(new byte[] {99, 0})).hasMessageContaining("A newer release wrote it");
         assertThatThrownBy(() -> PartitionMark.of(new byte[] {99})).hasMessageContaining("A newer release wrote it");

@@ -1,5 +1,6 @@
 package dev.bourse.exchange;
 
+import dev.bourse.exchange.archive.ArchiveContents;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.repair.RepairCounts;
 import dev.bourse.exchange.repair.ScrubOptions;
@@ -62,6 +63,11 @@ public final class ExchangeGroup implements Group {
     @Override
     public String name() {
         return "exchange";
+    }
+
+    @Override
+    public void checkData(Settings settings) {
+        ArchiveContents.requireStartable(folder(settings));
     }
 
     @Override

@@ -23,11 +23,11 @@ final class EntryBytes extends Snapshot {
         version(WHAT, version);
     }
 
-    /** For reading. */
+    /** For reading. Release 0.3.0 imported sessions in version 2, which they keep until their next checkpoint. */
     EntryBytes(byte[] bytes) {
         super(true);
         this.bytes = bytes;
-        version(WHAT, 0);
+        useDecodableVersion(WHAT, integer("version", 0));
     }
 
     @Override

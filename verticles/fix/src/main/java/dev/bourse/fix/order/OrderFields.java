@@ -202,7 +202,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         for (OrderField field : OrderField.OF_CLIENTS) {
             Tag tag = sentTag(field);
             boolean allowed = !has(tag.number())
-                    || (changesTerms() && OrderChange.FIELDS.contains(field))
+                    || OrderChange.FIELDS.contains(field)
                     || switch (field) {
                         case PRICE, QUANTITY, STOP_PRICE -> true;
                         case ORDER_TYPE -> type() == (known == null ? placed.type() : known.type);
@@ -223,7 +223,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
     OrderChange change(NewOrder placed, ListedInstrument instrument, boolean triggered) throws FieldNotFound {
         OrderChange change = OrderChange.NONE;
         for (OrderField field : OrderChange.FIELDS) {
-            if (changesTerms() && has(sentTag(field).number())) {
+            if (has(sentTag(field).number())) {
                 long value = value(field, instrument);
                 boolean trail = field == OrderField.TRAILING_DISTANCE || field == OrderField.TRAILING_BPS;
                 boolean spent =
@@ -232,10 +232,6 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             }
         }
         return change;
-    }
-
-    private boolean changesTerms() {
-        return client.model().version() >= 3;
     }
 
     /**
@@ -559,9 +555,6 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
             requireAnyAuction();
             time = TimeInForce.GFA;
         }
-        if (time.value() >= TimeInForce.OPG.value() && client.model().version() < 3) {
-            throw invalid("TimeInForce", OrderCodes.TIME_IN_FORCE, "no auction value until the exchange has version 3");
-        }
         return time;
     }
 
@@ -588,8 +581,7 @@ record OrderFields(OrderClient client, FieldMap header, FieldMap message) {
         if (type == OrderType.LIMIT && has(FUNDS) && is(OrderCodes.TIME_IN_FORCE, OrderCodes.of(TimeInForce.FOK))) {
             return TimeInForce.FOK_BUDGET;
         }
-        boolean immediate = type == OrderType.MARKET
-                || (type == OrderType.STOP && client.model().version() < 3);
+        boolean immediate = type == OrderType.MARKET;
         for (TimeInForce time : TIMES) {
             if (!has(OrderCodes.TIME_IN_FORCE) || is(OrderCodes.TIME_IN_FORCE, OrderCodes.of(time))) {
                 return immediate && (time == TimeInForce.DAY || time == TimeInForce.GTC) ? TimeInForce.IOC : time;

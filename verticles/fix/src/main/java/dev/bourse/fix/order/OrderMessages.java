@@ -275,9 +275,8 @@ public final class OrderMessages {
         if (!fields.has(OrderCodes.SIDE)) {
             return Sides.BOTH;
         }
-        if (later || client.model().version() < 3) {
-            throw fields.invalid(
-                    "Side", OrderCodes.SIDE, "absent " + (later ? "with CancelAfter" : "before version 3"));
+        if (later) {
+            throw fields.invalid("Side", OrderCodes.SIDE, "absent with CancelAfter");
         }
         return switch (fields.text(OrderCodes.SIDE)) {
             case "1" -> Sides.BUY;

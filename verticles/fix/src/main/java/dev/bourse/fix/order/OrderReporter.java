@@ -243,7 +243,7 @@ public final class OrderReporter {
         SessionOrder order = SessionOrder.of(event, placed, tickDivisor(event.instrumentId()));
         order.echoed = echoed;
         order.suspended = suspended;
-        order.mayBeOfDay = client.model().version() < 3;
+        order.mayBeOfDay = false;
         orders.add(order);
         // If this is an exit, it now covers all shares of its bracket.
         orders.stopAwaitingExit(order.parentId);

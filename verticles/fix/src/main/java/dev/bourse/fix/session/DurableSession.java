@@ -7,7 +7,6 @@ import dev.bourse.fix.order.OrderReports;
 import dev.bourse.fix.order.RequestQueue;
 import dev.bourse.fix.store.ExchangeLink;
 import dev.bourse.fix.store.SessionClaim;
-import dev.bourse.fix.store.SessionClaims;
 import dev.bourse.fix.store.SessionEntry;
 import dev.bourse.fix.store.SessionPosition;
 import dev.bourse.platform.time.Clock;
@@ -26,6 +25,9 @@ import java.util.function.Function;
  * same MsgSeqNum, from the last entry and the outputs. Runs on the gateway's context.
  */
 public final class DurableSession implements SessionClaim.Member {
+    /** The maximum number of messages that are resent after a sequence reset. */
+    private static final int LATEST_MESSAGES = 40_000;
+
     /** Reports are sent ahead of the journal for at most this many outputs and messages, which bounds a recovery. */
     private static final int MAX_AHEAD = 10_000;
     /**
@@ -100,7 +102,7 @@ public final class DurableSession implements SessionClaim.Member {
                         stored.session(), client.model().timelines().current()),
                 dropCopy);
         // A drop copy cannot send ahead, because its reports depend on rights that can change.
-        sendsAhead = claim.isInLog() && !dropCopy;
+        sendsAhead = !dropCopy;
     }
 
     /** Loads the session, and stores the reports that the previous process may have sent ahead of its journal. */
@@ -112,7 +114,7 @@ public final class DurableSession implements SessionClaim.Member {
             orders.resume(
                     saved.getFirst(), saved.subList(1, saved.size()), stored.reportedOutput(), stored.quietOutput());
         }
-        if (claim.isInLog() && orders.isOfOtherTimeline()) {
+        if (orders.isOfOtherTimeline()) {
             stage = Stage.RECOVERING;
             skipNumbers(NUMBERS_OF_LOST_TIMELINE);
             orders.changeTimeline();
@@ -244,7 +246,7 @@ public final class DurableSession implements SessionClaim.Member {
     /** Reads the latest {@link #messages} that the client may not have. */
     public Future<Boolean> unconfirmedMessages(Function<List<String>, Future<Void>> pages) {
         // A recovery can skip many numbers, which must not push real messages out of the latest ones.
-        int oldest = claim.position().nextSent() - SessionClaims.LATEST_MESSAGES;
+        int oldest = claim.position().nextSent() - LATEST_MESSAGES;
         return messages(Math.max(stored.unconfirmed(), oldest), stored.nextSent(), pages);
     }
 
@@ -333,10 +335,6 @@ public final class DurableSession implements SessionClaim.Member {
 
     String user() {
         return peer.user();
-    }
-
-    boolean isInLog() {
-        return claim.isInLog();
     }
 
     boolean isWritable() {

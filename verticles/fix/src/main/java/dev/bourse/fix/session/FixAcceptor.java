@@ -1,7 +1,6 @@
 package dev.bourse.fix.session;
 
 import dev.bourse.fix.store.ExchangeLink;
-import dev.bourse.fix.store.SessionClaims;
 import dev.bourse.fix.store.SessionLog;
 import dev.bourse.gateway.GatewayServices;
 import dev.bourse.platform.survey.FixSessionReport;
@@ -41,16 +40,11 @@ public final class FixAcceptor {
                 gateway,
                 options,
                 services,
-                new SessionClaims(gateway, log, options.database()),
+                log,
                 new DurableSession.Host(link, outputs, options.requestLifetime(), clock),
                 new SessionHost.Counts(telemetry),
                 clock);
         logons = new Logons(host, this::startTimer, telemetry);
-    }
-
-    /** Completes when the exchange has confirmed that the sessions are its own, and fails if they are not. */
-    public Future<?> checkStore() {
-        return host.store().start();
     }
 
     /** Opens the port, and returns its number. */

@@ -1,13 +1,11 @@
 package dev.bourse.fix.session;
 
-import dev.bourse.database.DatabaseOptions;
 import dev.bourse.gateway.GatewayOptions;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import java.time.Duration;
-import java.util.Optional;
 
 /**
  * The options of the FIX gateway.
@@ -18,7 +16,6 @@ import java.util.Optional;
  * @param cancelTimeout {@code fix.cancel-timeout}: cancel on disconnect takes this long if the process dies
  * @param retention {@code fix.retention}: how long messages can be sent again
  * @param calendar {@code calendar}: says when an ExpireDate ends
- * @param database {@code fix.database-url}: the sessions of version 2, until they are imported
  */
 public record FixOptions(
         HostPort address,
@@ -26,8 +23,7 @@ public record FixOptions(
         Duration requestLifetime,
         Duration cancelTimeout,
         Duration retention,
-        TradingCalendar calendar,
-        Optional<DatabaseOptions> database) {
+        TradingCalendar calendar) {
     /** Reads the options. A value that is not allowed becomes a fault of the settings. */
     public static FixOptions from(Settings settings) {
         HostPort address = settings.listener("fix.host", "fix.port", 9878);
@@ -42,7 +38,6 @@ public record FixOptions(
                 settings.duration("fix.request-lifetime", "30s", "1s", "1h"),
                 settings.duration("fix.cancel-timeout", "10s", "3s", "10m"),
                 settings.duration("fix.retention", "7d", "1h", "366d"),
-                CalendarOptions.from(settings).calendar(),
-                DatabaseOptions.ifSet(settings, "fix"));
+                CalendarOptions.from(settings).calendar());
     }
 }

@@ -204,8 +204,6 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
         }
         if (!rights.passTime(nowMillis)) {
             logOut("The key has expired or was revoked");
-        } else if (!durable.isInLog() && host.store().isInLog()) {
-            logOut("The exchange was upgraded. Log on again");
         } else if (outbox.bytes() > MAX_UNREAD_BYTES) {
             host.counts().slow().increment();
             connection.abort();

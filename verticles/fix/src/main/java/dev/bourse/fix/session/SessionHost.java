@@ -1,6 +1,6 @@
 package dev.bourse.fix.session;
 
-import dev.bourse.fix.store.SessionClaims;
+import dev.bourse.fix.store.SessionLog;
 import dev.bourse.gateway.GatewayServices;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -12,7 +12,7 @@ record SessionHost(
         GatewayServices gateway,
         FixOptions options,
         List<FixService> services,
-        SessionClaims store,
+        SessionLog store,
         DurableSession.Host journals,
         Counts counts,
         Clock clock) {

@@ -7,12 +7,12 @@ import dev.bourse.exchange.protocol.SessionResult;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.market.snapshot.ByteSnapshot;
 import io.vertx.core.Future;
-import io.vertx.core.Promise;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Function;
 import org.agrona.BitUtil;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,6 @@ final class LogClaim implements SessionClaim {
     private final ArrayDeque<byte[]> unsent = new ArrayDeque<>();
     private final ArrayDeque<byte[]> unconfirmed = new ArrayDeque<>();
     private final ArrayDeque<SessionPosition> unstored = new ArrayDeque<>();
-    private final Promise<Void> imported = Promise.promise();
     private SessionPosition claimed;
     private @Nullable Member member;
     private long entryOutput;
@@ -124,14 +123,6 @@ final class LogClaim implements SessionClaim {
         laterBytes = entry.checkpoint() ? 0 : laterBytes + bytes;
     }
 
-    /** Stores a whole session of version 2 as one entry, and gives the claim up. */
-    Future<Void> importFrom(SessionPosition position, List<byte[]> changes, byte[] messages) {
-        log.addWriter(session, this);
-        append(position, /* checkpoint= */ true, changes, messages);
-        log.flushSoon(this);
-        return imported.future().andThen(ended -> log.removeWriter(session, this));
-    }
-
     /** Sends the pending parts. Returns false if the exchange cannot take all of them now. */
     boolean flush() {
         while (!released && unconfirmed.size() < MAX_UNCONFIRMED_PARTS) {
@@ -207,11 +198,7 @@ final class LogClaim implements SessionClaim {
             if (result == SessionResult.STORED) {
                 entryOutput = output.entryOutput();
                 SessionPosition stored = unstored.remove();
-                if (member == null) {
-                    imported.complete();
-                } else {
-                    member.onStored(stored);
-                }
+                Objects.requireNonNull(member).onStored(stored);
             }
         }
     }
@@ -227,11 +214,7 @@ final class LogClaim implements SessionClaim {
     }
 
     void lose(String why) {
-        if (member == null) {
-            imported.tryFail(why);
-        } else {
-            member.onLost(why);
-        }
+        Objects.requireNonNull(member).onLost(why);
     }
 
     @Override
@@ -242,11 +225,6 @@ final class LogClaim implements SessionClaim {
     @Override
     public List<byte[]> orders() {
         return orders;
-    }
-
-    @Override
-    public boolean isInLog() {
-        return true;
     }
 
     @Override

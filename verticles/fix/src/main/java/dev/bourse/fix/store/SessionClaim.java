@@ -34,9 +34,6 @@ public interface SessionClaim {
      */
     List<byte[]> orders();
 
-    /** Whether the journal is in the log of the exchange, as it is since version 3. */
-    boolean isInLog();
-
     /** The output that has confirmed the last entry in the log, or 0. */
     long entryOutput();
 

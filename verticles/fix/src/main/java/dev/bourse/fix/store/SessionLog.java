@@ -5,8 +5,10 @@ import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.SessionChangedDecoder;
 import dev.bourse.exchange.protocol.SessionDataDecoder;
 import dev.bourse.exchange.protocol.SessionResult;
+import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -52,22 +54,6 @@ public final class SessionLog {
     private final SessionChangedDecoder changed = new SessionChangedDecoder();
     private boolean scheduled;
 
-    /** The exchange has not granted a claim. */
-    static final class RefusedException extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        private final SessionResult result;
-
-        RefusedException(SessionResult result) {
-            super("the exchange has answered " + result);
-            this.result = result;
-        }
-
-        static boolean is(Throwable failure, SessionResult result) {
-            return failure instanceof RefusedException refused && refused.result == result;
-        }
-    }
-
     /** @param retention how long messages can be sent again */
     public SessionLog(ExchangeLink link, Duration retention, Clock clock, Telemetry telemetry) {
         context = link.context();
@@ -84,29 +70,27 @@ public final class SessionLog {
 
     /** Claims a session, and creates it if it is new. No other process can add to its journal afterwards. */
     public Future<SessionClaim> claim(String user, String name, int maxOfUser) {
-        return claim(user, name, 0, maxOfUser).map(claim -> claim);
-    }
 
-    Future<LogClaim> claim(String user, String name, int importedId, int maxOfUser) {
-        byte[] command = SessionCommands.claim(nextId(), hash(user), hash(user + " " + name), importedId, maxOfUser);
+        byte[] command = SessionCommands.claim(nextId(), hash(user), hash(user + " " + name), 0, maxOfUser);
         return exchange.submitAndApply(command).compose(answer -> {
             SessionChangedDecoder result = answer.lastOf(SessionChangedDecoder::new);
             return switch (result.result()) {
                 case CLAIMED ->
                     Future.<byte[]>future(done -> read(result, new ByteArrayOutputStream(), done))
-                            .map(kept -> new LogClaim(this, user, result, kept));
+                            .<SessionClaim>map(kept -> new LogClaim(this, user, result, kept));
+                case IMPORT_DUE -> skipImport().compose(skipped -> claim(user, name, maxOfUser));
                 case TOO_MANY -> Future.failedFuture(tooMany(maxOfUser));
                 case FULL ->
                     Future.failedFuture(Problem.of(
                             ErrorCode.NOT_ALLOWED,
                             "The user's sessions have used up their memory in the exchange."
                                     + " Use an earlier SenderCompID(49)"));
-                default -> Future.failedFuture(new RefusedException(result.result()));
+                default -> Future.failedFuture(rejected(result.result()));
             };
         });
     }
 
-    static Problem tooMany(int maxOfUser) {
+    private static Problem tooMany(int maxOfUser) {
         return Problem.of(
                 ErrorCode.NOT_ALLOWED, "A user can have " + maxOfUser + " sessions. Use an earlier SenderCompID(49)");
     }
@@ -136,18 +120,31 @@ public final class SessionLog {
         assert page.complete() : "a page fits into an answer";
         List<SessionDataDecoder> outputs = page.allOf(SessionDataDecoder::new);
         if (outputs.isEmpty()) {
-            throw new RefusedException(SessionResult.FENCED);
+            throw rejected(SessionResult.FENCED);
         }
         outputs.forEach(output -> kept.writeBytes(SessionCommands.bytesOf(output)));
     }
 
+    private static IllegalStateException rejected(SessionResult result) {
+        return new IllegalStateException("the exchange has responded with " + result);
+    }
+
     /**
-     * Whether the sessions of version 2 still have to be imported. If {@code done} is set, first marks the import as
-     * finished.
+     * An exchange from release 0.2.0 rejects all claims until a FIX process has imported its sessions from PostgreSQL.
+     * Only release 0.3.0 can do that, but there is nothing to import if the exchange never knew such a store.
      */
-    Future<Boolean> isImportDue(boolean done) {
-        return exchange.execute(SessionCommands.importSessions(nextId(), done))
-                .map(answer -> !answer.allOf(SessionChangedDecoder::new).isEmpty());
+    private Future<?> skipImport() {
+        byte[] withoutTables = exchange.commands().declareStore(Store.FIX, 0, 0, 0, /* replace= */ false);
+        return exchange.submit(withoutTables).compose(answer -> {
+            if (CommandOutcome.of(answer, 0).rejection().isEmpty()) {
+                return exchange.execute(SessionCommands.importSessions(nextId(), /* done= */ true));
+            }
+            LOG.error(
+                    "the FIX sessions of release 0.2.0 are still in PostgreSQL. Run a FIX process of release 0.3.0 with"
+                            + " fix.database-url until it logs 'the FIX sessions are in the exchange now'");
+            return Future.failedFuture(
+                    Problem.of(ErrorCode.UPGRADE_INCOMPLETE, "The operator has not imported the FIX sessions yet"));
+        });
     }
 
     /** Resends the writes that may have been lost. */
@@ -156,7 +153,7 @@ public final class SessionLog {
     }
 
     /** Completes when no scan uses the exchange. */
-    Future<?> stop() {
+    public Future<?> stop() {
         due.clear();
         return scans.cancel(session -> true);
     }

@@ -1,6 +1,6 @@
 /**
  * The journals of FIX sessions, in the log of the exchange. Entries with requests and messages flow in, and the state
- * of a session flows out to the process that takes it. PostgreSQL has the journals only until version 3 is in force.
+ * of a session flows out to the process that takes it.
  */
 @NullMarked
 package dev.bourse.fix.store;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.fix.FixText;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.message.FixFrames;
+import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -307,17 +308,18 @@ class OrderMessagesTest {
     }
 
     @Test
-    void aStopFromBeforeTheSwitchIsReplacedWithTheTimeInForceThatItWasSentWith() {
-        SimulatedFixSession old = new SimulatedFixSession(2);
-        old.receive("35=D|11=a|38=1|40=3|99=100|44=100|59=0");
-        old.expect("11=a|150=0|59=3");
-        old.switchVersion();
-        old.store(true);
-        old.die();
+    void aSessionThatWasImportedInVersion2ReplacesItsStopWithTheTimeInForceThatItWasSentWith() {
+        // Release 0.2.0 turned this order into a stop with IOC although it had 59=0, and stored these bytes.
+        session.receive("35=D|11=a|38=1|40=3|99=100|44=100|59=3");
+        session.expect("11=a|150=0|59=3");
+        String stored =
+                "0402028080ed8b82e7c19abd01001a028080801002020202c201" + "040602c20160a09c01a09c010200001a020202c201";
+        session.storeInstead(HexFormat.of().parseHex(stored));
+        session.die();
 
-        old.receive("35=G|11=b|41=a|38=1|40=3|99=101|59=0");
+        session.receive("35=G|11=b|41=a|38=1|40=3|99=101|59=0");
 
-        old.expect("11=b|150=5|59=3|99=101.00");
+        session.expect("11=b|150=5|59=3|99=101.00");
     }
 
     @Test
@@ -328,19 +330,5 @@ class OrderMessagesTest {
 
         session.expect("60=20231114-22:13:20.000000");
         assertThat(new FixBody("8").putMicros(60, 1_002_034)).hasToString("60=19700101-00:00:01.002034\001");
-    }
-
-    @Test
-    void untilTheSwitchASessionSendsAndStoresWhatVersion2Knows() {
-        SimulatedFixSession old = new SimulatedFixSession(2);
-        old.receive("35=D|11=a|38=1|40=3|99=100|44=100");
-        old.expect("11=a|150=0|59=3");
-        old.receive("35=F|11=b|41=a|66=list");
-        old.store(true);
-
-        old.die();
-
-        old.expect("11=b|150=4|1=1");
-        assertThat(new EntryBytes(old.reporter.checkpoint()).versionInUse()).isEqualTo(2);
     }
 }

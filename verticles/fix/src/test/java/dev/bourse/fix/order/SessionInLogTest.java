@@ -1,6 +1,7 @@
 package dev.bourse.fix.order;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.SessionChangedDecoder;
@@ -95,6 +96,20 @@ class SessionInLogTest {
 
         assertThat(session.stored().entry()).isEqualTo(2);
         assertThat(venue.model().order(order).orElseThrow().status()).hasToString("CANCELLED");
+    }
+
+    @Test
+    void anUpgradedExchangeThatNeverHadSessionsInPostgresNeedsNoImport() {
+        venue.awaitImport(/* hadSessions= */ false);
+
+        assertThat(writesCheckpoint(new FixProcess().session)).isTrue();
+    }
+
+    @Test
+    void sessionsThatAreStillInPostgresAreNotReplacedByNewOnes() {
+        venue.awaitImport(/* hadSessions= */ true);
+
+        assertThatThrownBy(FixProcess::new).hasMessageContaining("The operator has not imported the FIX sessions yet");
     }
 
     private boolean writesCheckpoint(DurableSession session) {

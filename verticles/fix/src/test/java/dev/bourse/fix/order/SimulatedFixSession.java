@@ -10,6 +10,7 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.Store;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.session.SequencedExchange;
@@ -24,9 +25,10 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.snapshot.ByteSnapshot;
-import dev.bourse.market.snapshot.DataVersion;
+import dev.bourse.market.snapshot.Snapshot;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -70,11 +72,7 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
     private boolean held;
 
     SimulatedFixSession() {
-        this(DataVersion.NEWEST);
-    }
-
-    SimulatedFixSession(int version) {
-        exchange.beginTerm(1, version, 1, nowMillis * 1_000);
+        exchange.beginTerm(1, 1, nowMillis * 1_000);
         operate(writer.addAsset(0, 1, 2, "USD"));
         operate(writer.addAsset(0, 2, 0, "ACME"));
         operate(writer.lengthOf(writer.instrument(0, 1, 2, 1, "ACME").takerFeeBps(10)));
@@ -129,10 +127,6 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
         }
     }
 
-    void switchVersion() {
-        operate(writer.offerVersion(0, 0, 1, DataVersion.NEWEST));
-    }
-
     void store(boolean checkpoint) {
         boolean whole = checkpoint || checkpointDue;
         checkpointDue = false;
@@ -145,6 +139,32 @@ final class SimulatedFixSession implements OrderClient, SequencedExchange.Listen
         delivered.addAll(unstored);
         unstored.clear();
         reporter.requests().onStored(reporter.requests().saved());
+    }
+
+    /** Replaces the stored state of the session's orders. */
+    void storeInstead(byte[] checkpoint) {
+        store(/* checkpoint= */ true);
+        journal.set(0, checkpoint);
+    }
+
+    /** Puts the exchange into the state that release 0.3.0 had after its version switch. */
+    void awaitImport(boolean hadSessions) {
+        operate(writer.declareStore(0, Store.FIX, hadSessions ? 7 : 0, 0, 0, /* replace= */ false));
+        List<Long> numbers = new ArrayList<>();
+        exchange.transfer(new Snapshot(false) {
+            @Override
+            public long number(String name, long value) {
+                numbers.add(name.equals("import of FIX sessions is due") ? 1 : value);
+                return value;
+            }
+        });
+        Iterator<Long> stored = numbers.iterator();
+        exchange.transfer(new Snapshot(true) {
+            @Override
+            public long number(String name, long value) {
+                return stored.next();
+            }
+        });
     }
 
     void sendCommands(BooleanSupplier arrives) {

@@ -329,7 +329,7 @@ public final class ExchangeService implements Outputs.Owner {
 
     /** Takes a snapshot of the model if one is due. The queue holds the outputs until it is complete. */
     public void snapshot(ModelSnapshots snapshots, OutputQueue queue) {
-        if (failure.isEmpty() && snapshots.isDue(last.number())) {
+        if (failure.isEmpty() && snapshots.isDue(last)) {
             queue.hold();
             snapshots.take(model, last, () -> context.runOnContext(released -> queue.release()));
         }

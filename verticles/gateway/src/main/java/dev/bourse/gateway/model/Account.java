@@ -268,10 +268,9 @@ public final class Account {
 
     /** Updates the position after the balance of its base asset has changed for an unknown reason. */
     void found(ListedInstrument instrument, long unitsBefore) {
-        long lot = instrument.baseUnits(1);
         long units = balance(instrument.base()).total();
-        if (model.version < 3 ? units / lot != unitsBefore / lot : units != unitsBefore) {
-            positionOf(instrument).found(unitsBefore, units);
+        if (units != unitsBefore) {
+            positionOf(instrument).found(units);
         }
     }
 
@@ -336,19 +335,13 @@ public final class Account {
         operatorLimits = snapshot.value("limits of the operator", operatorLimits);
         firmLimits = snapshot.value("limits of the firm", firmLimits);
         forgotten = snapshot.number("forgotten", forgotten);
-        if (snapshot.since(3)) {
-            forgottenBalances = snapshot.number("forgotten balances", forgottenBalances);
-            lastLiquidation = snapshot.number("last liquidation", lastLiquidation);
-        } else if (snapshot.isLoading()) {
-            forgottenBalances = model.applied;
-        }
+        forgottenBalances = snapshot.number("forgotten balances", forgottenBalances);
+        lastLiquidation = snapshot.number("last liquidation", lastLiquidation);
         since = snapshot.number("since", since);
         snapshot.values("mass cancels", massCancels, int.class, long.class);
         snapshot.objects(
                 "balances", balances, int.class, asset -> new Balance(), balance -> balance.transfer(snapshot));
-        if (snapshot.since(3)) {
-            snapshot.objects("tax lots", taxLots, int.class, asset -> new FifoLots(), lots -> lots.transfer(snapshot));
-        }
+        snapshot.objects("tax lots", taxLots, int.class, asset -> new FifoLots(), lots -> lots.transfer(snapshot));
         snapshot.objects(
                 "positions",
                 positions,

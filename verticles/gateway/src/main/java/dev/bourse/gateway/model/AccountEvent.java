@@ -32,11 +32,7 @@ public sealed interface AccountEvent extends Sequenced {
     }
 
     /** The order was accepted, as {@link Order#placed} has it. */
-    record Accepted(
-            long sequence,
-            long timeMicros,
-            Order order,
-            @Since(3) boolean suspended) implements AccountEvent {}
+    record Accepted(long sequence, long timeMicros, Order order, boolean suspended) implements AccountEvent {}
 
     /**
      * The order was executed, in part or completely.
@@ -58,7 +54,7 @@ public sealed interface AccountEvent extends Sequenced {
             long quantity,
             long value,
             long fee,
-            @Since(3) long baseFee,
+            long baseFee,
             long remaining,
             Liquidity liquidity)
             implements AccountEvent {
@@ -122,8 +118,8 @@ public sealed interface AccountEvent extends Sequenced {
             long remaining,
             boolean keptPriority,
             boolean automatic,
-            @Since(3) OrderChange change,
-            @Since(3) boolean suspended)
+            OrderChange change,
+            boolean suspended)
             implements AccountEvent {}
 
     /**

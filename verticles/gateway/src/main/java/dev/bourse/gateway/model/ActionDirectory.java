@@ -84,8 +84,6 @@ public final class ActionDirectory {
     }
 
     void transfer(Snapshot snapshot) {
-        if (snapshot.since(3)) {
-            snapshot.values("corporate actions", all.values(), CorporateAction.class, this::store);
-        }
+        snapshot.values("corporate actions", all.values(), CorporateAction.class, this::store);
     }
 }

@@ -12,7 +12,7 @@ public record CapacityLimits(
         int holdings,
         int idsPerSecond,
         int idSeconds) {
-    /** The capacities of a model that was loaded from a snapshot before version 3. */
+    /** Snapshots of release 0.3.0 have this value if the model was upgraded from 0.2.0. */
     static final CapacityLimits UNKNOWN = new CapacityLimits(0, 0, 0, 0, 0, 0, 0);
 
     static CapacityLimits of(Capacities capacities) {

@@ -393,14 +393,12 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
 
     void transfer(Snapshot snapshot) {
         fees = fees.transfer(snapshot);
-        if (snapshot.since(3)) {
-            feeAsset = snapshot.value("fee asset", feeAsset);
-            durations = snapshot.value("durations", durations);
-            marginTerms = snapshot.value("margin terms", marginTerms);
-            marketPrice = snapshot.number("market price", marketPrice);
-            markPrice = snapshot.number("mark price", markPrice);
-            closingMark = snapshot.number("closing mark", closingMark);
-        }
+        feeAsset = snapshot.value("fee asset", feeAsset);
+        durations = snapshot.value("durations", durations);
+        marginTerms = snapshot.value("margin terms", marginTerms);
+        marketPrice = snapshot.number("market price", marketPrice);
+        markPrice = snapshot.number("mark price", markPrice);
+        closingMark = snapshot.number("closing mark", closingMark);
         matchingPolicy = snapshot.value("matching policy", matchingPolicy);
         bounds = snapshot.value("bounds", bounds);
         phase = snapshot.value("phase", phase);
@@ -409,8 +407,6 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
         prices.transfer(snapshot);
         book.transfer(snapshot);
         volume.transfer(snapshot);
-        if (snapshot.since(3)) {
-            setTicks(snapshot.value("tick divisors", ticks), snapshot.value("tick table", grid));
-        }
+        setTicks(snapshot.value("tick divisors", ticks), snapshot.value("tick table", grid));
     }
 }

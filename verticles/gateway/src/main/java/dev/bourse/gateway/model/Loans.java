@@ -111,9 +111,7 @@ public final class Loans {
 
     /** Comes after the accounts, because the loans follow from their balances. */
     void transfer(Snapshot snapshot) {
-        if (snapshot.since(3)) {
-            snapshot.values("credits", credits, int.class, ExchangeCredit.class);
-        }
+        snapshot.values("credits", credits, int.class, ExchangeCredit.class);
         if (snapshot.isLoading()) {
             count();
         }

@@ -289,7 +289,7 @@ public final class Order {
     /** Transfers the fields that change while the order trades. */
     void transferProgress(Snapshot snapshot) {
         complete = snapshot.flag("complete", complete);
-        tickDivisor = snapshot.since(3) ? snapshot.integer("tick divisor", tickDivisor) : 1;
+        tickDivisor = snapshot.integer("tick divisor", tickDivisor);
         stopPrice = snapshot.number("stop price", stopPrice);
         price = snapshot.number("price", price);
         quantity = snapshot.number("quantity", quantity);
@@ -298,7 +298,7 @@ public final class Order {
         held = snapshot.number("held", held);
         value = snapshot.number("value", value);
         fee = snapshot.number("fee", fee);
-        baseFee = snapshot.since(3) ? snapshot.number("base fee", baseFee) : 0;
+        baseFee = snapshot.number("base fee", baseFee);
         tradedBefore = snapshot.flag("traded before", tradedBefore);
         updatedMicros = snapshot.number("updated micros", updatedMicros);
         triggered = snapshot.flag("triggered", triggered);
@@ -310,12 +310,10 @@ public final class Order {
         cancelReason = snapshot.flag("cancelled", cancelReason != null)
                 ? snapshot.value("cancel reason", CancelReason.class, cancelReason)
                 : null;
-        if (snapshot.since(3) && snapshot.flag("restated", restated != null)) {
+        if (snapshot.flag("restated", restated != null)) {
             restated = snapshot.value("restated terms", NewOrder.class, restated);
         }
-        if (snapshot.since(3)) {
-            announced = snapshot.value("announced terms", announced);
-            suspended = snapshot.flag("suspended", isSuspended());
-        }
+        announced = snapshot.value("announced terms", announced);
+        suspended = snapshot.flag("suspended", isSuspended());
     }
 }

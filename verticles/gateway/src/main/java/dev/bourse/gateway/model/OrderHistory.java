@@ -137,9 +137,7 @@ final class OrderHistory {
         loadedEnded.forEach(this::end);
 
         snapshot.values("events", view(ofOrders, pastEvents::get), AccountEvent.class, this::store);
-        if (snapshot.since(3)) {
-            snapshot.values("events of balances", view(ofBalances, pastBalances::get), BalanceEvent.class, this::store);
-        }
+        snapshot.values("events of balances", view(ofBalances, pastBalances::get), BalanceEvent.class, this::store);
     }
 
     /** Returns the orders that it has loaded. */

@@ -381,13 +381,9 @@ final class OutputApplier
         model.balanceChanges.cause = Cause.TRANSFER;
         Account account = model.accountOf(event.accountId());
         Asset asset = asset(event.assetId());
-        Position.Origin origin = Position.Origin.NONE;
-        if (model.version < 3) {
-            model.setBalance(account, asset, event.available(), event.held());
-        } else {
-            account.balanceOf(asset).set(event.available(), event.held());
-            origin = event.state() == TransferState.PAID ? paid(account, asset, event) : origin;
-        }
+        account.balanceOf(asset).set(event.available(), event.held());
+        Position.Origin origin =
+                event.state() == TransferState.PAID ? paid(account, asset, event) : Position.Origin.NONE;
         model.transfers.apply(event, origin);
     }
 
@@ -440,11 +436,7 @@ final class OutputApplier
     }
 
     @Override
-    public void onVersionSwitched(VersionSwitchedDecoder event) {
-        if (event.previous() < 3) {
-            model.beginTaxLots();
-        }
-    }
+    public void onVersionSwitched(VersionSwitchedDecoder event) {}
 
     @Override
     public void onCreditLimitSet(CreditLimitSetDecoder event) {
@@ -637,7 +629,7 @@ final class OutputApplier
     public void onDayEnded(DayEndedDecoder event) {
         if (event.marketId() == MarketPlan.MARKET) {
             model.instruments.values().forEach(instrument -> instrument.prices.endDay());
-            model.dayEnd = model.version < 3 ? 0 : model.timelines.current().idOf(event.outputNumber());
+            model.dayEnd = model.timelines.current().idOf(event.outputNumber());
         }
     }
 

@@ -9,7 +9,6 @@ import java.math.BigInteger;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /**
  * What an account holds of an instrument, what it has traded, and its open orders. Cost and profit come from the same
@@ -38,8 +37,6 @@ public final class Position {
     private final LotSource source;
     private final FifoLots taxLots;
     private BigInteger dividends = BigInteger.ZERO;
-    /** Stands in for the tax lots until the switch to version 3. */
-    private @Nullable CostBasis average;
     /** The {@link MarkPrices#day} of the last change, so that the end of a day need not visit all accounts. */
     private long day = UNPRICED;
     /** The day's cash flow, minus the value at the start of the day. */
@@ -73,7 +70,6 @@ public final class Position {
         this.instrument = instrument;
         this.taxLots = taxLots;
         source = new LotSource(instrument.id(), instrument.quote().id());
-        average = account.model.version < 3 ? CostBasis.EMPTY : null;
     }
 
     /** The held quantity in whole lots, which is negative for a short position. */
@@ -83,16 +79,12 @@ public final class Position {
 
     /** The shares that came from this instrument. Before the first trade, their value is their cost. */
     public Shares shares() {
-        if (average != null) {
-            Valuation valuation = average.valuation(instrument.prices);
-            return new Shares(units(), valuation.cost(), valuation.value(), true);
-        }
         return shares(this::isOwn);
     }
 
     /** The shares from all instruments of the asset, cut to the whole lots that an order in this one can close. */
     public Shares combined() {
-        Shares all = average == null ? shares(any -> true) : shares();
+        Shares all = shares(any -> true);
         long whole = all.units - all.units % instrument.baseUnits(1);
         return whole == all.units
                 ? all
@@ -101,9 +93,6 @@ public final class Position {
 
     /** Value and profit of its {@link #shares}. */
     public Valuation valuation() {
-        if (average != null) {
-            return average.valuation(instrument.prices);
-        }
         Shares own = shares();
         return new Valuation(own.cost, own.value, taxLots.gain(instrument.id()), dayProfit());
     }
@@ -151,14 +140,9 @@ public final class Position {
 
     /** @param match the id of the match, or 0 for an allocation */
     void trade(boolean buy, long match, long time, Fill fill) {
-        if (average == null) {
-            FifoLots.Terms terms = terms(buy, fill);
-            change(BigInteger.valueOf(fill.money(buy)), () -> taxLots.trade(source, buy, match, time, terms));
-            pay((money, from) -> money.trade(from, !buy, match, time, terms.payment()));
-        } else {
-            BigInteger value = BigInteger.valueOf(buy ? fill.value : -fill.value);
-            average = average.change(buy ? fill.lots : -fill.lots, value, fill.fee, instrument.prices);
-        }
+        FifoLots.Terms terms = terms(buy, fill);
+        change(BigInteger.valueOf(fill.money(buy)), () -> taxLots.trade(source, buy, match, time, terms));
+        pay((money, from) -> money.trade(from, !buy, match, time, terms.payment()));
         count(buy, fill, 1);
     }
 
@@ -181,15 +165,10 @@ public final class Position {
     }
 
     /** Adds shares whose history the model does not know. They are valued at the last price. */
-    void found(long unitsBefore, long units) {
-        if (average != null) {
-            long lot = instrument.baseUnits(1);
-            average = average.change(units / lot - unitsBefore / lot, 0, instrument.prices);
-        } else {
-            BigInteger value = worth(units, instrument.prices.last);
-            addToDay(value.negate());
-            taxLots.begin(source, units, value, BigInteger.ZERO);
-        }
+    void found(long units) {
+        BigInteger value = worth(units, instrument.prices.last);
+        addToDay(value.negate());
+        taxLots.begin(source, units, value);
     }
 
     /**
@@ -244,33 +223,13 @@ public final class Position {
     }
 
     BigInteger dayProfit() {
-        return average == null
-                ? flowOfToday().add(worth(units(), instrument.prices.last))
-                : valuation().dayProfit();
+        return flowOfToday().add(worth(units(), instrument.prices.last));
     }
 
     /** Keeps the day's profit when something other than trading has changed the quantity or the prices. */
     void keepDayProfit(BigInteger profit) {
         addToDay(BigInteger.ZERO);
         dayFlow = dayFlow.add(profit.subtract(dayProfit()));
-    }
-
-    /**
-     * Turns the position in each instrument of the asset into one tax lot, keeping its cost and its profits so far.
-     * What the balance has besides are odd shares without a cost, or payments in a currency.
-     */
-    void beginTaxLots() {
-        keepingDayProfits(() -> {
-            account.positionsIn(instrument.base()).forEach(position -> {
-                Valuation before = position.valuation();
-                taxLots.begin(position.source, position.units(), before.cost(), before.realisedProfit());
-                position.average = null;
-            });
-            long rest = account.balance(instrument.base()).total() - taxLots.quantity();
-            boolean unpriced =
-                    rest < 0 || account.model.isQuoteAsset(instrument.base().id());
-            taxLots.begin(unpriced ? source.unpriced() : source, rest, BigInteger.ZERO, BigInteger.ZERO);
-        });
     }
 
     /** The terms of a trade: its lots, its value without the fee, and the fee in quote and in base units. */
@@ -306,9 +265,6 @@ public final class Position {
     }
 
     private long units() {
-        if (average != null) {
-            return instrument.baseUnits(average.lots());
-        }
         return isAlone() ? taxLots.quantity() : taxLots.quantity(this::isOwn);
     }
 
@@ -411,11 +367,8 @@ public final class Position {
         boughtValue = snapshot.value("bought value", boughtValue);
         soldValue = snapshot.value("sold value", soldValue);
         fees = snapshot.value("fees", fees);
-        if (!snapshot.since(3) || snapshot.flag("has an average cost", average != null)) {
-            average = snapshot.value("basis", CostBasis.class, average);
-            return;
-        }
-        average = null;
+        // Release 0.3.0 reads this flag, which it cleared in all positions at its version switch.
+        snapshot.integer("has an average cost", 0, 0, 0);
         dividends = snapshot.value("dividends", dividends);
         day = snapshot.number("day of the position", day);
         dayFlow = snapshot.value("flow of the day", dayFlow);

@@ -26,7 +26,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.agrona.DirectBuffer;
@@ -140,16 +139,10 @@ public final class ReadModel implements ExchangeModel {
         timelines = snapshot.value("timelines", timelines);
         plan.transfer(snapshot);
         halted = snapshot.flag("halted", halted);
-        if (snapshot.since(3)) {
-            breaker.transfer(snapshot);
-            snapshot.values("fee schedules", feeSchedules, int.class, FeeSchedule.class);
-        }
-        if (snapshot.since(3)) {
-            dayEnd = snapshot.number("end of the last day", dayEnd);
-            maxima = snapshot.value("capacities", maxima);
-        } else if (snapshot.isLoading()) {
-            maxima = CapacityLimits.UNKNOWN;
-        }
+        breaker.transfer(snapshot);
+        snapshot.values("fee schedules", feeSchedules, int.class, FeeSchedule.class);
+        dayEnd = snapshot.number("end of the last day", dayEnd);
+        maxima = snapshot.value("capacities", maxima);
         snapshot.values("assets", assets.values(), Asset.class, asset -> assets.put(asset.id(), asset));
         snapshot.storeAsNumber(Asset.class, Asset::id, id -> assets.get((int) id));
         snapshot.objects(
@@ -246,7 +239,7 @@ public final class ReadModel implements ExchangeModel {
         return halted;
     }
 
-    /** The capacities of the exchange. After a snapshot before version 3, they are unknown until they are set. */
+    /** The capacities of the exchange. After an upgrade from release 0.2.0, they are unknown until they are set. */
     public Optional<CapacityLimits> maxima() {
         return Optional.of(maxima).filter(known -> !known.equals(CapacityLimits.UNKNOWN));
     }
@@ -377,24 +370,6 @@ public final class ReadModel implements ExchangeModel {
         long before = account.balance(asset).total();
         account.balanceOf(asset).set(available, held);
         firstInstrument(asset).ifPresent(instrument -> account.found(instrument, before));
-    }
-
-    /** Converts all positions to tax lots at the switch to version 3. */
-    void beginTaxLots() {
-        accounts.forEachInt((id, account) -> {
-            Set<Integer> held = new TreeSet<>(account.balances.keySet());
-            account.positions
-                    .keySet()
-                    .forEach(each ->
-                            held.add(instrument(each).orElseThrow().base().id()));
-            for (int asset : held) {
-                asset(asset)
-                        .filter(base -> account.balance(base).total() != 0
-                                || !account.positionsIn(base).isEmpty())
-                        .flatMap(this::firstInstrument)
-                        .ifPresent(first -> account.positionOf(first).beginTaxLots());
-            }
-        });
     }
 
     void rename(ListedInstrument instrument, String symbol, boolean withAsset) {

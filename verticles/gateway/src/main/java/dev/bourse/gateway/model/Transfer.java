@@ -3,7 +3,6 @@ package dev.bourse.gateway.model;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
 import dev.bourse.exchange.state.ExchangeTransfer;
-import dev.bourse.market.snapshot.Since;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -31,13 +30,7 @@ public final class Transfer {
      * @param destinationId number of the destination of a withdrawal, or 0
      * @param cost what deposited shares have cost, or 0
      */
-    public record Terms(
-            TransferType type,
-            Asset asset,
-            long amount,
-            long correctedId,
-            long destinationId,
-            @Since(3) long cost) {
+    public record Terms(TransferType type, Asset asset, long amount, long correctedId, long destinationId, long cost) {
         /** A split changes the amount, and a change of symbol the asset. */
         Terms with(Asset newAsset, long newAmount) {
             return new Terms(type, newAsset, newAmount, correctedId, destinationId, cost);

@@ -171,9 +171,7 @@ public final class Transfers {
         snapshot.objects("transfers", saved, Saved.class, Saved::of, Saved::transfer, transfer -> {
             transfer.updatedMicros = snapshot.number("time of the change", transfer.updatedMicros);
             transfer.reason = snapshot.text("reason", transfer.reason);
-            if (snapshot.since(3)) {
-                transfer.origin = snapshot.value("origin", transfer.origin);
-            }
+            transfer.origin = snapshot.value("origin", transfer.origin);
             if (snapshot.isLoading()) {
                 add(transfer);
                 file(transfer);

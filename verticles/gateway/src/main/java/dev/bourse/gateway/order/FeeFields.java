@@ -2,7 +2,6 @@ package dev.bourse.gateway.order;
 
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.protocol.FeeAsset;
-import dev.bourse.gateway.model.ReadModel;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.OptionalInt;
@@ -15,26 +14,23 @@ public final class FeeFields {
     private FeeFields() {}
 
     /** The field {@code makerFeeBps}, or {@code absent}. */
-    public static int maker(Fields fields, ReadModel model, int absent) {
-        return read(fields, "makerFeeBps", FeeSchedule.LOWEST_PPM, model).orElse(absent);
+    public static int maker(Fields fields, int absent) {
+        return read(fields, "makerFeeBps", FeeSchedule.LOWEST_PPM).orElse(absent);
     }
 
     /** The field {@code takerFeeBps}, or {@code absent}. */
-    public static int taker(Fields fields, ReadModel model, int absent) {
-        return read(fields, "takerFeeBps", 0, model).orElse(absent);
+    public static int taker(Fields fields, int absent) {
+        return read(fields, "takerFeeBps", 0).orElse(absent);
     }
 
     /**
      * The field {@code feeAsset}, or {@code present} without it. The result must suit the maker fee and the lot that
      * the instrument will have.
      */
-    public static FeeAsset asset(Fields fields, ReadModel model, FeeAsset present, int makerPpm, long lotBaseUnits) {
+    public static FeeAsset asset(Fields fields, FeeAsset present, int makerPpm, long lotBaseUnits) {
         FeeAsset asset = fields.choice("feeAsset", List.of(FeeAsset.QUOTE, FeeAsset.RECEIVED), present);
         if (asset == FeeAsset.QUOTE) {
             return asset;
-        }
-        if (model.version() < 3) {
-            throw fields.invalid("feeAsset", "quote, until the upgrade of the exchange is complete");
         }
         if (lotBaseUnits == 1) {
             throw fields.invalid("feeAsset", "quote, unless the base asset has more decimals than lotSize");
@@ -47,7 +43,7 @@ public final class FeeFields {
         return asset;
     }
 
-    private static OptionalInt read(Fields fields, String name, int lowestPpm, ReadModel model) {
+    private static OptionalInt read(Fields fields, String name, int lowestPpm) {
         if (!fields.all().containsKey(name)) {
             return OptionalInt.empty();
         }
@@ -60,9 +56,6 @@ public final class FeeFields {
                 || ppm.compareTo(BigDecimal.valueOf(lowestPpm)) < 0
                 || ppm.compareTo(BigDecimal.valueOf(FeeSchedule.FULL_PPM)) > 0) {
             throw fields.invalid(name, "a multiple of 0.01 from " + lowestPpm / FeeSchedule.PPM_PER_BPS + " to 10000");
-        }
-        if (model.version() < 3 && FeeSchedule.extraPpm(ppm.intValue()) != 0) {
-            throw fields.invalid(name, "a whole number from 0 to 10000, until the upgrade of the exchange is complete");
         }
         return OptionalInt.of(ppm.intValue());
     }

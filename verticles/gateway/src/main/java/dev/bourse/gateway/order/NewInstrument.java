@@ -55,26 +55,24 @@ public record NewInstrument(
         if (lot < 1) {
             throw fields.invalid("lotSize", "a number above 0");
         }
-        // Version 2 cannot round the value of a trade.
-        int maxDivisor = model.version() < 3 ? 1 : TickHistory.MAX_DIVISOR;
         if (units.signum() <= 0
                 || units.compareTo(BigDecimal.valueOf(1L << 40)) > 0
-                || divisor.compareTo(BigDecimal.valueOf(maxDivisor)) > 0) {
+                || divisor.compareTo(BigDecimal.valueOf(TickHistory.MAX_DIVISOR)) > 0) {
             throw fields.invalid(
                     "tickSize",
                     "a price at which a lot costs a multiple of "
                             + quote.step()
                                     .size()
-                                    .divide(BigDecimal.valueOf(maxDivisor))
+                                    .divide(BigDecimal.valueOf(TickHistory.MAX_DIVISOR))
                                     .toPlainString() + ", up to 2^40 of them");
         }
-        FeeSchedule fees = FeeSchedule.of(FeeFields.maker(fields, model, 0), FeeFields.taker(fields, model, 0));
+        FeeSchedule fees = FeeSchedule.of(FeeFields.maker(fields, 0), FeeFields.taker(fields, 0));
         return new NewInstrument(
                 symbol,
                 base,
                 quote,
                 fees,
-                FeeFields.asset(fields, model, FeeAsset.QUOTE, fees.makerPpm(), lot),
+                FeeFields.asset(fields, FeeAsset.QUOTE, fees.makerPpm(), lot),
                 lot,
                 units.longValueExact(),
                 divisor.intValueExact(),

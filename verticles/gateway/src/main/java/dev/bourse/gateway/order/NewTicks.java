@@ -3,10 +3,7 @@ package dev.bourse.gateway.order;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.state.TickHistory;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.model.Step;
-import dev.bourse.platform.http.problem.ErrorCode;
-import dev.bourse.platform.http.problem.Problem;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
@@ -24,12 +21,9 @@ public record NewTicks(int divisor, TickTable table) {
     private static final String FROM = "from";
 
     /** Reads either one tick size or a table. */
-    public static NewTicks of(Fields body, ListedInstrument instrument, ReadModel model) {
+    public static NewTicks of(Fields body, ListedInstrument instrument) {
         if (body.has(SIZE) == body.has(TABLE)) {
             throw body.invalid(TABLE, "given if and only if tickSize is absent");
-        }
-        if (model.version() < 3) {
-            throw Problem.of(ErrorCode.INVALID_TICKS, "A tick size can change once all nodes run release 0.3.0");
         }
         List<Fields> rows = body.has(SIZE) ? List.of(body) : body.list(TABLE, TickTable.MAX_RANGES, row -> row);
         BigDecimal present = instrument.tick().size();

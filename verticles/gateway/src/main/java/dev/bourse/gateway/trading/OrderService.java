@@ -14,7 +14,6 @@ import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.CommittedAnswer;
-import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReader;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.gateway.order.OrderValues;
@@ -59,7 +58,7 @@ public final class OrderService {
     /** Asks the exchange what a new order would do. */
     public Future<Api.OrderPreview> preview(
             Request request, int account, ListedInstrument instrument, OrderValues values) {
-        NewOrder order = read(request, instrument, values);
+        NewOrder order = OrderReader.read(values, instrument.id(), request.connectionId());
         byte[] command = exchange.commands().preview(account, order);
         return exchange.submit(limited(request, instrument, command))
                 .map(answer -> OrderDocuments.preview(
@@ -69,7 +68,7 @@ public final class OrderService {
     /** Prepares a new order. */
     public PreparedCommand<Confirmation> place(
             Request request, int account, ListedInstrument instrument, OrderValues values) {
-        NewOrder order = read(request, instrument, values);
+        NewOrder order = OrderReader.read(values, instrument.id(), request.connectionId());
         byte[] strict = paid(request, account, exchange.commands().place(account, order));
         byte[] command = request.spot().orElse(SpotTerms.PLAIN).lenient() ? SpotFlags.lenient(strict) : strict;
         return new PreparedCommand<>(limited(request, instrument, command), answer -> {
@@ -106,19 +105,6 @@ public final class OrderService {
                     ? confirmed(outcome, answer)
                     : Future.failedFuture(Rejections.problem(outcome.rejection().get()));
         });
-    }
-
-    /** Rejects auction orders before version 3 with a clear error. The core would only call the command malformed. */
-    private NewOrder read(Request request, ListedInstrument instrument, OrderValues values) {
-        NewOrder order = OrderReader.read(values, instrument.id(), request.connectionId());
-        if (order.isForAuction() && exchange.model().version() < 3) {
-            throw Problem.of(
-                            ErrorCode.INVALID_TIME_IN_FORCE,
-                            "timeInForce is " + Fields.wireName(order.timeInForce())
-                                    + ", which is allowed once the exchange has version 3")
-                    .field("timeInForce");
-        }
-        return order;
     }
 
     /** Adds the ticks in which a command counts, and the limits of the caller's key. */

@@ -5,20 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.exchange.driver.ExchangeDriver;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
-import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Kyc;
-import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TransferState;
 import dev.bourse.exchange.protocol.TransferType;
-import dev.bourse.exchange.schema.CoreSchema;
-import dev.bourse.exchange.session.Messages;
 import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
-import org.agrona.concurrent.UnsafeBuffer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -66,36 +61,17 @@ class CorrectedPositionsTest {
                 .isEqualTo(100);
     }
 
-    @Test
-    void outputsOfVersion2KeepTheirResult() {
-        assertThat(new Market(2)
-                        .play("buy 10 100, move 10, price 120, fix -10 0, sell 10 110")
-                        .realisedProfit())
-                .isEqualTo(300);
-    }
-
-    @Test
-    void theSwitchToVersion3KeepsCostAndProfitAndThenSellsThatLotFirst() {
-        Market market = new Market(2);
-        Valuation before = market.play("buy 10 100, buy 10 120, day, sell 5 130");
-
-        assertThat(market.play("switch")).isEqualTo(before);
-        assertThat(market.play("buy 5 140, sell 15 150").realisedProfit()).isEqualTo(100 + 600);
-    }
-
     private static Valuation after(String story) {
-        return new Market(3).play(story);
+        return new Market().play(story);
     }
 
     private static final class Market {
         private final ExchangeDriver core = new ExchangeDriver(16, () -> 1_000_000, this::onOutput);
         private final CommandWriter writer = core.writer();
         private final List<TransferKey> transfers = new ArrayList<>();
-        private int version;
         private ReadModel model = new ReadModel(BOUNDS, event -> {});
 
-        Market(int version) {
-            this.version = version;
+        Market() {
             core.send(writer.addAsset(0, 1, 0, "USD"));
             core.send(writer.addAsset(0, 2, 0, "ACME"));
             core.send(writer.addInstrument(0, 1, 2, 1, "ACME"));
@@ -123,10 +99,6 @@ class CorrectedPositionsTest {
                 case "buy" -> trade(1, 2, first, second);
                 case "sell" -> trade(2, 1, first, second);
                 case "price" -> trade(3, 2, 1, first);
-                case "switch" -> {
-                    version = 3;
-                    model.beginTaxLots();
-                }
                 case "day" -> core.send(writer.endDay(0));
                 case "move" -> move(nextTransfer(), first);
                 default -> {
@@ -177,16 +149,7 @@ class CorrectedPositionsTest {
         }
 
         private void onOutput(DirectBuffer from, int offset, int size) {
-            UnsafeBuffer output = new UnsafeBuffer(new byte[size]);
-            output.putBytes(0, from, offset, size);
-
-            MessageHeaderEncoder header =
-                    new MessageHeaderEncoder().wrap(output, 0).version(version);
-            if (Messages.templateId(output, 0) == ExecutedDecoder.TEMPLATE_ID) {
-                header.blockLength(
-                        CoreSchema.CORE.lengths(/* commands= */ false, version)[ExecutedDecoder.TEMPLATE_ID]);
-            }
-            model.onOutput(output, 0, size);
+            model.onOutput(from, offset, size);
         }
     }
 }

@@ -197,9 +197,7 @@ public final class Candles {
         for (CandleRing ring : rings) {
             ring.transfer(snapshot);
         }
-        if (snapshot.since(3)) {
-            snapshot.values("estimates", List.copyOf(estimates), Estimate.class, estimates::add);
-        }
+        snapshot.values("estimates", List.copyOf(estimates), Estimate.class, estimates::add);
     }
 
     /** Completes the candles whose periods have ended by the given time. */

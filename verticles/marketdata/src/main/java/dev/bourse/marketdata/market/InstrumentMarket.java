@@ -16,7 +16,6 @@ import dev.bourse.market.bar.Period;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.candle.Candle;
 import dev.bourse.market.candle.Prices;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.candle.CandleBackfill;
 import dev.bourse.marketdata.candle.CandleRing;
@@ -64,9 +63,6 @@ public final class InstrumentMarket {
     private long referencePrice = AuctionIndication.NO_PRICE;
 
     private long lastPrice = AuctionIndication.NO_PRICE;
-
-    /** The version of the rules according to the last output. It is not stored in snapshots. */
-    int version = DataVersion.NEWEST;
 
     private long number;
     private long time;
@@ -165,7 +161,7 @@ public final class InstrumentMarket {
 
     /** Computes the price at which an auction would match the book now. */
     public AuctionIndication auction() {
-        auction.find(book, referencePrice, lastPrice, version, definition.grid());
+        auction.find(book, referencePrice, lastPrice, definition.grid());
         return auction;
     }
 
@@ -200,7 +196,7 @@ public final class InstrumentMarket {
 
     void transfer(Snapshot snapshot) {
         phase = TradingPhase.of(snapshot.integer("phase", phase.ordinal(), 0, TradingPhase.values().length - 1));
-        breakerHalts = snapshot.since(3) && snapshot.flag("halt by the circuit breaker", breakerHalts);
+        breakerHalts = snapshot.flag("halt by the circuit breaker", breakerHalts);
         referencePrice = snapshot.number("reference price", referencePrice);
         lastPrice = snapshot.number("last price", lastPrice);
         number = snapshot.number("number", number);
@@ -211,12 +207,8 @@ public final class InstrumentMarket {
         trades.transfer(snapshot);
         day.transfer(snapshot);
         history.transfer(snapshot);
-        if (snapshot.since(3)) {
-            snapshot.values("corporate actions", actions, CorporateAction.class, this::remember);
-            profile.transfer(snapshot);
-        } else if (snapshot.isLoading() && day.copy().trades() > 0) {
-            profile.markIncomplete();
-        }
+        snapshot.values("corporate actions", actions, CorporateAction.class, this::remember);
+        profile.transfer(snapshot);
     }
 
     /** Initialises the instrument from the exchange's state. Its orders are added to the book afterwards. */

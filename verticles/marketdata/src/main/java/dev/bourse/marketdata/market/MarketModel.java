@@ -21,7 +21,6 @@ import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.protocol.ListingListener;
 import dev.bourse.exchange.protocol.MarketBuyFundedDecoder;
 import dev.bourse.exchange.protocol.MarketHaltSetDecoder;
-import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 import dev.bourse.exchange.protocol.OrderReplacedDecoder;
@@ -45,7 +44,6 @@ import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.IndexState;
 import dev.bourse.exchange.state.OutputDecoder;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.marketdata.trade.AmendedTrade;
 import dev.bourse.marketdata.trade.Trade.Aggressor;
@@ -73,8 +71,6 @@ public final class MarketModel
     private final Int2ObjectHashMap<InstrumentMarket> byId = new Int2ObjectHashMap<>();
     private final Map<String, InstrumentMarket> bySymbol = new HashMap<>();
     private final List<InstrumentMarket> all = new ArrayList<>();
-    private final MessageHeaderDecoder header = new MessageHeaderDecoder();
-    private int version = DataVersion.NEWEST;
     private long number;
     private long time;
     private long since;
@@ -160,14 +156,11 @@ public final class MarketModel
 
     @Override
     public void onOutput(DirectBuffer buffer, int offset, int length) {
-        version = header.wrap(buffer, offset).version();
         decoder.decode(buffer, offset);
     }
 
     @Override
-    public void onVersionSwitched(VersionSwitchedDecoder event) {
-        all.forEach(each -> each.version = version);
-    }
+    public void onVersionSwitched(VersionSwitchedDecoder event) {}
 
     /** The host of the model keeps track of the timelines. */
     @Override
@@ -409,7 +402,6 @@ public final class MarketModel
             throw new IllegalArgumentException("output " + number + " refers to the unknown instrument " + id);
         }
         instrument.touch(number, time);
-        instrument.version = version;
         return instrument;
     }
 

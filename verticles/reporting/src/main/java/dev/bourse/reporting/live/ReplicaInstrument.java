@@ -108,7 +108,7 @@ final class ReplicaInstrument {
         turnoverOfDay.transfer(snapshot);
         lots.transfer(snapshot);
         lotsOfDay.transfer(snapshot);
-        tickDivisor = snapshot.since(3) ? snapshot.integer("tick divisor", tickDivisor) : 1;
+        tickDivisor = snapshot.integer("tick divisor", tickDivisor);
     }
 
     void endDay() {

@@ -133,7 +133,7 @@ public final class TaxReport {
                     Sale income = new Sale(0, time, 0, 0, terms.amount(), false, source, source);
                     add(kind, time, quantity(source, lots.quantity()), income);
                 }
-                default -> lots.begin(source, terms.quantity(), BigInteger.ZERO, BigInteger.ZERO);
+                default -> lots.begin(source, terms.quantity(), BigInteger.ZERO);
             }
             settleUnlessCorrected(row);
         }

@@ -71,9 +71,7 @@ final class MarketSetup {
                 long lacking = due.units - account.balance(asset).available();
                 if (lacking > due.units / 2) {
                     // The shares are booked at the current price, so a participant starts without a profit.
-                    long cost = model.version() < 3
-                            ? 0
-                            : due.price.multiply(BigDecimal.valueOf(lacking)).longValue();
+                    long cost = due.price.multiply(BigDecimal.valueOf(lacking)).longValue();
                     String reference = "refill " + asset.id() + " " + millis;
                     commands.add(exchange.commands().deposit(id, asset.id(), lacking, reference, cost));
                 }

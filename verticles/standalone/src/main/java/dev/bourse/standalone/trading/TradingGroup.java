@@ -122,6 +122,13 @@ public final class TradingGroup implements Group {
     }
 
     @Override
+    public void checkData(Settings settings) {
+        if (isEnabled(settings)) {
+            stages(market(settings)).forEach(stage -> stage.checkData(settings));
+        }
+    }
+
+    @Override
     public void check(Settings settings) {
         MarketOptions market = market(settings);
         if (!isEnabled(settings) && market.file().isPresent()) {

@@ -301,8 +301,6 @@ public final class InstrumentBars {
         for (BarSeries series : all()) {
             series.transfer(snapshot, scale);
         }
-        if (snapshot.since(3)) {
-            closedUntil = snapshot.number("closed until", closedUntil);
-        }
+        closedUntil = snapshot.number("closed until", closedUntil);
     }
 }

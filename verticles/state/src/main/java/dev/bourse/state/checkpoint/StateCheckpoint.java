@@ -45,17 +45,15 @@ public final class StateCheckpoint {
         snapshot.expect("the fingerprint of the rules", partition.rules().fingerprint());
         snapshot.expect("the partition", partition.partition());
         snapshot.expect("the number of partitions", partition.partitions().count());
-        if (snapshot.since(3)) {
-            List<BarInput> loaded = new ArrayList<>();
-            snapshot.values(
-                    "inputs of engines",
-                    partition.requested().stream().map(BarInput::name).toList(),
-                    String.class,
-                    name -> loaded.add(BarInput.named(name)
-                            .orElseThrow(() -> new IllegalArgumentException("'" + name + "' is no input from bars"))));
-            if (snapshot.isLoading()) {
-                partition.request(loaded);
-            }
+        List<BarInput> loaded = new ArrayList<>();
+        snapshot.values(
+                "inputs of engines",
+                partition.requested().stream().map(BarInput::name).toList(),
+                String.class,
+                name -> loaded.add(BarInput.named(name)
+                        .orElseThrow(() -> new IllegalArgumentException("'" + name + "' is no input from bars"))));
+        if (snapshot.isLoading()) {
+            partition.request(loaded);
         }
         partition.transfer(snapshot);
         instrumentsLeft = snapshot.count("instruments", partition.size());

@@ -1,15 +1,12 @@
 package dev.bourse.state.instrument;
 
 import dev.bourse.market.arithmetic.Ratio;
-import dev.bourse.market.bar.Bar;
-import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.BarCorrection;
 import dev.bourse.state.bar.InstrumentBars;
@@ -388,7 +385,7 @@ public final class InstrumentState {
      * each session.
      */
     private long baseOfTopic() {
-        return instrument.symbol().equals(Instrument.INDEX) && DataVersion.ofCluster() >= 3
+        return instrument.symbol().equals(Instrument.INDEX)
                 ? INDEX_BASE * Decimals.power(scale().price())
                 : StateField.ABSENT;
     }
@@ -402,28 +399,13 @@ public final class InstrumentState {
         newestTime = snapshot.number("newest time", newestTime);
         newestTrade = snapshot.number("newest trade", newestTrade);
         missing = snapshot.number("missing", missing);
-        if (snapshot.since(3)) {
-            delay = snapshot.number("delay", delay);
-        }
+        delay = snapshot.number("delay", delay);
         source = snapshot.value("source", source);
         units.transfer(snapshot);
         trades.transfer(snapshot);
         bars.transfer(snapshot, units.scale());
         if (snapshot.flag("whether there are quotes", quotes != null)) {
             quotes().transfer(snapshot);
-        }
-        if (snapshot.isLoading() && !snapshot.since(3)) {
-            takePreviousCloseFromBars();
-        }
-    }
-
-    private void takePreviousCloseFromBars() {
-        for (Bar day : bars.newest(BarSize.DAY, 2).orElse(List.of())) {
-            long start = day.start() / 1_000;
-            day.prices()
-                    .filter(prices -> start < sessionStart())
-                    .map(prices -> prices.close().movePointRight(scale().price()))
-                    .ifPresent(close -> trades.session().previous().add(start, close.longValue(), TickFlags.TRADE));
         }
     }
 }

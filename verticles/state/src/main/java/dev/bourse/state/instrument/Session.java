@@ -6,7 +6,6 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.KnownPrices;
 import dev.bourse.state.bar.MarketCalendar;
@@ -126,15 +125,11 @@ final class Session {
             StateDecimals.putVolume(volume.value(), record, at);
         }
         record[at + StateField.SESSION_TRADES.ordinal()] = trades;
-        // A process of version 2 must be able to repeat a batch with the same result.
-        boolean added = DataVersion.ofCluster() >= 3;
-        record[at + StateField.PREVIOUS_CLOSE.ordinal()] = added ? previous.price() : StateField.ABSENT;
-        record[at + StateField.BREAKOUT_MINUTES.ordinal()] = added ? minutes.breakoutMinutes() : StateField.ABSENT;
-        record[at + StateField.RELATIVE_VOLUME.ordinal()] = added ? minutes.relativeVolume() : StateField.ABSENT;
-        record[at + StateField.SESSION_RELATIVE_VOLUME.ordinal()] =
-                added ? usual.relative(boundedVolume()) : StateField.ABSENT;
-        record[at + StateField.CHANGE_5M.ordinal()] =
-                added ? recent.change(range.close(), range.open()) : StateField.ABSENT;
+        record[at + StateField.PREVIOUS_CLOSE.ordinal()] = previous.price();
+        record[at + StateField.BREAKOUT_MINUTES.ordinal()] = minutes.breakoutMinutes();
+        record[at + StateField.RELATIVE_VOLUME.ordinal()] = minutes.relativeVolume();
+        record[at + StateField.SESSION_RELATIVE_VOLUME.ordinal()] = usual.relative(boundedVolume());
+        record[at + StateField.CHANGE_5M.ordinal()] = recent.change(range.close(), range.open());
     }
 
     private long boundedVolume() {
@@ -158,11 +153,9 @@ final class Session {
         prices.transfer(snapshot);
         volume.transfer(snapshot);
         notional.transfer(snapshot);
-        if (snapshot.since(3)) {
-            previous.transfer(snapshot);
-            minutes.transfer(snapshot);
-            recent.transfer(snapshot);
-            usual.transfer(snapshot);
-        }
+        previous.transfer(snapshot);
+        minutes.transfer(snapshot);
+        recent.transfer(snapshot);
+        usual.transfer(snapshot);
     }
 }

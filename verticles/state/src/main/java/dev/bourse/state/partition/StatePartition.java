@@ -10,7 +10,6 @@ import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.bar.MarketCalendar;
@@ -197,9 +196,7 @@ public final class StatePartition {
     public Applied apply(TickBatch ticks, long number) {
         Records records = new Records(ticks.size(), number);
         long epoch = ticks.header().epoch();
-        // A process of version 2 must be able to repeat the batch with the same result.
-        boolean marksCloses = DataVersion.ofCluster() >= 3;
-        boolean closesByTime = marksCloses && (!requested.isEmpty() || stride > layout.firstIndicatorColumn());
+        boolean closesByTime = !requested.isEmpty() || stride > layout.firstIndicatorColumn();
         for (int i = 0; i < ticks.size(); i++) {
             int instrument = ticks.instrument(i);
             if (closesByTime) {
@@ -208,7 +205,7 @@ public final class StatePartition {
             InstrumentState changed = change(
                     epoch, instrument, ticks.sequence(i), ticks.time(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             if (changed != null) {
-                int at = records.add(changed, marksCloses && TickFlags.closesBar(ticks.flags(i)));
+                int at = records.add(changed, TickFlags.closesBar(ticks.flags(i)));
                 closes.add(changed, ticks.flags(i), records.values, at);
                 if (closesByTime) {
                     changed.arrivedAt(watermark);
@@ -247,10 +244,8 @@ public final class StatePartition {
 
     /** Saves or loads the partition's own fields, without its instruments. */
     public void transfer(Snapshot snapshot) {
-        if (snapshot.since(3)) {
-            watermark = snapshot.number("watermark of the bars", watermark);
-            idleBatches = snapshot.integer("idle batches", idleBatches, 0, TOPIC_HEARTBEATS);
-        }
+        watermark = snapshot.number("watermark of the bars", watermark);
+        idleBatches = snapshot.integer("idle batches", idleBatches, 0, TOPIC_HEARTBEATS);
     }
 
     /** A tick closes the earlier bars of its instrument, so that the records do not depend on the watermarks. */

@@ -9,7 +9,7 @@ import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
-import dev.bourse.platform.cluster.OldestVersion;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
@@ -25,16 +25,12 @@ import net.jqwik.api.ForAll;
 import net.jqwik.api.Property;
 import net.jqwik.api.constraints.IntRange;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.extension.ExtendWith;
 
 /** A new owner that starts from a checkpoint sends the same bytes as the previous owner would have sent. */
-@ExtendWith(OldestVersion.class)
 class StateCheckpointTest {
     private static final long START = 1_700_000_000_000L;
     private static final int INSTRUMENTS = 5;
     private static final int BATCHES = 60;
-    /** The number of batches that the stored checkpoint of version 2 includes. */
-    static final int FIRST_BATCHES = 20;
 
     /** A partition and everything that it sends. */
     static final class Run {
@@ -103,21 +99,9 @@ class StateCheckpointTest {
         assertThat(run.checkpoint(1)).isEqualTo(run.checkpoint());
     }
 
-    /** The files in {@code formats/2} must never change. A later format needs files of its own. */
     @Test
-    void aPartitionContinuesFromACheckpointOfVersion2() throws IOException {
-        List<TickBatch> ticks = ticks(42);
-        Run original = Run.empty();
-        ticks.subList(0, FIRST_BATCHES).forEach(original::apply);
-
-        Run successor = Run.restored(first("checkpoint"));
-        assertThat(original.checkpoint()).isEqualTo(first("checkpoint"));
-        original.sent.clear();
-        for (TickBatch batch : ticks.subList(FIRST_BATCHES, BATCHES)) {
-            original.apply(batch);
-            successor.apply(batch);
-        }
-        assertThat(successor.sent).usingElementComparator(Arrays::compare).isEqualTo(original.sent);
+    void aCheckpointOfVersion2IsRejectedWithInstructions() {
+        assertThatThrownBy(() -> Run.restored(first("checkpoint"))).hasMessageEndingWith(DataVersion.HOW_TO_UPGRADE);
     }
 
     private static byte[] first(String name) throws IOException {

@@ -328,23 +328,6 @@ class TickKindsTest {
         assertThat(market.values("previous_close")).isEqualTo("54");
     }
 
-    @Test
-    void aCheckpointOfVersion2TakesThePreviousCloseFromItsBars() {
-        Market market = new Market(2, 0);
-        market.tick(0, 10_000, 1, TRADE);
-        market.tick(DAY, 10_500, 1, TRADE);
-        ByteSnapshot out = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
-        out.version("the state", 2);
-        market.state.transfer(out);
-
-        Market upgraded = new Market(2, 0);
-        ByteSnapshot in = ByteSnapshot.loading(out.toByteArray(), ByteOrder.LITTLE_ENDIAN);
-        in.version("the state", 2);
-        upgraded.state.transfer(in);
-
-        assertThat(upgraded.values("previous_close last")).isEqualTo("100 105");
-    }
-
     /** One instrument. Times are milliseconds after noon. */
     private static final class Market {
         private final StateRules rules;

@@ -6,7 +6,7 @@ import java.util.stream.Collectors;
 
 /**
  * Converts instruments from and to the text in the cluster's map: the fields of {@link Instrument} with commas between
- * them. All versions of Bourse can read it, except for former symbols, which came with version 3.
+ * them.
  */
 public final class InstrumentRow {
     private InstrumentRow() {}

@@ -16,21 +16,20 @@ public final class AuctionIndication extends AuctionPrice {
      *
      * @param referencePrice the last trade's price or a later price set by the operator, or {@link #NO_PRICE}
      * @param lastPrice the last trade's price, or {@link #NO_PRICE}
-     * @param version the version of the rules
      * @param grid the allowed prices
      */
-    public void find(MarketBook book, long referencePrice, long lastPrice, int version, TickTable grid) {
+    public void find(MarketBook book, long referencePrice, long lastPrice, TickTable grid) {
         long reference = grid.nearest(referencePrice != NO_PRICE ? referencePrice : lastPrice);
-        determine(book, reference, version, grid);
+        determine(book, reference, grid);
         // Like the auction, give a limit to the market buys that cannot pay the price, and determine it again.
         long tried = 0;
         while (volume != 0 && price > tried && !book.marketBuysCanPay(price)) {
             tried = price;
-            determine(book.limitedBelow(tried), reference, version, grid);
+            determine(book.limitedBelow(tried), reference, grid);
         }
     }
 
-    private void determine(MarketBook book, long reference, int version, TickTable grid) {
+    private void determine(MarketBook book, long reference, TickTable grid) {
         clear();
         int bids = book.levelCount(true);
         int asks = book.levelCount(false);
@@ -45,7 +44,7 @@ public final class AuctionIndication extends AuctionPrice {
             lowest = reference == NO_PRICE ? lowest : Math.min(lowest, reference);
         }
         if (highest >= lowest) {
-            begin(reference != NO_PRICE ? reference : lowest + ((highest - lowest) >>> 1), version, grid);
+            begin(reference != NO_PRICE ? reference : lowest + ((highest - lowest) >>> 1), grid);
             evaluate(book, lowest, highest);
         }
     }

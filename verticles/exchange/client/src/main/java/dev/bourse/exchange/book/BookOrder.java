@@ -29,7 +29,7 @@ final class BookOrder {
         price = snapshot.number("price", price);
         displayed = snapshot.number("displayed", displayed);
         hidden = snapshot.number("hidden", hidden);
-        if (price == 0 && snapshot.since(3)) {
+        if (price == 0) {
             highestPrice = snapshot.number("highest price", highestPrice);
         }
     }

@@ -6,7 +6,6 @@ import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.state.CorporateAction;
 import dev.bourse.exchange.state.ExchangeInstrument;
 import dev.bourse.exchange.state.TickHistory;
-import dev.bourse.market.snapshot.Since;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.MathContext;
@@ -30,8 +29,8 @@ public record InstrumentDefinition(
         AssetDefinition quote,
         long lotBaseUnits,
         long tickQuoteUnits,
-        @Since(3) TickHistory ticks,
-        @Since(3) TickTable grid) {
+        TickHistory ticks,
+        TickTable grid) {
     private static final int VWAP_DIGITS = 6;
 
     /**

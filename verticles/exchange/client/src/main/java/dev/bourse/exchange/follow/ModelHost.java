@@ -418,7 +418,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
             caughtUp |= subscription.isAtBeginning()
                     || subscription.hasAll()
                     || (number > 0 && (now - readAt > QUIET_NANOS || isPresent() || (!caughtUp && keepsPace(now))));
-            if (snapshots.isDue(last.number())) {
+            if (snapshots.isDue(last)) {
                 snapshots.take(model, last, () -> {});
             }
             return read;

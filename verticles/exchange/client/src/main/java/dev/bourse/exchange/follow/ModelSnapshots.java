@@ -5,7 +5,9 @@ import dev.bourse.exchange.output.LastOutput;
 import dev.bourse.exchange.snapshot.SnapshotWriter;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.Timelines;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.SnapshotException;
+import dev.bourse.market.snapshot.VersionException;
 import dev.bourse.platform.file.PrivateFiles;
 import dev.bourse.platform.telemetry.Telemetry;
 import java.io.IOException;
@@ -112,6 +114,26 @@ public final class ModelSnapshots {
         return output;
     }
 
+    /**
+     * Checks the latest snapshot before a start. The model's history, such as cost bases, could not be rebuilt exactly
+     * without it. Blocks.
+     *
+     * @throws VersionException if it is too old for this build
+     */
+    public void rejectIfTooOld() {
+        try {
+            if (options.areTaken()) {
+                files().reversed().stream().findFirst().ifPresent(path -> SnapshotFile.open(path, kind));
+            }
+        } catch (VersionException unsupported) {
+            if (unsupported.isTooOld()) {
+                throw unsupported;
+            }
+        } catch (SnapshotException | UncheckedIOException invalid) {
+            // The model reports an invalid snapshot when it starts.
+        }
+    }
+
     /** Returns the newest snapshot with a valid format that was not ignored before. Blocks. */
     Optional<SnapshotFile> newest() {
         if (!options.areTaken()) {
@@ -123,6 +145,11 @@ public final class ModelSnapshots {
                     return Optional.of(SnapshotFile.open(path, kind));
                 } catch (SnapshotException | UncheckedIOException invalid) {
                     ignore(path, String.valueOf(invalid.getMessage()));
+                } catch (VersionException unsupported) {
+                    if (!unsupported.isTooOld()) {
+                        throw unsupported;
+                    }
+                    ignore(path, "it is from before version " + DataVersion.OLDEST);
                 }
             }
         }
@@ -151,6 +178,11 @@ public final class ModelSnapshots {
         output = file.head().number();
         takenAt = runtime.nanoTime();
         LOG.info("model {} starts from snapshot {}, output {}", kind, file.path(), output);
+    }
+
+    /** Returns whether a snapshot is due. None is taken while the model reads outputs of a version that is too old. */
+    public boolean isDue(LastOutput last) {
+        return last.version() >= DataVersion.OLDEST && isDue(last.number());
     }
 
     /** Returns whether a snapshot is due for a model with the outputs up to this number. */

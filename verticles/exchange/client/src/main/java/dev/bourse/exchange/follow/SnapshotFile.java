@@ -46,7 +46,7 @@ record SnapshotFile(Path path, Head head) {
      * Opens a file and reads its head.
      *
      * @throws SnapshotException if the file is not a snapshot of this kind
-     * @throws dev.bourse.market.snapshot.VersionException if it is that of a newer release
+     * @throws dev.bourse.market.snapshot.VersionException if this build does not load its version
      */
     static SnapshotFile open(Path path, String kind) {
         try (InputStream in = new BufferedInputStream(Files.newInputStream(path), BUFFER)) {

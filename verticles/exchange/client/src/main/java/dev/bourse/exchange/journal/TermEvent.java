@@ -16,9 +16,13 @@ public final class TermEvent {
         return (version << TIMELINE_BITS) | timeline;
     }
 
+    /** Returns the leader's version in that field. */
+    public static int version(int appVersion) {
+        return (appVersion & 0xFFFF) >>> TIMELINE_BITS;
+    }
+
     /** Applies the event to an exchange. */
     public static void apply(SequencedExchange exchange, int appVersion, long random, long timestampMicros) {
-        int field = appVersion & 0xFFFF;
-        exchange.beginTerm(field & ((1 << TIMELINE_BITS) - 1), field >>> TIMELINE_BITS, random, timestampMicros);
+        exchange.beginTerm(appVersion & ((1 << TIMELINE_BITS) - 1), version(appVersion), random, timestampMicros);
     }
 }

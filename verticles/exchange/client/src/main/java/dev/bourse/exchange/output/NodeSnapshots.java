@@ -4,6 +4,7 @@ import dev.bourse.exchange.journal.Replayer;
 import dev.bourse.exchange.snapshot.SnapshotReader;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.market.snapshot.SnapshotException;
+import dev.bourse.market.snapshot.VersionException;
 import io.aeron.Aeron;
 import io.aeron.FragmentAssembler;
 import io.aeron.archive.client.AeronArchive;
@@ -94,12 +95,12 @@ public final class NodeSnapshots {
         throw new IllegalStateException("no node has a readable snapshot of the exchange: " + failures);
     }
 
-    /** Empty if the node has purged the snapshot or refused to complete it. Its other snapshots can still be used. */
+    /** Empty if the snapshot was purged, is incomplete or has an unsupported version. Others can still be used. */
     private Optional<Found> find(AeronArchive archive, OutputSource source, ArchiveRecording recording) {
         try {
             long number = SnapshotReplay.read(archive, source, recording, NodeSnapshots::numberOf);
             return Optional.of(new Found(source, recording, number));
-        } catch (ArchiveException | IllegalStateException | SnapshotException refused) {
+        } catch (ArchiveException | IllegalStateException | SnapshotException | VersionException refused) {
             failures.add(source.name() + ": " + refused.getMessage());
             return Optional.empty();
         }

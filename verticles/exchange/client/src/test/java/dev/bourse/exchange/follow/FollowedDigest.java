@@ -64,7 +64,7 @@ public final class FollowedDigest implements OutputFollower, AutoCloseable {
     /** Takes a snapshot and waits until it is written. */
     public void snapshot() {
         // The previous snapshot is counted shortly before its thread ends.
-        await("a snapshot is due").pollInterval(SNAPSHOT_POLL).until(() -> snapshots.isDue(last.number()));
+        await("a snapshot is due").pollInterval(SNAPSHOT_POLL).until(() -> snapshots.isDue(last));
         long before = snapshots.taken();
         snapshots.take(model, last, () -> {});
         await("the snapshot is taken").pollInterval(SNAPSHOT_POLL).until(() -> snapshots.taken() > before);

@@ -114,6 +114,28 @@ class ModelSubscriptionTest {
     }
 
     @Test
+    @DisplayName("A latest snapshot that is too old is rejected before a start, and an earlier one is never loaded")
+    void rejectsASnapshotThatIsTooOld() throws IOException {
+        Path old = folder.resolve("digest-000000000001.snapshot");
+        SnapshotBuffer bytes = new SnapshotBuffer();
+        SnapshotWriter writer = new SnapshotWriter(bytes);
+        writer.integer("version", DataVersion.OLDEST - 1);
+        writer.finish();
+        SnapshotFile.write(old, bytes);
+
+        try (FollowedDigest reader = new FollowedDigest(source, folder, Duration.ZERO)) {
+            assertThatThrownBy(reader.snapshots::rejectIfTooOld)
+                    .hasMessageContainingAll(old.toString(), DataVersion.HOW_TO_UPGRADE);
+            Files.write(folder.resolve("digest-000000000002.snapshot"), new byte[] {1});
+            reader.snapshots.rejectIfTooOld();
+            reader.subscription.poll();
+
+            assertThat(reader.starts).containsExactly("FIRST 0 missed 0");
+            assertThat(reader.snapshots.unusable()).isEqualTo(2);
+        }
+    }
+
+    @Test
     @DisplayName("Snapshots of another exchange are ignored, whether it has more or fewer outputs")
     void ignoresSnapshotsOfAnotherExchange() {
         twoSnapshots();

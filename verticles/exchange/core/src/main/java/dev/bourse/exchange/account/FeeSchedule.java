@@ -118,11 +118,10 @@ public record FeeSchedule(int makerPpm, int takerPpm, long minimum, long perShar
         return quoteAssetId == minimumAssetId ? perShare : 0;
     }
 
-    /** Saves the fees of an instrument, or returns the loaded ones. Version 2 has whole basis points. */
+    /** Saves the fees of an instrument, or returns the loaded ones. */
     public FeeSchedule transfer(Snapshot snapshot) {
-        int unit = snapshot.since(3) ? 1 : PPM_PER_BPS;
         return of(
-                snapshot.integer("maker fee", makerPpm / unit, LOWEST_PPM / unit, FULL_PPM / unit) * unit,
-                snapshot.integer("taker fee", takerPpm / unit, 0, FULL_PPM / unit) * unit);
+                snapshot.integer("maker fee", makerPpm, LOWEST_PPM, FULL_PPM),
+                snapshot.integer("taker fee", takerPpm, 0, FULL_PPM));
     }
 }

@@ -56,7 +56,7 @@ import dev.bourse.market.snapshot.Snapshot;
  */
 final class CoreState extends CoreTables {
     // Money
-    final Fees fees = new Fees(version, numbering, assets, accounts, marginAccounts, orders);
+    final Fees fees = new Fees(numbering, assets, accounts, marginAccounts, orders);
     final OrderMoney money = new OrderMoney(balances, exposures, store, orders, contingent, fees);
     final KeyRisk keyRisk = new KeyRisk(numbering, accounts, capacities, orders);
     final MarginOutputs marginOutputs = new MarginOutputs(numbering, marginAccounts);
@@ -66,7 +66,6 @@ final class CoreState extends CoreTables {
     final BalanceAdjustments balanceAdjustments =
             new BalanceAdjustments(numbering, assets, accounts, balances, exitPositions, credit);
     final TransferCommands transferCommands = new TransferCommands(
-            version,
             numbering,
             assets,
             accounts,
@@ -97,7 +96,6 @@ final class CoreState extends CoreTables {
     // Orders
     final TermChanges termChanges = new TermChanges(numbering, orders, expiries, contingent, violation);
     final Settlement settlement = new Settlement(
-            version,
             numbering,
             accounts,
             balances,
@@ -123,7 +121,6 @@ final class CoreState extends CoreTables {
             new Listings(assets, accounts, balances, instruments, phaseTimers, store, orders, settlement);
     final ContingentStops stops = new ContingentStops(balances, store, orders, contingent, money, settlement);
     final Exits exits = new Exits(
-            version,
             numbering,
             accounts,
             balances,
@@ -138,14 +135,13 @@ final class CoreState extends CoreTables {
             stops);
     final Brackets brackets =
             new Brackets(accounts, exposures, orders, contingent, fees, money, credit, settlement, exits);
-    final Matching matching =
-            new Matching(version, backlog, exitPositions, contingent, settlement, stops, exits, brackets);
+    final Matching matching = new Matching(backlog, exitPositions, contingent, settlement, stops, exits, brackets);
     final ForcedOrders forced = new ForcedOrders(
             accounts, balances, exposures, instruments, orders, contingent, fees, settlement, exits, matching);
     final Liquidations liquidations =
             new Liquidations(accounts, reviews, credit, transferCommands, forced, marginOutputs);
     final MassCancels massCancels = new MassCancels(
-            version, numbering, accounts, exposures, instruments, store, orders, expiries, contingent, settlement);
+            numbering, accounts, exposures, instruments, store, orders, expiries, contingent, settlement);
     final CancelTimers cancelTimers = new CancelTimers(numbering, accounts, capacities, massCancels);
 
     // Admission
@@ -153,7 +149,6 @@ final class CoreState extends CoreTables {
     final BoundChecks bounds = new BoundChecks(accounts, exposures, balances, orders, termChanges, exits);
     final OptionAdmission options = new OptionAdmission(accounts, fees, cancelTimers, violation);
     final OrderAdmission admission = new OrderAdmission(
-            version,
             numbering,
             accounts,
             balances,
@@ -173,7 +168,6 @@ final class CoreState extends CoreTables {
             options,
             violation);
     final ReplaceAdmission change = new ReplaceAdmission(
-            version,
             numbering,
             accounts,
             balances,
@@ -189,10 +183,9 @@ final class CoreState extends CoreTables {
             marginAdmission,
             bounds,
             violation);
-    final KeyAdmission key = new KeyAdmission(version, orders, keyRisk, termChanges, violation);
+    final KeyAdmission key = new KeyAdmission(orders, keyRisk, termChanges, violation);
     final DryRun dryRun = new DryRun(numbering, accounts, fees);
     final OrderCommands orderCommands = new OrderCommands(
-            version,
             numbering,
             accounts,
             accountLimits,
@@ -235,17 +228,7 @@ final class CoreState extends CoreTables {
 
     // Trading phases
     final Phases phases = new Phases(
-            version,
-            numbering,
-            instruments,
-            markets,
-            randomEnds,
-            phaseTimers,
-            store,
-            settlement,
-            exits,
-            matching,
-            massCancels);
+            numbering, instruments, markets, randomEnds, phaseTimers, store, settlement, exits, matching, massCancels);
     final CircuitBreaker breaker = new CircuitBreaker(numbering, instruments, index, markets, phases);
     final TradingDays days = new TradingDays(
             numbering, instruments, markets, store, marginOutputs, settlement, massCancels, actions, phases, breaker);
@@ -271,7 +254,6 @@ final class CoreState extends CoreTables {
             assets, accounts, instruments, marginAccounts, orders, credit, exits, forced, marginOutputs);
     final TickCommands tickCommands = new TickCommands(numbering, orders, contingent, money, settlement, marginOutputs);
     final MarketCommands marketCommands = new MarketCommands(
-            version,
             numbering,
             assets,
             capacities,
@@ -308,7 +290,7 @@ final class CoreState extends CoreTables {
             settlement,
             stops,
             breaker);
-    final VersionOffers offers = new VersionOffers(numbering, version, this::switched);
+    final VersionOffers offers = new VersionOffers(numbering, version);
     final CommandOutputs commandOutputs = new CommandOutputs(numbering, violation);
     final CommandReader commands = new CommandReader(
             version,
@@ -339,16 +321,6 @@ final class CoreState extends CoreTables {
 
     CoreState(int expectedOrders, int keptIds) {
         super(expectedOrders, keptIds);
-    }
-
-    /** Derives the state that a newer version adds. */
-    private void switched(int previous) {
-        if (previous < 3) {
-            amendments.begin();
-            transfers.addUpCorrections();
-            instruments.all().forEach(instrument -> settlement.book(instrument).preventSelfTrades());
-            fixSessions.awaitImport();
-        }
     }
 
     /** Returns a hash of everything that a snapshot has. */

@@ -79,7 +79,6 @@ class CoreTables {
         transfers = new CoreTransfers(numbering, accounts.ledger(), keptIds);
         allocations = new AllocationRecords(numbering, accounts.ledger(), keptIds);
         store = OrderStore.numbered(expectedOrders, OrderRecords.NUMBER_BITS);
-        store.followVersion(version::number);
         store.setMaxOrders(capacities.orders());
         orders = new OrderRecords(accounts, clientOrderIds, store, expectedOrders);
         expiries = new Expiries(orders);

@@ -143,7 +143,7 @@ public final class CoreView {
 
     /** Returns whether auctions could have a random end, but lack their secret. */
     public boolean needsSeed() {
-        return state.version.since(3) && !state.randomEnds.isSeeded();
+        return !state.randomEnds.isSeeded();
     }
 
     /** Returns whether work is left that earlier commands had no budget for. Each command does a slice of it. */

@@ -198,8 +198,8 @@ final class Amendments {
         }
         long[] records = store.records;
         boolean sameLimit = price == records[order + PRICE] || (flags & OrderFlags.NO_LIMIT) != 0;
-        boolean keepsPriority = (paused || stopPrice == store.detail(order, STOP_PRICE))
-                && ((sameLimit && left <= records[order + OPEN]) || store.version() < 3);
+        boolean keepsPriority =
+                (paused || stopPrice == store.detail(order, STOP_PRICE)) && sameLimit && left <= records[order + OPEN];
         RejectReason reason =
                 keepsPriority || takesOrders() == RejectReason.NONE ? limitPrice(flags, price) : RejectReason.PHASE;
         if (reason != RejectReason.NONE) {

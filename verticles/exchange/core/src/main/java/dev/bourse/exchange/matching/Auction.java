@@ -62,7 +62,7 @@ final class Auction {
         if ((buys.best() == 0 && demand == 0) || (sells.best() == 0 && supply == 0) || highest < lowest) {
             return;
         }
-        out.begin(reference(lowest, highest), state.store.version(), state.grid);
+        out.begin(reference(lowest, highest), state.grid);
         int buy = readBuys(buys, lowest);
         for (int i = 0; i < buy; i++) {
             demand += pool.buyQuantities[i];

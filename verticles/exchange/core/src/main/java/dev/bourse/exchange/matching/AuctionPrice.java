@@ -3,8 +3,8 @@ package dev.bourse.exchange.matching;
 /**
  * Chooses the clearing price of a book, for the auction and for the indicative price of market data. Reusable object.
  *
- * <p>The highest volume wins, and then the smallest surplus. Since version 3, market pressure comes next: the highest
- * price with a surplus of buyers, and the lowest with one of sellers. At last, the price nearest to the reference wins.
+ * <p>The highest volume wins, and then the smallest surplus. Market pressure comes next: the highest price with a
+ * surplus of buyers, and the lowest with one of sellers. At last, the price nearest to the reference wins.
  */
 public class AuctionPrice {
     /** Clearing price in ticks, or {@link OrderBook#NO_PRICE} if the book is not crossed. */
@@ -17,7 +17,6 @@ public class AuctionPrice {
     public long surplus;
 
     private long reference;
-    private boolean byPressure;
     private TickTable grid = TickTable.EVERY_TICK;
 
     /** Sets the result for a book that is not crossed. */
@@ -27,14 +26,10 @@ public class AuctionPrice {
         surplus = 0;
     }
 
-    /**
-     * Sets the reference in ticks, the version of the rules and the allowed prices, before the first call of
-     * {@link #consider}.
-     */
-    protected final void begin(long referencePrice, int version, TickTable allowed) {
+    /** Sets the reference in ticks and the allowed prices, before the first call of {@link #consider}. */
+    protected final void begin(long referencePrice, TickTable allowed) {
         grid = allowed;
         reference = grid.nearest(referencePrice);
-        byPressure = version >= 3;
     }
 
     /** Offers the next higher range of crossed prices. Demand and supply are the same in the whole range. */
@@ -46,7 +41,7 @@ public class AuctionPrice {
         }
         long left = demand - supply;
         long traded = Math.min(demand, supply);
-        boolean pressed = byPressure && left != 0;
+        boolean pressed = left != 0;
         long candidate = !pressed ? Math.clamp(reference, low, high) : left > 0 ? high : low;
         boolean better;
         if (traded != volume) {

@@ -35,7 +35,7 @@ final class AuctionSelfTrades {
 
     /** Returns whether an order that is in no queue may enter the book. If not, it has been cancelled. */
     boolean admit(int order, long quantity) {
-        if (store.version() < 3 || !prevents(store.flags(order))) {
+        if (!prevents(store.flags(order))) {
             return true;
         }
         index();
@@ -48,12 +48,9 @@ final class AuctionSelfTrades {
         return true;
     }
 
-    /**
-     * Builds the index if there is none. This only cancels orders that version 2 has collected, and the sells among
-     * them count as incoming.
-     */
+    /** Builds the index if there is none. */
     void index() {
-        if (indexed || store.version() < 3 || state.phase == Phase.CONTINUOUS) {
+        if (indexed || state.phase == Phase.CONTINUOUS) {
             return;
         }
         indexed = true;

@@ -48,10 +48,8 @@ public final class BookImage {
         interrupts = snapshot.flag("interrupts", interrupts);
         tradedLow = snapshot.number("traded low", tradedLow);
         tradedHigh = snapshot.number("traded high", tradedHigh);
-        grid = snapshot.since(3) ? snapshot.value("tick table", grid) : TickTable.EVERY_TICK;
-        if (snapshot.since(3)) {
-            prolonged = Phase.of(snapshot.integer("prolonged auction", prolonged.code(), 0, Phase.values().length - 1));
-            firstOfNextDay = snapshot.number("first order of the next day", firstOfNextDay);
-        }
+        grid = snapshot.value("tick table", grid);
+        prolonged = Phase.of(snapshot.integer("prolonged auction", prolonged.code(), 0, Phase.values().length - 1));
+        firstOfNextDay = snapshot.number("first order of the next day", firstOfNextDay);
     }
 }

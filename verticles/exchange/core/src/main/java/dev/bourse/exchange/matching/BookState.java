@@ -178,18 +178,16 @@ final class BookState {
 
     void changePhase(Phase to) {
         Phase from = phase;
-        boolean prolongs = to != Phase.CONTINUOUS && to != Phase.CLOSED && store.version() >= 3;
+        boolean prolongs = to != Phase.CONTINUOUS && to != Phase.CLOSED;
         prolonged = !prolongs ? Phase.CONTINUOUS : from == Phase.CLOSED ? Phase.OPENING_AUCTION : call();
         phase = to;
         beganToCollect = to.collects();
         if (to == Phase.CONTINUOUS) {
             selfTrades.dropIndex();
         }
-        if (store.version() >= 3) {
-            // A trade of an earlier phase must not trigger the stop orders that were placed after it.
-            tradedLow = Long.MAX_VALUE;
-            tradedHigh = Long.MIN_VALUE;
-        }
+        // A trade of an earlier phase must not trigger the stop orders that were placed after it.
+        tradedLow = Long.MAX_VALUE;
+        tradedHigh = Long.MIN_VALUE;
         listener.phaseChanged(from, to);
     }
 

@@ -216,11 +216,6 @@ public final class OrderBook {
         return auction.couldFill(state.store.find(orderId));
     }
 
-    /** Applies self-trade prevention to the orders that were collected before the switch to version 3. */
-    public void preventSelfTrades() {
-        state.selfTrades.index();
-    }
-
     /**
      * Lets the band start an auction again. It does so at once if a triggered stop order waits at the band for that.
      */
@@ -228,7 +223,7 @@ public final class OrderBook {
         state.budget.renew();
         state.guard.allowInterruption();
         if (state.phase == Phase.CONTINUOUS && entry.auctions.awaitsAuction()) {
-            state.guard.interrupt(state.guard.market);
+            state.guard.interrupt();
             stops.trigger();
         }
     }

@@ -135,10 +135,9 @@ final class OrderEntry {
             state.release(order, flags);
         } else if (mayPause && sweep.end() == Sweep.End.BUDGET) {
             store.setDetail(order, STOP_PRICE, collar);
-            int kept = store.version() >= 3 ? flags : OrderFlags.withTimeInForce(flags, TimeInForce.IOC);
-            pause(order, kept | OrderFlags.NO_LIMIT, left);
-        } else if (mayPause && store.version() >= 3 && (sweep.end() == Sweep.End.PRICE_BAND || meetsGap(flags))) {
-            state.guard.interrupt(state.guard.market);
+            pause(order, flags | OrderFlags.NO_LIMIT, left);
+        } else if (mayPause && (sweep.end() == Sweep.End.PRICE_BAND || meetsGap(flags))) {
+            state.guard.interrupt();
             if (state.phase.collects()) {
                 auctions.join(order, flags, left);
             } else {
@@ -210,7 +209,7 @@ final class OrderEntry {
         boolean rests = OrderFlags.rests(flags);
         if (rests && (other.bestKey() > limit || state.phase != Phase.CONTINUOUS)) {
             rest(order, flags, quantity);
-        } else if (OrderFlags.needsAuction(flags) || takesTriggeredStops()) {
+        } else if (OrderFlags.needsAuction(flags) || state.collects()) {
             auctions.enter(order, flags, quantity);
         } else {
             take(order, flags, quantity, limit, mayPause);
@@ -225,16 +224,12 @@ final class OrderEntry {
             pause(order, flags, left);
         } else if (OrderFlags.rests(flags) && mayRest()) {
             rest(order, flags, left);
-        } else if (mayPause && takesTriggeredStops()) {
+        } else if (mayPause && state.collects()) {
+            // A triggered stop with IOC takes part in the auction that it has started, and ends with it.
             auctions.enter(order, flags, left);
         } else {
             state.cancel(order, flags, left, reason(sweep.end()));
         }
-    }
-
-    /** A triggered stop with IOC takes part in the auction that it has started, and ends with it. */
-    private boolean takesTriggeredStops() {
-        return state.collects() && store.version() >= 3;
     }
 
     /**

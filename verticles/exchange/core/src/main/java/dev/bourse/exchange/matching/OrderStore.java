@@ -1,8 +1,6 @@
 package dev.bourse.exchange.matching;
 
-import dev.bourse.market.snapshot.DataVersion;
 import java.util.Arrays;
-import java.util.function.IntSupplier;
 import org.agrona.collections.IntArrayList;
 
 /**
@@ -81,8 +79,6 @@ public final class OrderStore {
     /** For {@link AuctionOrders} of all books. */
     final IntArrayList selected = new IntArrayList();
 
-    private IntSupplier version = () -> DataVersion.NEWEST;
-
     private final OrderIndex index;
     /** Bits of an order id that are the number of its record, or 0 if the store uses the index. */
     private final int numberMask;
@@ -115,18 +111,6 @@ public final class OrderStore {
      */
     public static OrderStore numbered(int expectedOrders, int numberBits) {
         return new OrderStore(expectedOrders, (1 << numberBits) - 1, STRIDE + WORDS, new OrderIndex(1));
-    }
-
-    /**
-     * Lets the books follow the rules of a {@link DataVersion}, which may change between two calls, instead of the
-     * newest.
-     */
-    public void followVersion(IntSupplier inForce) {
-        version = inForce;
-    }
-
-    int version() {
-        return version.getAsInt();
     }
 
     /** Returns the number of open orders. */

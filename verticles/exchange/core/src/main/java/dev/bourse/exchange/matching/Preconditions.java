@@ -99,7 +99,7 @@ final class Preconditions {
 
     private RejectReason checkPhase(OrderRequest request) {
         TimeInForce time = request.timeInForce;
-        boolean market = request.type == OrderType.MARKET && state.store.version() >= 3;
+        boolean market = request.type == OrderType.MARKET;
         boolean canWait = isStop(request)
                 || ((time.rests() || time.isForAuction() || (market && time == TimeInForce.IOC))
                         && request.minimumQuantity == 0);

@@ -159,17 +159,10 @@ public final class PriceGuard {
         }
     }
 
-    /**
-     * Called when a trade at this price was prevented because it is outside the band. Starts an auction if that is
-     * allowed.
-     */
-    void interrupt(long price) {
+    /** Called when a trade was prevented because it is outside the band. Starts an auction if that is allowed. */
+    void interrupt() {
         if (interrupts) {
             interrupts = false;
-            if (state.store.version() < 3) {
-                market = price;
-                moveReference(price);
-            }
             state.changePhase(Phase.VOLATILITY_AUCTION);
         }
     }
@@ -209,7 +202,7 @@ public final class PriceGuard {
         PriceLevels buys = state.sides[Side.BUY.code()];
         PriceLevels sells = state.sides[Side.SELL.code()];
         if (state.phase != Phase.CONTINUOUS) {
-            return state.collects() && state.store.version() >= 3 ? OrderBook.NO_PRICE : market;
+            return state.collects() ? OrderBook.NO_PRICE : market;
         }
         if (market == OrderBook.NO_PRICE) {
             PriceLevels other = side == Side.BUY ? sells : buys;
@@ -217,10 +210,10 @@ public final class PriceGuard {
         }
         // A quote only widens the collar, so that nobody can use a quote to keep others from trading at the last price.
         if (buys.best() != 0 && market < ~buys.bestKey()) {
-            return side == Side.BUY || state.store.version() < 3 ? ~buys.bestKey() : market;
+            return side == Side.BUY ? ~buys.bestKey() : market;
         }
         boolean offeredBelow = sells.best() != 0 && sells.bestKey() < market;
-        return offeredBelow && (side == Side.SELL || state.store.version() < 3) ? sells.bestKey() : market;
+        return offeredBelow && side == Side.SELL ? sells.bestKey() : market;
     }
 
     private static long above(long price, int bps) {

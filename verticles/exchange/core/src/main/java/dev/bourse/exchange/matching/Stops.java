@@ -61,8 +61,7 @@ final class Stops {
             while (order != 0 && (state.phase.collects() || !state.budget.isSpent())) {
                 int behind = waiting.behind(order);
                 int flags = state.store.flags(order);
-                boolean rests =
-                        (flags & OrderFlags.NO_LIMIT) == 0 ? OrderFlags.rests(flags) : state.store.version() >= 3;
+                boolean rests = (flags & OrderFlags.NO_LIMIT) != 0 || OrderFlags.rests(flags);
                 if ((flags & OrderFlags.PAUSED) != 0 && (rests || !state.phase.collects())) {
                     enter(order);
                 }

@@ -2,7 +2,6 @@ package dev.bourse.exchange.risk;
 
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.protocol.BoundsSetDecoder;
-import dev.bourse.market.snapshot.Since;
 
 /**
  * The bounds of an instrument, which keep any account from making a command expensive. Unlike risk limits, those with a
@@ -27,12 +26,12 @@ public record Bounds(
         int maxTrailingStops,
         int maxTrades,
         int maxRoundOrders,
-        @Since(3) int maxOpenOrders,
-        @Since(3) int maxStopOrders,
-        @Since(3) int maxOcoOrders,
-        @Since(3) int maxIcebergOrders,
-        @Since(3) int exemptMarketOrders,
-        @Since(3) int queueOrders) {
+        int maxOpenOrders,
+        int maxStopOrders,
+        int maxOcoOrders,
+        int maxIcebergOrders,
+        int exemptMarketOrders,
+        int queueOrders) {
     /** In a change, switches one of the last six bounds off. For them, 0 keeps the value. */
     public static final int OFF = -1;
 

@@ -45,15 +45,15 @@ public final class FieldChecks {
 
     private FieldChecks() {}
 
-    /** Checks the fields of a plain order under a version of the rules. */
-    public static RejectReason check(OrderIntent order, long timestampMicros, int version, Violation violation) {
+    /** Checks the fields of a plain order. */
+    public static RejectReason check(OrderIntent order, long timestampMicros, Violation violation) {
         RejectReason reason = checkQuantity(order.quantity, violation);
         reason = reason == VALID ? PriceChecks.checkLimit(order, violation) : reason;
         boolean plain = order.type == OrderType.LIMIT
                 && order.timeInForce == TimeInForce.GTC
                 && (order.stopPrice | order.displayQuantity | order.minimumQuantity | order.expireTime | order.funds)
                         == 0;
-        return plain || reason != VALID ? reason : checkRare(order, timestampMicros, version, violation);
+        return plain || reason != VALID ? reason : checkRare(order, timestampMicros, violation);
     }
 
     /** Checks the total quantity of a new or a changed order. */
@@ -190,8 +190,8 @@ public final class FieldChecks {
                 : violation.of(INVALID_BRACKET, OrderRule.BRACKET_OF_SELL, field);
     }
 
-    private static RejectReason checkRare(OrderIntent order, long timestampMicros, int version, Violation violation) {
-        RejectReason reason = checkTimeInForce(order, version, violation);
+    private static RejectReason checkRare(OrderIntent order, long timestampMicros, Violation violation) {
+        RejectReason reason = checkTimeInForce(order, violation);
         reason = reason == VALID ? PriceChecks.checkStopPrice(order, violation) : reason;
         reason = reason == VALID && order.displayQuantity != 0 ? checkIceberg(order, violation) : reason;
         reason = reason == VALID && order.minimumQuantity != 0 ? checkMinimum(order, violation) : reason;
@@ -200,12 +200,12 @@ public final class FieldChecks {
         return reason == VALID ? checkFunds(order, violation) : reason;
     }
 
-    private static RejectReason checkTimeInForce(OrderIntent order, int version, Violation violation) {
+    private static RejectReason checkTimeInForce(OrderIntent order, Violation violation) {
         TimeInForce time = order.timeInForce;
         boolean allowed = switch (order.type) {
             case LIMIT -> true;
             case MARKET -> time == TimeInForce.IOC || time == TimeInForce.FOK || time.isForAuction();
-            case STOP -> time == TimeInForce.IOC || (version >= 3 && time.rests());
+            case STOP -> time == TimeInForce.IOC || time.rests();
             case STOP_LIMIT -> time.rests() || time == TimeInForce.IOC;
         };
         OrderRule rule = order.isMarket() ? OrderRule.TIME_OF_MARKET : OrderRule.TIME_OF_STOP;

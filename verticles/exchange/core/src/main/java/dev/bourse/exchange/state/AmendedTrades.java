@@ -60,8 +60,6 @@ public final class AmendedTrades {
             ofBuyers.clear();
             ofSellers.clear();
         }
-        if (snapshot.since(3)) {
-            snapshot.values("amended trades", list(), TradeAmendment.class, this::add);
-        }
+        snapshot.values("amended trades", list(), TradeAmendment.class, this::add);
     }
 }

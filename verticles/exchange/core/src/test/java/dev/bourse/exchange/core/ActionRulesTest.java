@@ -274,9 +274,6 @@ class ActionRulesTest {
                 .isEqualTo("ACTION_NEEDS_PRICE");
         exchange.deposit(BOB, ACME, 1L << 61);
         assertThat(reason(now(Terms.split(2, 1)))).isEqualTo("AMOUNT_OVERFLOW");
-        assertThat(reason(TestExchange.openWithPriceLimits(2)
-                        .send(w -> w.scheduleAction(0, ACME_USD, 0, Terms.split(2, 1)))))
-                .isEqualTo("UNKNOWN_TEMPLATE");
     }
 
     private void stop(int account, long quantity, long stopPrice, long limit) {

@@ -449,23 +449,6 @@ class AmendmentRulesTest {
     }
 
     @Test
-    void onlyTradesAfterTheSwitchToVersion3CanBeAmended() {
-        exchange = TestExchange.openWithPriceLimits(2);
-        ExchangeTrade old = trade(1, 1000);
-        assertThat(reason(cancel(old, 0))).startsWith("UNKNOWN_");
-        ExchangeCore restarted = new ExchangeCore(16);
-        SnapshotBytes.restore(SnapshotBytes.of(exchange.core), restarted);
-
-        exchange.send(w -> w.offerVersion(0, 0, 1, 3));
-        TestExchange other = new TestExchange(restarted);
-        other.send(w -> w.offerVersion(0, 0, 1, 3));
-        assertThat(restarted.stateHash()).isEqualTo(exchange.core.stateHash());
-        assertThat(reason(cancel(old, 0))).isEqualTo("TRADE_TOO_OLD");
-        cancel(trade(1, 950), 0);
-        assertThat(prices()).startsWith("last 1000");
-    }
-
-    @Test
     void noAmendedTradeIsForgottenWhileItCouldBeAmendedAgain() {
         for (int i = 0; i < AmendedTrades.MAX_TRADES; i++) {
             cancel(trade(1, 1000), 0);

@@ -197,16 +197,6 @@ class AuctionOrderRulesTest {
     }
 
     @Test
-    void versionTwoHasNoSuchOrders() {
-
-        exchange = TestExchange.openWithPriceLimits(2);
-        cross(1000);
-        assertThat(reason(limit(BOB, Side.SELL, 1000, TimeInForce.CLS))).isEqualTo("MALFORMED");
-        exchange.phase(Phase.OPENING_AUCTION);
-        assertThat(reason(market(BOB, Side.SELL, 1, TimeInForce.IOC))).isEqualTo("PHASE_REFUSES_ORDER_TYPE");
-    }
-
-    @Test
     void anOrderForTheCloseIsInactiveUntilTheClosingAuction() {
         assertThat(limit(BOB, Side.SELL, 980, TimeInForce.CLS)).hasSize(1);
         long id = exchange.lastOrderId;

@@ -31,11 +31,6 @@ class ExitRulesTest {
 
     private TestExchange exchange = new TestExchange();
 
-    @BeforeEach
-    void beginWithVersion3() {
-        begin(3);
-    }
-
     @Test
     void aSaleUsesTheSharesOfAnExitWhichShrinksAndEndsWithThePosition() {
         buyWithBracket(10, 1100, 900);
@@ -48,14 +43,6 @@ class ExitRulesTest {
 
         assertThat(exchange.sell(SAM, 5, 1000).getLast()).endsWith("reason=POSITION_CLOSED");
         assertThat(exchange.openOrders(SAM)).isEmpty();
-    }
-
-    @Test
-    void theRulesOfVersion2RefuseThatSale() {
-        begin(2);
-        buyWithBracket(10, 1100, 900);
-
-        assertThat(reason(exchange.sell(SAM, 5, 1000))).isEqualTo("INSUFFICIENT_SHARES");
     }
 
     @Test
@@ -73,7 +60,7 @@ class ExitRulesTest {
     @Test
     void aStopLossTakesItsSharesBackFromARestingSale() {
         for (long takeProfit : new long[] {0, 1100}) {
-            begin(3);
+            begin();
             buyWithBracket(10, takeProfit, 950);
             exchange.sell(SAM, 4, 1050);
             restart();
@@ -201,7 +188,7 @@ class ExitRulesTest {
         Random random = new Random(Long.getLong("bourse.seed", 1));
         int sequences = Boolean.getBoolean("bourse.all") ? 100 : 20;
         for (int sequence = 0; sequence < sequences; sequence++) {
-            begin(3);
+            begin();
             for (int step = 0; step < 200; step++) {
                 act(random);
                 long last = exchange.core.view().book(ACME_USD).lastPrice();
@@ -319,7 +306,7 @@ class ExitRulesTest {
     @Test
     void nothingTradesWhileExitsInTheBookExceedTheirPositions() {
         for (boolean inAuction : new boolean[] {false, true}) {
-            begin(3);
+            begin();
             addOtherInstrument();
             exchange.send(w -> w.setBounds(0, ACME_USD, new Bounds(0, 100, 20, 10, 4)));
             for (int account = 10; account < 20; account++) {
@@ -532,8 +519,9 @@ class ExitRulesTest {
         }
     }
 
-    private void begin(int version) {
-        exchange = TestExchange.openWithPriceLimits(version);
+    @BeforeEach
+    void begin() {
+        exchange = TestExchange.openWithPriceLimits();
         exchange.allowShortSales(1000);
         open(SAM);
         trade(1000);

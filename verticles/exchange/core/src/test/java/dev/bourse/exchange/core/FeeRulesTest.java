@@ -37,9 +37,9 @@ class FeeRulesTest {
     private TestExchange exchange = TestExchange.open();
 
     @ParameterizedTest
-    @CsvSource({"3, 1, 100", "3, 100, 100", "2, 1, 99", "2, 100, 0"})
-    void splittingAnOrderIsNeverCheaper(int version, int orders, long fee) {
-        exchange = TestExchange.openWithPriceLimits(version);
+    @CsvSource({"1, 100", "100, 100"})
+    void splittingAnOrderIsNeverCheaper(int orders, long fee) {
+        exchange = TestExchange.openWithPriceLimits();
         exchange.send(w -> w.setFees(0, ACME_USD, 0, 10));
         exchange.sell(ALICE, 100, 999);
 
@@ -51,31 +51,27 @@ class FeeRulesTest {
     }
 
     @Test
-    void anOrderKeepsItsFeesAndItsRoundingAcrossTheSwitchAndARestart() {
-        exchange = TestExchange.openWithPriceLimits(2);
+    void anOrderKeepsItsFeesAndItsRoundingAcrossARestart() {
+        exchange = TestExchange.openWithPriceLimits();
         exchange.buy(ALICE, 100, 999);
         exchange.sell(BOB, 1, 999);
         restart();
-        exchange.send(w -> w.offerVersion(0, 0, 1, 3));
         schedule(ALICE, 5_000, 5_000, 700);
         restart();
 
         exchange.sell(BOB, 99, 999);
 
-        assertThat(cash(ALICE)).isEqualTo(CASH - 99_900 - 99);
+        assertThat(cash(ALICE)).isEqualTo(CASH - 99_900 - 100);
     }
 
     @Test
-    void anInstrumentHasFractionsAndRebatesFromVersion3On() {
+    void anInstrumentHasFractionsAndRebates() {
         exchange.send(w -> w.setFeesInPpm(0, ACME_USD, -25, 175));
         exchange.sell(ALICE, 100, 999);
         exchange.buy(BOB, 100, 999);
 
         assertThat(List.of(cash(ALICE), cash(BOB), cash(0)))
                 .containsExactly(CASH + 99_900 + 2, CASH - 99_900 - 18, 16L);
-        exchange = TestExchange.openWithPriceLimits(2);
-        assertThat(reason(exchange.send(w -> w.setFeesInPpm(0, ACME_USD, -25, 175))))
-                .isEqualTo("UNKNOWN_VERSION");
     }
 
     @Test

@@ -137,7 +137,7 @@ class InterruptionRulesTest {
     }
 
     @Test
-    void anOperatorOrADurationOfZeroOrVersion2SkipsTheReopening() {
+    void anOperatorOrADurationOfZeroSkipsTheReopening() {
         exchange.phase(Phase.HALTED);
         exchange.send(w -> w.changePhaseImmediately(0, ACME_USD, Phase.CONTINUOUS));
         assertThat(phaseAndPrice()).startsWith("CONTINUOUS");
@@ -148,12 +148,6 @@ class InterruptionRulesTest {
         exchange.phase(Phase.HALTED);
         exchange.phase(Phase.CONTINUOUS);
         assertThat(phaseAndPrice()).startsWith("CONTINUOUS");
-
-        exchange = TestExchange.openWithPriceLimits(2);
-        exchange.phase(Phase.HALTED);
-        exchange.phase(Phase.CONTINUOUS);
-        assertThat(phaseAndPrice()).startsWith("CONTINUOUS");
-        assertThat(reason(exchange.phase(Phase.REOPENING_AUCTION))).isEqualTo("MALFORMED");
     }
 
     @Test

@@ -753,27 +753,6 @@ class MarginRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"true, OrderAccepted", "false, NO_MARK_PRICE"})
-    void theSwitchFromVersion2MakesTheLastPriceTheMarkPrice(boolean traded, String outcome) {
-        exchange = TestExchange.openWithPriceLimits(2);
-        open(SAM, 100_000);
-        if (traded) {
-            trade(2000);
-        }
-        assertThat(reason(limit(SAM, 500_000))).isEqualTo("UNKNOWN_TEMPLATE");
-        assertThat(reason(sellShort(1, 2000))).isEqualTo("UNKNOWN_VERSION");
-        assertThat(reason(exchange.placeWith(BOB, SELL, 1, 2000, order -> order.takeProfitPrice(1900))))
-                .isEqualTo("INVALID_BRACKET");
-        restart();
-
-        exchange.send(w -> w.offerVersion(0, 0, 1, 3));
-        exchange.deposit(EXCHANGE, ACME, 1);
-        limit(SAM, 500_000);
-
-        assertThat(sellShort(1, 2000).getFirst()).contains(outcome);
-    }
-
-    @ParameterizedTest
     @CsvSource({"500000", "0"})
     void aLiquidationBorrowsTwiceTheCreditLimitAtMostAndLeavesTheRestToOperators(long laterLimit) {
         exchange.deposit(EXCHANGE, USD, 100_000_000);

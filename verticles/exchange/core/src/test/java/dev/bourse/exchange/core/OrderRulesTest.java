@@ -54,11 +54,6 @@ class OrderRulesTest {
     private TestExchange exchange = new TestExchange();
     private OrderKey key = OrderKey.NONE;
 
-    @BeforeEach
-    void beginWithVersion3() {
-        begin(3);
-    }
-
     @Test
     void aReplaceKeepsPostOnlyAndSelfTradePrevention() {
         long quiet = place(ALICE, buy(10, 990).set(POST_ONLY, 1));
@@ -71,55 +66,46 @@ class OrderRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 11, 900, NO", "3, 10, 910, NO", "3, 9, 900, YES", "2, 11, 900, YES"})
-    void aWaitingStopKeepsItsPlaceOnlyIfItShrinks(int version, long quantity, long limit, String kept) {
-        begin(version);
+    @CsvSource({"11, 900, NO", "10, 910, NO", "9, 900, YES"})
+    void aWaitingStopKeepsItsPlaceOnlyIfItShrinks(long quantity, long limit, String kept) {
         long stop = place(ALICE, sell(10, 900).type(OrderType.STOP_LIMIT).set(STOP_PRICE, 950));
 
         assertThat(replace(stop, limit, quantity).getFirst()).contains("keptPriority=" + kept);
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, PHASE_REFUSES_ORDERS", "2, OrderReplaced"})
-    void aStopCannotGrowInAHalt(int version, String answer) {
-        begin(version);
+    @Test
+    void aStopCannotGrowInAHalt() {
         long stop = place(ALICE, stopSell(950));
         exchange.phase(Phase.HALTED);
 
-        assertThat(verdict(replace(stop, KEEP, 11))).isEqualTo(answer);
+        assertThat(verdict(replace(stop, KEEP, 11))).isEqualTo("PHASE_REFUSES_ORDERS");
         assertThat(verdict(replace(stop, KEEP, 9))).isEqualTo("OrderReplaced");
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, PRICE_COLLAR, OrderReplaced", "2, OrderReplaced, PRICE_COLLAR"})
-    void anOrderOutsideTheCollarCanShrinkButNotGrow(int version, String grown, String shrunk) {
-        begin(version);
+    @Test
+    void anOrderOutsideTheCollarCanShrinkButNotGrow() {
         long stop = place(ALICE, sell(10, 860).type(OrderType.STOP_LIMIT).set(STOP_PRICE, 950));
         exchange.send(w -> w.setPriceBands(0, ACME_USD, 2000, 500, KEEP));
 
-        assertThat(verdict(replace(stop, KEEP, 11))).isEqualTo(grown);
-        assertThat(verdict(replace(stop, 860, 9))).isEqualTo(shrunk);
+        assertThat(verdict(replace(stop, KEEP, 11))).isEqualTo("PRICE_COLLAR");
+        assertThat(verdict(replace(stop, 860, 9))).isEqualTo("OrderReplaced");
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, EXCEEDS_ORDER_AMOUNT", "2, OrderReplaced"})
-    void aBuyForAnAmountStaysWithinIt(int version, String answer) {
-        begin(version);
+    @Test
+    void aBuyForAnAmountStaysWithinIt() {
         long order = place(ALICE, buy(0, 990).set(AMOUNT, 10_000));
 
-        assertThat(verdict(replace(order, 1000, KEEP))).isEqualTo(answer);
+        assertThat(verdict(replace(order, 1000, KEEP))).isEqualTo("EXCEEDS_ORDER_AMOUNT");
         assertThat(verdict(replace(order, 1000, 9))).isEqualTo("OrderReplaced");
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, KEY_MAX_ORDER_VALUE", "2, OrderReplaced"})
-    void theFilledPartCountsForTheLimitOfAKey(int version, String answer) {
-        begin(version);
+    @Test
+    void theFilledPartCountsForTheLimitOfAKey() {
         long order = place(ALICE, buy(10, 1000));
         place(BOB, sell(9, 1000));
         key = new OrderKey(1, 10_000, 0, 0);
 
-        assertThat(verdict(replace(order, KEEP, 19))).isEqualTo(answer);
+        assertThat(verdict(replace(order, KEEP, 19))).isEqualTo("KEY_MAX_ORDER_VALUE");
     }
 
     @Test
@@ -229,9 +215,8 @@ class OrderRulesTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 1000, STOP_WOULD_TRIGGER", "3, 999, OrderAccepted", "2, 1000, OrderAccepted"})
-    void aStopThatTheLastPriceHasReachedIsRefused(int version, long stopPrice, String answer) {
-        begin(version);
+    @CsvSource({"1000, STOP_WOULD_TRIGGER", "999, OrderAccepted"})
+    void aStopThatTheLastPriceHasReachedIsRefused(long stopPrice, String answer) {
 
         assertThat(verdict(send(stopSell(stopPrice).build().command(0, ALICE)))).isEqualTo(answer);
     }
@@ -310,10 +295,8 @@ class OrderRulesTest {
         assertThat(exchange.openOrders(ALICE)).containsExactly("SELL 10 stop 1010");
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, 1", "2, 0"})
-    void theCloseOfYesterdayTriggersNoStopIfTheOpeningPriceIsAboveIt(int version, int waiting) {
-        begin(version);
+    @Test
+    void theCloseOfYesterdayTriggersNoStopIfTheOpeningPriceIsAboveIt() {
         exchange.phase(Phase.CLOSING_AUCTION);
         exchange.buy(ALICE, 1, 990);
         exchange.sell(BOB, 1, 990);
@@ -325,7 +308,7 @@ class OrderRulesTest {
 
         exchange.phase(Phase.CONTINUOUS);
 
-        assertThat(exchange.openOrders(ALICE)).hasSize(waiting);
+        assertThat(exchange.openOrders(ALICE)).hasSize(1);
     }
 
     @Test
@@ -436,8 +419,9 @@ class OrderRulesTest {
         assertThat(exchange.openOrders(ALICE)).containsExactly("SELL 1 at 1010");
     }
 
-    private void begin(int version) {
-        exchange = TestExchange.openWithPriceLimits(version);
+    @BeforeEach
+    void begin() {
+        exchange = TestExchange.openWithPriceLimits();
         exchange.send(w -> w.setFirm(0, "firm", 2));
         for (int account : new int[] {NORTH, SOUTH}) {
             exchange.send(w -> w.openFirmAccount(0, FIRM, "desk " + account, false));

@@ -20,14 +20,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The examples of {@code docs/concepts/rule-book.md} in cents, and what version 2 makes of them. */
+/** The examples of {@code docs/concepts/rule-book.md} in cents. */
 class RuleBookTest {
     private TestExchange exchange = new TestExchange();
 
     @ParameterizedTest
-    @CsvSource({"3, 100, 50, 1050", "3, 50, 100, 950", "3, 50, 50, 1000", "2, 100, 50, 1000"})
-    void theSideWithTheSurplusMovesThePriceOfAnAuction(int version, long bought, long sold, long price) {
-        begin(version);
+    @CsvSource({"100, 50, 1050", "50, 100, 950", "50, 50, 1000"})
+    void theSideWithTheSurplusMovesThePriceOfAnAuction(long bought, long sold, long price) {
+        begin();
         exchange.phase(Phase.OPENING_AUCTION);
         exchange.buy(ALICE, bought, 1050);
         exchange.sell(BOB, sold, 950);
@@ -36,20 +36,10 @@ class RuleBookTest {
         assertThat(phaseAndPrice()).isEqualTo("CONTINUOUS " + price);
     }
 
-    @Test
-    void theSwitchOfTheVersionLiftsTheCollarOfARunningAuction() {
-        begin(2);
-        exchange.phase(Phase.OPENING_AUCTION);
-        assertThat(reason(exchange.sell(BOB, 1, 850))).isEqualTo("PRICE_COLLAR");
-
-        exchange.send(w -> w.offerVersion(0, 0, 1, 3));
-        assertThat(exchange.sell(BOB, 1, 850).getFirst()).startsWith("OrderAccepted");
-    }
-
     @ParameterizedTest
     @CsvSource({"OPENING_AUCTION, CONTINUOUS", "CLOSING_AUCTION, CLOSED"})
     void aFarPriceExtendsAnAuctionOnceAlsoAcrossAHaltAndARestart(Phase auction, Phase next) {
-        begin(3);
+        begin();
         exchange.phase(auction);
         cross(850);
         schedule(next, false);
@@ -64,7 +54,7 @@ class RuleBookTest {
 
     @Test
     void theEndOfTheDayDoesNotWaitForAnExtension() {
-        begin(3);
+        begin();
         exchange.phase(Phase.CLOSING_AUCTION);
         cross(850);
         schedule(Phase.CLOSED, true);
@@ -74,13 +64,12 @@ class RuleBookTest {
 
     @ParameterizedTest
     @CsvSource({
-        "3, CANCEL_BOTH, 1000, []",
-        "3, CANCEL_RESTING, 1000, [SELL 1 at 900]",
-        "3, CANCEL_INCOMING, 1000, [BUY 1 at 900]",
-        "2, CANCEL_BOTH, 900, []"
+        "CANCEL_BOTH, 1000, []",
+        "CANCEL_RESTING, 1000, [SELL 1 at 900]",
+        "CANCEL_INCOMING, 1000, [BUY 1 at 900]"
     })
-    void nobodySetsTheCloseAlone(int version, SelfTradePrevention rule, long close, String open) {
-        begin(version);
+    void nobodySetsTheCloseAlone(SelfTradePrevention rule, long close, String open) {
+        begin();
         exchange.phase(Phase.CLOSING_AUCTION);
         exchange.place(ALICE, Side.BUY, 1, 900, order -> order.selfTradePrevention(rule));
         exchange.place(ALICE, Side.SELL, 1, 900, order -> order.selfTradePrevention(rule));
@@ -95,11 +84,10 @@ class RuleBookTest {
         "arrives, CANCEL_RESTING, 950",
         "arrives, CANCEL_INCOMING, 1090",
         "is replaced, CANCEL_RESTING, 950",
-        "was parked, CANCEL_BOTH, 950",
-        "meets the switch, CANCEL_RESTING, 950"
+        "was parked, CANCEL_BOTH, 950"
     })
     void anOwnOfferCannotTakeABidOutOfTheIndicativePriceAtTheEnd(String how, SelfTradePrevention rule, long price) {
-        begin(how.equals("meets the switch") ? 2 : 3);
+        begin();
         exchange.buy(BOB, 10, 950);
         exchange.place(ALICE, Side.BUY, 500, 1090, order -> order.selfTradePrevention(rule));
         TimeInForce time = how.equals("was parked") ? TimeInForce.CLS : TimeInForce.GTC;
@@ -116,7 +104,6 @@ class RuleBookTest {
                 order -> order.selfTradePrevention(rule).timeInForce(time));
         exchange.replace(ALICE, exchange.lastOrderId, order -> order.price(1090));
         exchange.phase(Phase.CLOSING_AUCTION);
-        exchange.send(w -> w.offerVersion(0, 0, 1, 3));
         exchange.sell(BOB, 10, 950);
 
         AuctionPrice indicative = new AuctionPrice();
@@ -127,7 +114,7 @@ class RuleBookTest {
 
     @Test
     void anOrderCancelsNoMoreOwnOrdersInAnAuctionThanTheBudgetAllows() {
-        begin(3);
+        begin();
         exchange.send(w -> w.setBounds(0, ACME_USD, new Bounds(0, 100, 20, 10, 4)));
         exchange.phase(Phase.OPENING_AUCTION);
         SelfTradePrevention rule = SelfTradePrevention.CANCEL_RESTING;
@@ -143,9 +130,9 @@ class RuleBookTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 1090, CONTINUOUS 1090", "3, 940, CONTINUOUS 1000", "2, 1090, CONTINUOUS 1000"})
-    void anOrderThatCountsInTheIndicativePriceExpiresAfterTheAuction(int version, long bid, String result) {
-        begin(version);
+    @CsvSource({"1090, CONTINUOUS 1090", "940, CONTINUOUS 1000"})
+    void anOrderThatCountsInTheIndicativePriceExpiresAfterTheAuction(long bid, String result) {
+        begin();
         exchange.phase(Phase.OPENING_AUCTION);
         long expiry = exchange.now + TestExchange.TWO_MINUTES;
         exchange.place(
@@ -173,10 +160,9 @@ class RuleBookTest {
         assertThat(exchange.openOrders(BOB).getLast()).startsWith("SELL 5 at 1090");
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, 1000, OrderAccepted", "2, 5000, Rejected"})
-    void onlyTradesMoveTheReference(int version, long reference, String answer) {
-        begin(version);
+    @Test
+    void onlyTradesMoveTheReference() {
+        begin();
         exchange.sell(ALICE, 1, 5000);
         for (long bid = 1100; bid <= 5000; bid += 100) {
             exchange.buy(ALICE, 1, bid);
@@ -184,40 +170,38 @@ class RuleBookTest {
         exchange.send(w -> w.cancelAllOfInstrument(0, ACME_USD));
         passTwoMinutes();
 
-        assertThat(book().guard().reference()).isEqualTo(reference);
-        assertThat(exchange.sell(BOB, 1, 1000).getFirst()).startsWith(answer);
+        assertThat(book().guard().reference()).isEqualTo(1000);
+        assertThat(exchange.sell(BOB, 1, 1000).getFirst()).startsWith("OrderAccepted");
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, OrderAccepted", "2, Rejected"})
-    void aHighBidDoesNotLockSellersOutOfTheLastPrice(int version, String answer) {
-        begin(version);
+    @Test
+    void aHighBidDoesNotLockSellersOutOfTheLastPrice() {
+        begin();
         exchange.buy(ALICE, 1, 1100);
         exchange.buy(ALICE, 1, 1200);
 
-        assertThat(exchange.sell(BOB, 1, 1000).getFirst()).startsWith(answer);
+        assertThat(exchange.sell(BOB, 1, 1000).getFirst()).startsWith("OrderAccepted");
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, [SELL 10], 790", "2, [], 820"})
-    void aStopLossJoinsTheAuctionThatItStarts(int version, String open, long last) {
-        begin(version);
+    @Test
+    void aStopLossJoinsTheAuctionThatItStarts() {
+        begin();
         exchange.buy(ALICE, 10, 790);
         stop(TimeInForce.IOC);
         cross(900);
         cross(820);
-        assertThat(exchange.openOrders(BOB)).hasToString(open);
+        assertThat(exchange.openOrders(BOB)).hasToString("[SELL 10]");
 
         restart();
         passTwoMinutes();
-        assertThat(phaseAndPrice()).isEqualTo("CONTINUOUS " + last);
+        assertThat(phaseAndPrice()).isEqualTo("CONTINUOUS " + 790);
         assertThat(exchange.held(BOB, ACME)).isZero();
     }
 
     @ParameterizedTest
-    @CsvSource({"3, 830, 830", "3, 600, 600", "3, 599, 950", "2, 830, 950"})
-    void aStopLossStartsAnAuctionIfTheNextBidIsBeyondItsCollar(int version, long bid, long last) {
-        begin(version);
+    @CsvSource({"830, 830", "600, 600", "599, 950"})
+    void aStopLossStartsAnAuctionIfTheNextBidIsBeyondItsCollar(long bid, long last) {
+        begin();
         exchange.buy(ALICE, 10, bid);
         triggerStopAt(950);
         restart();
@@ -229,7 +213,7 @@ class RuleBookTest {
 
     @Test
     void aStopLossWaitsAtItsCollarWhileNoAuctionMayBegin() {
-        begin(3);
+        begin();
         exchange.buy(ALICE, 10, 830);
         exchange.buy(ALICE, 10, 700);
         triggerStopAt(950);
@@ -243,10 +227,9 @@ class RuleBookTest {
         assertThat(phaseAndPrice()).isEqualTo("CONTINUOUS 700");
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, 1240", "2, 1180"})
-    void aStopToBuyJoinsTheAuctionThatItStartsAndEndsWithIt(int version, long last) {
-        begin(version);
+    @Test
+    void aStopToBuyJoinsTheAuctionThatItStartsAndEndsWithIt() {
+        begin();
         exchange.sell(BOB, 4, 1210);
         exchange.place(
                 ALICE,
@@ -262,13 +245,13 @@ class RuleBookTest {
         restart();
         passTwoMinutes();
 
-        assertThat(phaseAndPrice()).isEqualTo("CONTINUOUS " + last);
+        assertThat(phaseAndPrice()).isEqualTo("CONTINUOUS " + 1240);
         assertThat(exchange.openOrders(ALICE)).isEmpty();
     }
 
     @Test
     void aStopOrderExpiresLikeAnyOrder() {
-        begin(3);
+        begin();
         List.of(TimeInForce.GTC, TimeInForce.DAY, TimeInForce.GTD).forEach(this::stop);
         assertThat(exchange.held(BOB, ACME)).isEqualTo(30);
         restart();
@@ -276,14 +259,11 @@ class RuleBookTest {
         assertThat(exchange.held(BOB, ACME)).isEqualTo(20);
         schedule(Phase.CLOSED, false);
         assertThat(exchange.held(BOB, ACME)).isEqualTo(10);
-
-        begin(2);
-        assertThat(reason(stop(TimeInForce.DAY))).isEqualTo("INVALID_TIME_IN_FORCE");
     }
 
     @Test
     void aStopThatItsAuctionLeavesBelowTheBandDoesNotLockTheInstrument() {
-        begin(3);
+        begin();
         exchange.buy(ALICE, 10, 790);
         long bid = exchange.lastOrderId;
         stop(TimeInForce.IOC);
@@ -299,7 +279,7 @@ class RuleBookTest {
 
     @Test
     void aStopForTheDayEndsAtTheCloseAlsoIfItWasPausedAndHasJoinedAnAuction() {
-        begin(3);
+        begin();
         exchange.buy(ALICE, 1, 810);
         exchange.buy(ALICE, 1, 810);
         exchange.buy(ALICE, 1, 790);
@@ -317,7 +297,7 @@ class RuleBookTest {
 
     @Test
     void aLowLimitInAnAuctionDoesNotEvadeTheLargestValueOfAnOrder() {
-        begin(3);
+        begin();
         exchange.send(
                 w -> w.lengthOf(w.setInstrumentLimits(0).instrumentId(ACME_USD).maxOrderValue(50_000)));
         exchange.phase(Phase.OPENING_AUCTION);
@@ -330,7 +310,7 @@ class RuleBookTest {
 
     @Test
     void anOperatorWhoEndsTheDayEndsTheExtensionOfItsClose() {
-        begin(3);
+        begin();
         exchange.phase(Phase.CLOSING_AUCTION);
         cross(850);
         schedule(Phase.CLOSED, false);
@@ -358,8 +338,8 @@ class RuleBookTest {
         cross(price);
     }
 
-    private void begin(int version) {
-        exchange = TestExchange.openWithPriceLimits(version);
+    private void begin() {
+        exchange = TestExchange.openWithPriceLimits();
         cross(1000);
     }
 

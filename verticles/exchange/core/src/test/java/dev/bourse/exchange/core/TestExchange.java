@@ -7,7 +7,6 @@ import dev.bourse.exchange.message.TransferKey;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
-import dev.bourse.exchange.protocol.MessageHeaderEncoder;
 import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.Phase;
@@ -23,7 +22,6 @@ import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.ExchangeTrade;
 import dev.bourse.exchange.state.MatchedTrades;
 import dev.bourse.exchange.state.Timeline;
-import dev.bourse.market.snapshot.DataVersion;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -86,15 +84,9 @@ final class TestExchange {
 
     /** Creates the same exchange with the default price band and collar. */
     static TestExchange openWithPriceLimits() {
-        return openWithPriceLimits(DataVersion.NEWEST);
-    }
 
-    /** Creates that exchange with the rules of a version. */
-    static TestExchange openWithPriceLimits(int version) {
         TestExchange exchange = new TestExchange();
-        int length = exchange.writer.addAsset(1, USD, 2, "USD");
-        new MessageHeaderEncoder().wrap(exchange.buffer, 0).version(version);
-        exchange.apply(length);
+        exchange.send(w -> w.addAsset(1, USD, 2, "USD"));
         exchange.send(w -> w.addAsset(2, ACME, 0, "ACME"));
         exchange.send(w -> w.lengthOf(
                 w.instrument(3, ACME_USD, ACME, USD, "ACME/USD").makerFeeBps(10).takerFeeBps(20)));

@@ -188,19 +188,6 @@ class TickRulesTest {
         assertThat(reason(ticks(4, new TickTable(List.of(new Range(5, 5)))))).isEqualTo("INVALID_TICKS");
     }
 
-    @Test
-    void anInstrumentOfVersionTwoGetsAFinerTickAfterTheSwitch() {
-        exchange = TestExchange.openWithPriceLimits(2);
-        place(ALICE, buy(1, 1_000));
-        assertThat(reason(ticks(2, TickTable.EVERY_TICK))).isEqualTo("UNKNOWN_TEMPLATE");
-        restart();
-        exchange.send(w -> w.offerVersion(0, 0, 1, 3));
-
-        ticks(2, TickTable.EVERY_TICK);
-
-        assertThat(exchange.openOrders(ALICE)).containsExactly("BUY 1 at 2000");
-    }
-
     /** The core's own assertions check holds, money and the grid after each command. */
     @Test
     void randomOrdersKeepTheInvariantsWhileTheTicksChange() {

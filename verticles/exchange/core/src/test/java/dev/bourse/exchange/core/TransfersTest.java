@@ -197,21 +197,6 @@ class TransfersTest {
     }
 
     @Test
-    @DisplayName("Version 2 has no limit for corrections, and the switch counts those that it has made")
-    void correctionsOfVersion2() {
-        TestExchange old = TestExchange.openWithPriceLimits(2);
-        old.send(w -> w.deposit(0, ALICE, USD, 10, "ten"));
-        TransferKey ten = new TransferKey(ALICE, old.core.outputNumber(), "ten");
-        old.send(w -> w.correctTransfer(0, ten, TransferType.WITHDRAWAL, 40, "forty"));
-        SnapshotBytes.restore(SnapshotBytes.of(old.core), old.core);
-        old.send(w -> w.offerVersion(0, 0, 1, 3));
-
-        assertThat(old.available(ALICE, USD)).isEqualTo(999_970);
-        assertThat(reason(old.send(w -> w.correctTransfer(0, ten, TransferType.WITHDRAWAL, 1, "one"))))
-                .isEqualTo("EXCEEDS_TRANSFER");
-    }
-
-    @Test
     @DisplayName("An account has at most 100 open transfers, and cannot be closed before they are paid or refused")
     void openTransfers() {
         open(3, Kyc.VERIFIED);

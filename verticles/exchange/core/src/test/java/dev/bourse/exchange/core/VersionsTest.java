@@ -56,6 +56,30 @@ class VersionsTest {
     }
 
     @Test
+    void aJournalThatBeginsBeforeTheOldestVersionIsRejectedWithInstructions() {
+        int length = writer.tick(0);
+        header().version(DataVersion.OLDEST - 1);
+
+        assertThatThrownBy(() -> apply(length))
+                .isInstanceOf(VersionException.class)
+                .hasMessageEndingWith(DataVersion.HOW_TO_UPGRADE);
+        assertThat(core.outputNumber()).isZero();
+    }
+
+    @Test
+    void theLastMissingOfferSwitchesTheVersionAndSnapshotsFollow() {
+        DataVersion.asBuilds(() -> NEXT, () -> {
+            apply(writer.tick(0));
+            apply(writer.offerVersion(0, 0, 2, NEXT));
+
+            assertThat(apply(writer.offerVersion(0, 1, 2, NEXT))).contains("VersionSwitched", "inForce=" + NEXT);
+            ExchangeCore restarted = new ExchangeCore(16);
+            SnapshotBytes.restore(SnapshotBytes.of(core), restarted);
+            assertThat(restarted.view().version()).isEqualTo(NEXT);
+        });
+    }
+
+    @Test
     void theVersionStaysUntilAllNodesOfferANewerOneAndABuildWithoutItStops() {
         apply(writer.tick(0));
         assertThat(apply(writer.offerVersion(0, 0, 3, NEXT))).startsWith("VersionOffered");

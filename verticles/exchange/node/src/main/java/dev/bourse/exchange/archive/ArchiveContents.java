@@ -1,8 +1,11 @@
 package dev.bourse.exchange.archive;
 
 import dev.bourse.exchange.archive.NodeFiles.Segment;
+import dev.bourse.market.snapshot.DataVersion;
+import dev.bourse.market.snapshot.VersionException;
 import dev.bourse.platform.file.CheckedText;
 import dev.bourse.platform.file.FileFailures;
+import dev.bourse.platform.file.VersionFile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -314,6 +317,48 @@ public record ArchiveContents(
 
     private static boolean has(List<Segment> stretch, long from, long to) {
         return stretch.getFirst().first() <= from && to <= stretch.getLast().end();
+    }
+
+    /**
+     * Checks that this build can start a node in a directory, and changes nothing. Blocks.
+     *
+     * @throws VersionException if the node has no snapshot after its switch to a supported version
+     */
+    public static void requireStartable(Path directory) {
+        VersionFile.require(directory);
+        try {
+            var _ = read(directory).replayable();
+        } catch (VersionException unsupported) {
+            throw unsupported;
+        } catch (IOException | RuntimeException newOrDamaged) {
+            // The node creates or repairs its files when it starts.
+        }
+    }
+
+    /**
+     * Returns the part that this build has the rules for. If the journal begins in an older version, that part begins
+     * with the first snapshot after the switch. Blocks.
+     *
+     * @throws VersionException if there is no such snapshot
+     */
+    public ArchiveContents replayable() {
+        int version = StoredVersions.atStart(this);
+        if (version >= DataVersion.OLDEST) {
+            return this;
+        }
+        List<Snapshot> later = StoredVersions.supported(snapshots);
+        if (later.isEmpty()) {
+            DataVersion.require("the last snapshot or the beginning of the journal in " + name, version);
+        }
+        // One byte before the snapshot is kept, so that the journal is not empty if it ends with the snapshot.
+        long from = later.getFirst().position() - 1;
+        return new ArchiveContents(
+                name + " (only release " + DataVersion.OLDEST_RELEASE
+                        + " replays its part before the first snapshot of version " + DataVersion.OLDEST + ")",
+                head,
+                geometry,
+                journal.stream().map(part -> part.between(from, Segment.OPEN)).toList(),
+                later);
     }
 
     /** Returns whether the journal has its first message. */

@@ -55,7 +55,7 @@ public final class ArchiveReplay implements AutoCloseable {
      * @param from time in microseconds. The state is that of the last snapshot up to then, or else the archive's first
      */
     static ExchangeState firstState(Path archive, long from) throws IOException {
-        ArchiveContents contents = ArchiveContents.read(archive);
+        ArchiveContents contents = ArchiveContents.read(archive).replayable();
         try (ArchiveReplay replay = new ArchiveReplay(contents, contents.starts(from), new Replayer())) {
             return replay.exchange().view().exchangeState();
         }
@@ -76,7 +76,7 @@ public final class ArchiveReplay implements AutoCloseable {
                 .filter(each ->
                         each.hasBeginning() || each.snapshots().getFirst().time() <= micros)
                 .findFirst()
-                .orElseThrow(() -> beginsLater(contents));
+                .orElseThrow(() -> beginsLater(contents.replayable()));
         return last(stretch, stretch.starts(micros), point -> point.time() <= micros);
     }
 
@@ -92,7 +92,7 @@ public final class ArchiveReplay implements AutoCloseable {
                 return last(stretch, earlier, point -> point.output() < output);
             }
         }
-        throw beginsLater(contents);
+        throw beginsLater(contents.replayable());
     }
 
     private static JournalPoint last(ArchiveContents stretch, List<Snapshot> starts, Predicate<JournalPoint> wanted)
@@ -138,14 +138,14 @@ public final class ArchiveReplay implements AutoCloseable {
     }
 
     /**
-     * Replays all of a journal, and compares the state with each snapshot.
+     * Replays all of a journal that this build has the rules for, and compares the state with each snapshot.
      *
      * @param faults receives a sentence for each stretch that is damaged or differs
      * @return the other stretches, in order
      */
     public static List<ReplayedRange> prove(ArchiveContents contents, Consumer<String> faults) {
         List<ReplayedRange> proven = new ArrayList<>();
-        for (ArchiveContents stretch : contents.stretches()) {
+        for (ArchiveContents stretch : contents.replayable().stretches()) {
             try {
                 proven.add(prove(stretch));
             } catch (IOException | RuntimeException failed) {
@@ -176,7 +176,7 @@ public final class ArchiveReplay implements AutoCloseable {
     }
 
     private static List<ArchiveContents> stretches(ArchiveContents contents) throws IOException {
-        List<ArchiveContents> stretches = contents.stretches();
+        List<ArchiveContents> stretches = contents.replayable().stretches();
         if (stretches.isEmpty()) {
             throw new IOException(contents.name() + " has neither the beginning of the journal nor a snapshot");
         }

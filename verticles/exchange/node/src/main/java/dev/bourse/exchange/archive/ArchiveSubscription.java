@@ -55,7 +55,7 @@ final class ArchiveSubscription implements FollowedOutputs {
         this.last = last;
         next = from;
         try {
-            ArchiveContents contents = ArchiveContents.read(archive);
+            ArchiveContents contents = ArchiveContents.read(archive).replayable();
             replay = new ArchiveReplay(contents, contents.starts(begin), new Replayer(this::onBatch));
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);

@@ -57,7 +57,8 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
         BoundedReplay.End end =
                 BoundedReplay.run(archive, new BoundedReplay.Range(micros, micros + 1, Long.MAX_VALUE), NOBODY);
         if (end.command() == 0 || end.commandTime() > micros) {
-            throw new IOException(archive + " begins at " + instant(end.logTime()) + ", which is after " + time);
+            throw new IOException(
+                    nameOf(archive) + " begins at " + instant(end.logTime()) + ", which is after " + time);
         }
         if (end.logTime() <= micros) {
             throw new IOException(archive + " ends at " + instant(end.logTime()) + ", which is before " + time);
@@ -72,9 +73,10 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
      * @throws IOException if the archive does not contain this output, or is incomplete or damaged
      */
     public static ArchivedExchange atOutput(Path archive, long number, Duration history) throws IOException {
+        String name = nameOf(archive);
         long from = snapshotBefore(archive, state -> state.outputNumber() < number);
         long command = commandOf(archive, from, (buffer, offset) -> Messages.numberOfOutput(buffer, offset) == number)
-                .orElseThrow(() -> new IOException(archive + " has no output " + number));
+                .orElseThrow(() -> new IOException(name + " has no output " + number));
         return after(archive, from, command, history);
     }
 
@@ -84,6 +86,7 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
      * @throws IOException if the order did not trade in the archive, or the archive is incomplete or damaged
      */
     public static ArchivedExchange beforeTradeOf(Path archive, long orderId, Duration history) throws IOException {
+        String name = nameOf(archive);
         long from = snapshotBefore(archive, state -> !state.view().wasAccepted(orderId));
         MessageHeaderDecoder header = new MessageHeaderDecoder();
         ExecutedDecoder executed = new ExecutedDecoder();
@@ -94,13 +97,14 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
                                 && executed.wrapAndApplyHeader(buffer, offset, header)
                                                 .orderId()
                                         == orderId)
-                .orElseThrow(() -> new IOException("order " + orderId + " has no trade in " + archive));
+                .orElseThrow(() -> new IOException("order " + orderId + " has no trade in " + name));
         return after(archive, from, command - 1, history);
     }
 
     /** Returns the time of the last snapshot before an event, or 0 if there is none. */
     private static long snapshotBefore(Path archive, Predicate<SequencedExchange> isBefore) throws IOException {
-        List<ArchiveContents.Snapshot> earlier = SnapshotFiles.before(ArchiveContents.read(archive), isBefore);
+        List<ArchiveContents.Snapshot> earlier =
+                SnapshotFiles.before(ArchiveContents.read(archive).replayable(), isBefore);
         return earlier.isEmpty() ? 0 : earlier.getLast().time();
     }
 
@@ -113,7 +117,7 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
                 found[0] = Messages.commandOfOutput(buffer, offset);
             }
         }));
-        ArchiveContents contents = ArchiveContents.read(archive);
+        ArchiveContents contents = ArchiveContents.read(archive).replayable();
         try (ArchiveReplay replay = new ArchiveReplay(contents, contents.starts(from), replayer)) {
             while (found[0] == 0 && replay.next()) {
                 // Each call applies one message.
@@ -165,6 +169,11 @@ public final class ArchivedExchange implements FollowedOutputs.Source {
         } catch (IOException unreadable) {
             throw new UncheckedIOException(unreadable);
         }
+    }
+
+    /** The name says so if this build cannot replay the older part of the archive. */
+    private static String nameOf(Path archive) throws IOException {
+        return ArchiveContents.read(archive).replayable().name();
     }
 
     private static Instant instant(long micros) {

@@ -69,7 +69,8 @@ public final class BoundedReplay {
      */
     public static End run(Path archive, Range range, OutputConsumer outputs, Consumer<SequencedExchange> atEnd)
             throws IOException {
-        return new BoundedReplay(range, outputs, atEnd).read(ArchiveContents.read(archive));
+        return new BoundedReplay(range, outputs, atEnd)
+                .read(ArchiveContents.read(archive).replayable());
     }
 
     private End read(ArchiveContents contents) throws IOException {

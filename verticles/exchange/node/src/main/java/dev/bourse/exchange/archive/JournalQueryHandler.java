@@ -6,7 +6,9 @@ import dev.bourse.exchange.output.JournalAnswer;
 import dev.bourse.exchange.output.JournalAnswer.Part;
 import dev.bourse.exchange.output.JournalQuery;
 import dev.bourse.exchange.output.NodeSnapshots;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.SnapshotException;
+import dev.bourse.market.snapshot.VersionException;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -62,7 +64,7 @@ public final class JournalQueryHandler implements AutoCloseable {
         boolean after = kind == JournalQuery.Kind.STATE_AFTER;
         for (ArchiveContents stretch : after ? stretches : stretches.reversed()) {
             Optional<Snapshot> start = find(stretch.snapshots(), output, after);
-            if (start.isPresent() || (!after && stretch.hasBeginning())) {
+            if (start.isPresent() || (!after && hasReplayableBeginning(stretch))) {
                 if (start.isPresent()) {
                     send(start.get(), to);
                 }
@@ -80,6 +82,17 @@ public final class JournalQueryHandler implements AutoCloseable {
     @Override
     public void close() {
         IoUtil.delete(fetched.toFile(), true);
+    }
+
+    private boolean hasReplayableBeginning(ArchiveContents stretch) throws IOException {
+        int[] version = {0};
+        if (stretch.hasBeginning()) {
+            use(stretch.journal().subList(0, 1), () -> version[0] = StoredVersions.atStart(stretch));
+            if (version[0] < DataVersion.OLDEST) {
+                notes.add("only release " + DataVersion.OLDEST_RELEASE + " replays its beginning");
+            }
+        }
+        return version[0] >= DataVersion.OLDEST;
     }
 
     private ArchiveContents contents() {
@@ -122,6 +135,11 @@ public final class JournalQueryHandler implements AutoCloseable {
                 (fits == after ? candidates.subList(middle, candidates.size()) : candidates.subList(0, middle)).clear();
             } catch (IOException | UncheckedIOException | SnapshotException damaged) {
                 notes.add(String.valueOf(damaged.getMessage()));
+            } catch (VersionException unsupported) {
+                if (!unsupported.isTooOld()) {
+                    throw unsupported;
+                }
+                candidates.subList(0, middle).clear();
             }
         }
         return found;

@@ -53,7 +53,7 @@ public final class RestoredNode {
             throw new IOException(contents.name() + " has neither the beginning of the journal nor a snapshot");
         }
         ArchiveContents last = stretches.getLast();
-        List<Snapshot> starts = last.starts(outputsSince);
+        List<Snapshot> starts = last.replayable().starts(outputsSince);
         new RestoredNode(directory).write(last, starts.isEmpty() ? Optional.empty() : Optional.of(starts.getLast()));
     }
 

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.replay;
 
+import dev.bourse.exchange.archive.ArchiveContents;
 import dev.bourse.exchange.archive.BoundedReplay;
 import dev.bourse.exchange.message.OutputConsumer;
 import dev.bourse.exchange.session.Messages;
@@ -7,7 +8,6 @@ import dev.bourse.exchange.session.SequencedExchange;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -66,10 +66,6 @@ public final class ReplayTool implements Callable<Integer> {
         if (until < 1) {
             throw new ParameterException(command.commandLine(), "--until must be 1 or more, but is " + until);
         }
-        if (day != null && !Files.isDirectory(journal)) {
-            throw new ParameterException(
-                    command.commandLine(), "with --day, JOURNAL must be a directory, but is " + journal);
-        }
         PrintWriter out = command.commandLine().getOut();
         OutputPrinter history = new OutputPrinter(out, outputs, order);
         // The state is known before the last outputs are verified, but is printed after them.
@@ -88,12 +84,8 @@ public final class ReplayTool implements Callable<Integer> {
      * outputs of that day are printed.
      */
     private long replay(OutputPrinter history, Consumer<SequencedExchange> atEnd) throws IOException {
-        if (!Files.isDirectory(journal)) {
-            SequencedExchange exchange = ExportedJournal.replay(journal, until, history);
-            atEnd.accept(exchange);
-            return exchange.commandNumber();
-        }
         LocalDate wanted = day;
+        String name = ArchiveContents.read(journal).replayable().name();
         BoundedReplay.Range range = wanted == null
                 ? new BoundedReplay.Range(0, Long.MAX_VALUE, until)
                 : new BoundedReplay.Range(micros(wanted), micros(wanted.plusDays(1)), until);
@@ -105,9 +97,13 @@ public final class ReplayTool implements Callable<Integer> {
             }
         };
         long last = BoundedReplay.run(journal, range, inRange, atEnd).command();
-        if (wanted != null && !found.get()) {
+        if (last > until) {
             throw new IllegalArgumentException(
-                    "--day must be a day on which the journal has outputs, but is " + wanted);
+                    "--until must be " + last + " or more, where the replay of " + name + " begins, but is " + until);
+        }
+        if (wanted != null && !found.get()) {
+            throw new IllegalArgumentException("--day must be a day on which the journal has outputs, but is " + wanted
+                    + ". The journal is " + name);
         }
         return last;
     }

@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Test;
@@ -120,6 +121,43 @@ class ArchivedExchangeTest {
             assertThat(lines.subList(0, lines.size() - 1)).isEqualTo(expected);
             assertThat(lines.getLast()).startsWith("commands=" + command + " outputs=" + expected.size() + " ");
         }
+    }
+
+    @Test
+    @DisplayName("A replay prints the book, the accounts and an order's history, and rejects unknown ones")
+    void printsTheStateAfterACommand() {
+        String symbol = live.stream()
+                .filter(output -> output.startsWith("InstrumentAdded "))
+                .findFirst()
+                .orElseThrow()
+                .replaceFirst(".* symbol=(\\S+).*", "$1");
+        List<String> lines = replay(0, "--until=400", "--book=" + symbol, "--accounts")
+                .lines()
+                .toList();
+
+        assertThat(lines.get(0)).startsWith("commands=400 outputs=");
+        assertThat(lines.get(1)).startsWith("book " + symbol + " phase=CONTINUOUS lastPrice=");
+        assertThat(lines.get(2)).isEqualTo("side,price,orderId,accountId,displayed,remaining,filled,stopPrice");
+        assertThat(lines.get(3)).matches("(ASK|BID)(,\\d+){6},0");
+        assertThat(lines).contains("accountId,status,kyc,openOrders,asset,available,held");
+        String order = lines.get(3).split(",", -1)[2];
+        assertThat(replay(0, "--order=" + order).lines().findFirst().orElseThrow())
+                .startsWith("OrderAccepted ")
+                .contains(" orderId=" + order + " ");
+        assertThat(replay(1, "--book=NONE")).contains("no instrument NONE", symbol);
+        assertThat(replay(1, "--order=12345")).contains("no order 12345");
+        assertThat(replay(2, "--until=0")).contains("--until must be 1 or more");
+    }
+
+    private static String replay(int code, String... options) {
+        StringWriter text = new StringWriter();
+        PrintWriter out = new PrintWriter(text, true);
+        String[] arguments =
+                Stream.concat(Stream.of(archive.toString()), Stream.of(options)).toArray(String[]::new);
+        assertThat(CommandLines.of(new ReplayTool()).setOut(out).setErr(out).execute(arguments))
+                .as(text::toString)
+                .isEqualTo(code);
+        return text.toString();
     }
 
     @Test

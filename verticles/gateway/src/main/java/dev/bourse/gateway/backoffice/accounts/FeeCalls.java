@@ -50,8 +50,8 @@ final class FeeCalls {
 
     private FeeSchedule schedule(Fields body) {
         ReadModel model = exchange.model();
-        int maker = FeeFields.maker(body, model, 0);
-        int taker = FeeFields.taker(body, model, 0);
+        int maker = FeeFields.maker(body, 0);
+        int taker = FeeFields.taker(body, 0);
         if (!body.has("minimumFee") && !body.has("feePerShare")) {
             if (body.has("minimumAsset")) {
                 body.require("minimumFee");

@@ -359,9 +359,6 @@ final class TransferCalls {
         if (!body.has("cost")) {
             return 0;
         }
-        if (exchange.model().version() < 3) {
-            throw body.invalid("cost", "absent until all nodes of the exchange are upgraded");
-        }
         Asset money = exchange.model()
                 .firstInstrument(asset)
                 .map(ListedInstrument::quote)

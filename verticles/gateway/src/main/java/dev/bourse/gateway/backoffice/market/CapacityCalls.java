@@ -39,8 +39,8 @@ final class CapacityCalls {
     }
 
     /**
-     * Makes sure that the model knows the capacities, which snapshots of release 0.2.0 lack. A command that leaves them
-     * unchanged publishes them to all gateways.
+     * Makes sure that the model knows the capacities, which a snapshot lacks after an upgrade from 0.2.0. A command
+     * that leaves them unchanged publishes them to all gateways.
      */
     private Future<?> known() {
         return exchange.model().maxima().isPresent()

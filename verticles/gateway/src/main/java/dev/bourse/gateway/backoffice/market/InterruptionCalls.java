@@ -8,7 +8,6 @@ import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.json.RuleDocuments;
 import dev.bourse.gateway.model.ListedInstrument;
-import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.PartialUpdate;
@@ -35,16 +34,16 @@ final class InterruptionCalls {
     }
 
     /**
-     * Returns whether a command must skip the reopening auction. Before version 3 there is no such auction.
+     * Returns whether a command must skip the reopening auction.
      *
      * @param resumes whether the body asks for continuous trading
      * @param resuming how a body would ask for that
      */
-    static boolean skipsAuction(Fields body, boolean resumes, String resuming, ReadModel model) {
+    static boolean skipsAuction(Fields body, boolean resumes, String resuming) {
         if (body.flag("immediately") && !resumes) {
             throw body.invalid("immediately", "false except with " + resuming);
         }
-        return body.flag("immediately") && model.version() >= 3;
+        return body.flag("immediately");
     }
 
     /** The command that sets the durations in a body. */

@@ -18,8 +18,6 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.NewInstrument;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Reply;
-import dev.bourse.platform.http.problem.ErrorCode;
-import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
@@ -99,11 +97,7 @@ final class MarketCalls {
         ListedInstrument instrument =
                 exchange.model().listed(request.parameters().text("symbol", 16));
         Phase phase = request.body().choice("phase", PHASES);
-        if (phase == Phase.REOPENING_AUCTION && exchange.model().version() < 3) {
-            throw Problem.of(ErrorCode.UPGRADE_INCOMPLETE).field("phase");
-        }
-        byte[] command = InterruptionCalls.skipsAuction(
-                        request.body(), phase == Phase.CONTINUOUS, "phase: continuous", exchange.model())
+        byte[] command = InterruptionCalls.skipsAuction(request.body(), phase == Phase.CONTINUOUS, "phase: continuous")
                 ? exchange.commands().changePhaseImmediately(instrument.id(), phase)
                 : exchange.commands().changePhase(instrument.id(), phase);
         return exchange.reply(command, answer -> Reply.ok(document(instrument)));

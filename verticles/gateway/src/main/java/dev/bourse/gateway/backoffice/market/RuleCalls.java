@@ -74,7 +74,7 @@ final class RuleCalls {
     private Future<Reply> haltMarket(Request request) {
         Fields body = request.body();
         boolean halted = body.flag("halted");
-        byte[] command = InterruptionCalls.skipsAuction(body, !halted, "halted: false", exchange.model())
+        byte[] command = InterruptionCalls.skipsAuction(body, !halted, "halted: false")
                 ? exchange.commands().resumeMarketImmediately()
                 : exchange.commands().haltMarket(halted);
         return exchange.change(command, RuleDocuments::halt);
@@ -142,7 +142,7 @@ final class RuleCalls {
     private Future<Reply> setTicks(Request request) {
         ListedInstrument instrument =
                 exchange.model().tradable(request.parameters().text("symbol", 16));
-        NewTicks ticks = NewTicks.of(request.body(), instrument, exchange.model());
+        NewTicks ticks = NewTicks.of(request.body(), instrument);
         return exchange.change(
                 exchange.commands().setTicks(instrument.id(), ticks),
                 answer -> RuleDocuments.ticks(answer, instrument));
@@ -153,17 +153,15 @@ final class RuleCalls {
         Fields body = request.body().notEmpty();
         FeeAsset asset = FeeFields.asset(
                 body,
-                exchange.model(),
                 instrument.feeAsset(),
-                FeeFields.maker(body, exchange.model(), instrument.fees().makerPpm()),
+                FeeFields.maker(body, instrument.fees().makerPpm()),
                 instrument.baseUnits(1));
-        boolean setsAsset =
-                body.all().containsKey("feeAsset") && exchange.model().version() >= 3;
+        boolean setsAsset = body.all().containsKey("feeAsset");
         byte[] command = exchange.commands()
                 .setFees(
                         instrument.id(),
-                        FeeFields.maker(body, exchange.model(), CommandWriter.KEEP_INT),
-                        FeeFields.taker(body, exchange.model(), CommandWriter.KEEP_INT),
+                        FeeFields.maker(body, CommandWriter.KEEP_INT),
+                        FeeFields.taker(body, CommandWriter.KEEP_INT),
                         setsAsset ? asset : FeeAsset.NULL_VAL);
         return exchange.change(command, answer -> RuleDocuments.fees(answer, instrument));
     }

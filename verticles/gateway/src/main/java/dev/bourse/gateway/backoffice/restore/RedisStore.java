@@ -58,7 +58,7 @@ public final class RedisStore implements CheckedStore {
                 .map(answer -> {
                     JsonObject json =
                             new JsonObject(Objects.requireNonNull(answer).get(0).toString());
-                    DataVersion.require("the key " + KEY + " in Redis", json.getLong("version"));
+                    DataVersion.requireDecodable("the key " + KEY + " in Redis", json.getLong("version"));
                     return new State(
                             json.getLong("id"),
                             answer.get(1).toLong(),
@@ -73,8 +73,8 @@ public final class RedisStore implements CheckedStore {
     }
 
     private static String text(long id, Timelines timelines, long output) {
-        // Every release can read this format, so its version stays the oldest one until the format changes.
-        return JsonObject.of("version", DataVersion.OLDEST, "id", id, "timelines", timelines.text(), "output", output)
+        // Every release can read this format, so its version stays the first one until the format changes.
+        return JsonObject.of("version", DataVersion.FIRST, "id", id, "timelines", timelines.text(), "output", output)
                 .encode();
     }
 }

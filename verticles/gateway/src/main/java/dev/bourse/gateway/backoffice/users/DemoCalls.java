@@ -89,12 +89,12 @@ final class DemoCalls implements SimulatedAccounts {
     }
 
     /**
-     * Gives demo accounts from before version 3 their credit limit once the exchange has switched, and keeps something
-     * to lend in all instruments, also in new ones. A limit that was already set is kept.
+     * Gives a credit limit to demo accounts that have none, and keeps something to lend in all instruments, also in new
+     * ones. A limit that was already set is kept.
      */
     private void review() {
         ExchangeService exchange = gateway.exchange();
-        if (exchange.isCurrent() && exchange.model().version() >= 3) {
+        if (exchange.isCurrent()) {
             List<Account> accounts = gateway.users().all().stream()
                     .filter(User::isDemo)
                     .flatMap(user -> account(user).stream())
@@ -122,7 +122,7 @@ final class DemoCalls implements SimulatedAccounts {
 
     private Future<?> giveCredit(int account) {
         ExchangeService exchange = gateway.exchange();
-        if (exchange.model().version() < 3 || currencies().isEmpty()) {
+        if (currencies().isEmpty()) {
             return Future.succeededFuture();
         }
         Asset money = currencies().getFirst();

@@ -155,9 +155,7 @@ public final class CorporateActions {
             reservedSymbols.clear();
             formerAssets.clear();
         }
-        if (snapshot.since(3)) {
-            snapshot.values("corporate actions", all.values(), CorporateAction.class, this::store);
-        }
+        snapshot.values("corporate actions", all.values(), CorporateAction.class, this::store);
     }
 
     /** Each kind has its own fields, and those of the others must be 0. */

@@ -3,7 +3,6 @@ package dev.bourse.exchange.core.admission;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.money.KeyRisk;
 import dev.bourse.exchange.core.order.TermChanges;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderBook;
@@ -28,7 +27,6 @@ import dev.bourse.exchange.risk.Violation;
  * was opened.
  */
 public final class KeyAdmission {
-    private final VersionInForce version;
     private final OrderRecords orders;
     private final KeyRisk keyRisk;
     private final TermChanges termChanges;
@@ -42,14 +40,8 @@ public final class KeyAdmission {
     private long collarBps;
     private long allowed;
 
-    public KeyAdmission(
-            VersionInForce version,
-            OrderRecords orders,
-            KeyRisk keyRisk,
-            TermChanges termChanges,
-            Violation violation) {
+    public KeyAdmission(OrderRecords orders, KeyRisk keyRisk, TermChanges termChanges, Violation violation) {
         this.violation = violation;
-        this.version = version;
         this.orders = orders;
         this.keyRisk = keyRisk;
         this.termChanges = termChanges;
@@ -120,7 +112,7 @@ public final class KeyAdmission {
                 Math.max(
                         before.type == OrderType.MARKET && buy ? after.highestPrice() : after.price(),
                         options.ocoLimitAt(after.stopPrice())));
-        if (reason == RejectReason.NULL_VAL && version.since(3)) {
+        if (reason == RejectReason.NULL_VAL) {
             // Include the filled quantity, or repeated replaces could top an order up without limit.
             reason = checkOrderValue(times(instrument, ofLot, after.quantity()));
         }

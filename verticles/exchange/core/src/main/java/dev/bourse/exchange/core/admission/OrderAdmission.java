@@ -9,7 +9,6 @@ import dev.bourse.exchange.core.money.FirmRisk;
 import dev.bourse.exchange.core.order.Exits;
 import dev.bourse.exchange.core.sequence.ClientId;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.ClientIds;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
@@ -43,7 +42,6 @@ import dev.bourse.exchange.risk.Violation;
  * {@link CoreInstrument#auctionPrice}, or the order's funds if they are higher.
  */
 public final class OrderAdmission {
-    private final VersionInForce version;
     private final OutputNumbering numbering;
     private final Accounts accounts;
     private final Balances balances;
@@ -75,7 +73,6 @@ public final class OrderAdmission {
     private int exposure;
 
     public OrderAdmission(
-            VersionInForce version,
             OutputNumbering numbering,
             Accounts accounts,
             Balances balances,
@@ -95,7 +92,6 @@ public final class OrderAdmission {
             OptionAdmission options,
             Violation violation) {
         this.violation = violation;
-        this.version = version;
         this.numbering = numbering;
         this.accounts = accounts;
         this.balances = balances;
@@ -172,7 +168,7 @@ public final class OrderAdmission {
             reason = completeOptions(order, instrument, request);
         }
         if (reason == RejectReason.NULL_VAL) {
-            reason = FieldChecks.check(order, numbering.timestamp, version.number(), violation);
+            reason = FieldChecks.check(order, numbering.timestamp, violation);
         }
         if (reason == RejectReason.NULL_VAL) {
             reason = checkPhase(instrument, order);
@@ -211,9 +207,7 @@ public final class OrderAdmission {
         boolean reached = order.awaitsActivation()
                 ? instrument.triggersAtOnce(order.options.activatesUpwards(order.buy), order.options.activationPrice())
                 : instrument.triggersAtOnce(order.buy, order.stopPrice);
-        return version.since(3) && reached && !order.options.triggersAtOnce()
-                ? RejectReason.STOP_WOULD_TRIGGER
-                : RejectReason.NULL_VAL;
+        return reached && !order.options.triggersAtOnce() ? RejectReason.STOP_WOULD_TRIGGER : RejectReason.NULL_VAL;
     }
 
     private RejectReason checkId(ClientId id, boolean lenient) {
@@ -236,8 +230,7 @@ public final class OrderAdmission {
         if (instrument.delisted || !instrument.book.takes(order.isMarket())) {
             return instrument.delisted ? RejectReason.INSTRUMENT_DELISTED : RejectReason.PHASE_REFUSES_ORDERS;
         }
-        boolean market = order.isMarket() && version.since(3);
-        boolean stays = order.timeInForce.rests() || (market && order.timeInForce == TimeInForce.IOC);
+        boolean stays = order.timeInForce.rests() || (order.isMarket() && order.timeInForce == TimeInForce.IOC);
         boolean canWait = order.isStop() || order.timeInForce.isForAuction() || (stays && order.minimumQuantity == 0);
         return canWait ? RejectReason.NULL_VAL : cannotWait(order);
     }
@@ -310,9 +303,7 @@ public final class OrderAdmission {
         if (value < 0) {
             return RejectReason.VALUE_OVERFLOW;
         }
-        long atRisk = order.inAuction && !order.buy && version.since(3)
-                ? instrument.valueOfSellInAuction(order.quantity, value)
-                : value;
+        long atRisk = order.inAuction && !order.buy ? instrument.valueOfSellInAuction(order.quantity, value) : value;
         RejectReason reason = rules.checkSize(account, instrument.limits, order.quantity, atRisk);
         if (reason == RejectReason.NULL_VAL) {
             reason = rules.checkOpenOrders(account);

@@ -8,7 +8,6 @@ import dev.bourse.exchange.core.order.Settlement;
 import dev.bourse.exchange.core.order.TermChanges;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.IncomingOrder;
@@ -37,7 +36,6 @@ import dev.bourse.exchange.risk.AccountLimits;
  * NULL_VAL. Not thread-safe.
  */
 public final class OrderCommands {
-    private final VersionInForce version;
     private final OutputNumbering numbering;
     private final Accounts accounts;
     private final AccountLimits accountLimits;
@@ -67,7 +65,6 @@ public final class OrderCommands {
     private long readAhead;
 
     public OrderCommands(
-            VersionInForce version,
             OutputNumbering numbering,
             Accounts accounts,
             AccountLimits accountLimits,
@@ -84,7 +81,6 @@ public final class OrderCommands {
             KeyAdmission key,
             MarginAdmission margin,
             DryRun dryRun) {
-        this.version = version;
         this.numbering = numbering;
         this.accounts = accounts;
         this.accountLimits = accountLimits;
@@ -145,7 +141,7 @@ public final class OrderCommands {
         boolean readable = intent.read(command);
         subject.set(intent.accountId, intent.instrumentId, 0);
         subject.clientId.read(command.buffer(), command.offset() + PlaceOrderDecoder.clientOrderIdEncodingOffset());
-        if (!readable || dryRunFlag > 1 || (intent.timeInForce.isForAuction() && !version.since(3))) {
+        if (!readable || dryRunFlag > 1) {
             return RejectReason.MALFORMED;
         }
         CoreInstrument instrument = instruments.find(intent.instrumentId);
@@ -279,7 +275,6 @@ public final class OrderCommands {
             accountLimits.countOrder(account, numbering.timestamp);
             subject.matched = true;
         } else if (reason == RejectReason.PHASE_REFUSES_ORDER_TYPE
-                && version.since(3)
                 && !book.phase().collects()) {
             return RejectReason.PHASE_REFUSES_ORDERS;
         }

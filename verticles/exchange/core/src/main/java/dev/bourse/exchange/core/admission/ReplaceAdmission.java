@@ -9,7 +9,6 @@ import dev.bourse.exchange.core.money.OrderMoney;
 import dev.bourse.exchange.core.order.Exits;
 import dev.bourse.exchange.core.order.TermChanges;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.OrderRecords;
@@ -35,7 +34,6 @@ import dev.bourse.exchange.risk.Violation;
 public final class ReplaceAdmission {
     private static final long NONE = ReplaceOrderDecoder.priceNullValue();
 
-    private final VersionInForce version;
     private final OutputNumbering numbering;
     private final Accounts accounts;
     private final Balances balances;
@@ -66,7 +64,6 @@ public final class ReplaceAdmission {
     private boolean parked;
 
     public ReplaceAdmission(
-            VersionInForce version,
             OutputNumbering numbering,
             Accounts accounts,
             Balances balances,
@@ -83,7 +80,6 @@ public final class ReplaceAdmission {
             BoundChecks bounds,
             Violation violation) {
         this.violation = violation;
-        this.version = version;
         this.numbering = numbering;
         this.accounts = accounts;
         this.balances = balances;
@@ -176,11 +172,10 @@ public final class ReplaceAdmission {
         if (stopPrice != terms.stopPrice
                 && terms.type != OrderType.LIMIT
                 && !changes.triggersAtOnce()
-                && version.since(3)
                 && instrument.triggersAtOnce(orders.isBuy(order), stopPrice)) {
             return RejectReason.STOP_WOULD_TRIGGER;
         }
-        reason = checkRisk(command, instrument, order, terms);
+        reason = checkRisk(instrument, order, terms);
         return reason == RejectReason.NULL_VAL
                 ? bounds.checkChange(order, terms, instrument, valuedAt(instrument), lots)
                 : reason;
@@ -211,9 +206,7 @@ public final class ReplaceAdmission {
         if (highestPrice != 0) {
             return highestPrice;
         }
-        return stopPrice != 0 || !version.since(3)
-                ? stopPrice
-                : Math.max(0, instrument.book.guard().market());
+        return stopPrice != 0 ? stopPrice : Math.max(0, instrument.book.guard().market());
     }
 
     private RejectReason checkWithOptions(
@@ -243,7 +236,7 @@ public final class ReplaceAdmission {
         if (price != terms.price || stopPrice != terms.stopPrice || changes.changesBracket()) {
             reason = PriceChecks.checkOptions(instrument.book, buy, price, stopPrice, options, violation);
         }
-        if (reason != RejectReason.NULL_VAL || !version.since(3)) {
+        if (reason != RejectReason.NULL_VAL) {
             return reason;
         }
         if (options.isTrailing() && (changes.changesTrail() || stopPrice != terms.stopPrice)) {
@@ -282,7 +275,7 @@ public final class ReplaceAdmission {
         OrderOptions options = contingent.get(order).options;
         boolean grows = quantity > terms.filled + terms.remaining;
         boolean rises = price != 0 && highestPrice > Math.max(terms.price, options.ocoLimitPrice());
-        if (options.amount() == 0 || !orders.isBuy(order) || !version.since(3) || !(grows || rises)) {
+        if (options.amount() == 0 || !orders.isBuy(order) || !(grows || rises)) {
             return false;
         }
         long value = instrument.value(highestPrice, quantity);
@@ -313,8 +306,7 @@ public final class ReplaceAdmission {
         return RejectReason.NULL_VAL;
     }
 
-    private RejectReason checkRisk(
-            ReplaceOrderDecoder command, CoreInstrument instrument, int order, OrderTerms terms) {
+    private RejectReason checkRisk(CoreInstrument instrument, int order, OrderTerms terms) {
         long lots = quantity - terms.filled;
         long moreLots = lots - terms.remaining;
         int account = orders.account(order);
@@ -326,13 +318,13 @@ public final class ReplaceAdmission {
             return RejectReason.VALUE_OVERFLOW;
         }
         boolean sellsInAuction = !buy && (parked || instrument.book.collects());
-        long atRisk = sellsInAuction && version.since(3) ? instrument.valueOfSellInAuction(quantity, value) : value;
+        long atRisk = sellsInAuction ? instrument.valueOfSellInAuction(quantity, value) : value;
         RejectReason reason = rules.checkSize(account, instrument.limits, quantity, atRisk);
         if (reason == RejectReason.NULL_VAL) {
             reason = rules.checkRate(account, numbering.timestamp);
         }
         if (reason == RejectReason.NULL_VAL
-                && needsCollar(command, terms, moreLots)
+                && needsCollar(terms, moreLots)
                 && !parked
                 && PriceChecks.isOutsideCollar(instrument.book, buy, price, collarStop)) {
             reason = RejectReason.PRICE_COLLAR;
@@ -346,7 +338,7 @@ public final class ReplaceAdmission {
         if (firm != Ledger.NONE && reason == RejectReason.NULL_VAL) {
             reason = firmRisk.checkChange(firm, instrument, buy, quantity, atRisk, moreLots);
         }
-        if (reason == RejectReason.NULL_VAL && moreLots > 0 && version.since(3) && contingent.isExit(order)) {
+        if (reason == RejectReason.NULL_VAL && moreLots > 0 && contingent.isExit(order)) {
             reason = exits.checkGrowth(order, instrument, lots, moreLots);
         }
         return reason == RejectReason.NULL_VAL ? checkFunds(instrument, order, terms, required) : reason;
@@ -380,9 +372,7 @@ public final class ReplaceAdmission {
     }
 
     /** An order whose prices do not change can be reduced even outside the collar, but cannot grow there. */
-    private boolean needsCollar(ReplaceOrderDecoder command, OrderTerms terms, long moreLots) {
-        return version.since(3)
-                ? price != terms.price || stopPrice != terms.stopPrice || moreLots > 0
-                : command.price() != NONE || command.stopPrice() != NONE;
+    private boolean needsCollar(OrderTerms terms, long moreLots) {
+        return price != terms.price || stopPrice != terms.stopPrice || moreLots > 0;
     }
 }

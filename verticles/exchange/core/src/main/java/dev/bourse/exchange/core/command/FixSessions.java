@@ -45,6 +45,8 @@ public final class FixSessions {
     private final Long2LongCounterMap wordsOfOwner = new Long2LongCounterMap(0);
     private final Long2LongCounterMap sessionsOfOwner = new Long2LongCounterMap(0);
     private long used;
+
+    /** Release 0.3.0 set this at its version switch, until it had imported the sessions from PostgreSQL. */
     private boolean importDue;
 
     record Name(long owner, long key) {}
@@ -72,11 +74,6 @@ public final class FixSessions {
 
     public FixSessions(OutputNumbering numbering) {
         this.numbering = numbering;
-    }
-
-    /** Blocks new sessions until those of version 2 are imported, since a new session might be one of them. */
-    public void awaitImport() {
-        importDue = true;
     }
 
     RejectReason endImport(ImportSessionsDecoder command) {
@@ -285,10 +282,8 @@ public final class FixSessions {
             used = 0;
             importDue = false;
         }
-        if (snapshot.since(3)) {
-            importDue = snapshot.flag("import of FIX sessions is due", importDue);
-            snapshot.objects("FIX sessions", byName, Name.class, Kept::new, session -> transfer(snapshot, session));
-        }
+        importDue = snapshot.flag("import of FIX sessions is due", importDue);
+        snapshot.objects("FIX sessions", byName, Name.class, Kept::new, session -> transfer(snapshot, session));
     }
 
     private void transfer(Snapshot snapshot, Kept session) {

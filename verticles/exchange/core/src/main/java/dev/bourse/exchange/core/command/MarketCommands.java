@@ -11,7 +11,6 @@ import dev.bourse.exchange.core.phase.CircuitBreaker;
 import dev.bourse.exchange.core.phase.Phases;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.Instruments;
@@ -65,7 +64,6 @@ public final class MarketCommands {
 
     private static final int BAND_BPS = 2_000;
 
-    private final VersionInForce version;
     private final Assets assets;
     private final Capacities capacities;
     private final Instruments instruments;
@@ -84,7 +82,6 @@ public final class MarketCommands {
     private final MarketOutputs outputs;
 
     public MarketCommands(
-            VersionInForce version,
             OutputNumbering numbering,
             Assets assets,
             Capacities capacities,
@@ -100,7 +97,6 @@ public final class MarketCommands {
             TickCommands tickCommands,
             MarginReviews reviews,
             MarginOutputs marginOutputs) {
-        this.version = version;
         this.assets = assets;
         this.capacities = capacities;
         this.instruments = instruments;
@@ -351,8 +347,7 @@ public final class MarketCommands {
         if (instrument == null) {
             return notFoundReason(subject);
         }
-        Phase last = version.since(3) ? Phase.REOPENING_AUCTION : Phase.VOLATILITY_AUCTION;
-        return command.phaseRaw() > last.code() || command.immediatelyRaw() > Flag.YES.value()
+        return command.phaseRaw() > Phase.REOPENING_AUCTION.code() || command.immediatelyRaw() > Flag.YES.value()
                 ? RejectReason.MALFORMED
                 : phases.change(instrument, Phase.of(command.phaseRaw()), command.immediately() == Flag.YES);
     }

@@ -169,17 +169,6 @@ public final class TradeAmendments {
         return reason;
     }
 
-    /** Called at the switch from version 2, which had no amendments and no mark prices. Only later trades count. */
-    public void begin() {
-        for (CoreInstrument instrument : instruments.all()) {
-            instrument.trades.begin(settlement.lastMatch(), instrument.book.lastPrice());
-            if (instrument.hasTriggers()) {
-                instrument.triggers().trailing().forEach(order -> order.beginTrail(instrument, order.bestPrice()));
-            }
-            instrument.mark.set(instrument.marketPrice());
-        }
-    }
-
     public List<TradeAmendment> list() {
         return amended.list();
     }

@@ -6,7 +6,6 @@ import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.MarginAccounts;
 import dev.bourse.exchange.core.table.OrderRecords;
@@ -29,15 +28,14 @@ import org.agrona.collections.Int2ObjectHashMap;
  *
  * <p>The fee of an order is calculated for everything that it traded, each part at its own rate, and rounded once. Each
  * execution pays this total minus the fees paid before. Only the remainder of the rounding, the <em>rest</em>, must be
- * stored between executions. An order that begins with a rest just below one unit rounds up, and one of version 2,
- * which began with 0, rounds down.
+ * stored between executions. An order begins with a rest just below one unit, so its fee rounds up.
  *
  * <p>A buy that {@link #paysInBase pays in the base asset} owes nothing but its value in the quote asset.
  */
 public final class Fees {
     private static final int FULL = FeeSchedule.FULL_PPM;
+    private static final long FIRST_REST = FULL - 1;
 
-    private final VersionInForce version;
     private final OutputNumbering numbering;
     private final Assets assets;
     private final Accounts accounts;
@@ -50,13 +48,11 @@ public final class Fees {
     private record Saved(int accountId, FeeSchedule schedule) {}
 
     public Fees(
-            VersionInForce version,
             OutputNumbering numbering,
             Assets assets,
             Accounts accounts,
             MarginAccounts marginAccounts,
             OrderRecords orders) {
-        this.version = version;
         this.numbering = numbering;
         this.assets = assets;
         this.accounts = accounts;
@@ -116,7 +112,7 @@ public final class Fees {
     /** Gives a new order the fees of its account. */
     public void accepted(int order, int account, CoreInstrument instrument) {
         FeeSchedule fees = of(account, instrument);
-        orders.setFees(order, fees.makerPpm(), fees.takerPpm(), firstRest());
+        orders.setFees(order, fees.makerPpm(), fees.takerPpm(), FIRST_REST);
         if (fees.minimumAssetId() == instrument.quoteAssetId) {
             orders.setMinimum(order, fees.minimum(), 0);
             orders.setPerShare(order, fees.perShare());
@@ -137,7 +133,7 @@ public final class Fees {
     public long cost(int account, CoreInstrument instrument, long value, long lots, boolean hasLimit) {
         FeeSchedule fees = ofBuyInQuote(account, instrument);
         long ofShares = ofShares(fees.perShareIn(instrument.quoteAssetId), instrument, lots);
-        long fee = fee(value, hasLimit ? fees.highestPpm() : fees.takerPpm(), firstRest() + ofShares);
+        long fee = fee(value, hasLimit ? fees.highestPpm() : fees.takerPpm(), FIRST_REST + ofShares);
         return ofShares == Money.MAX
                 ? Money.OVERFLOW
                 : Money.add(value, Math.max(fee, fees.minimumIn(instrument.quoteAssetId)));
@@ -162,7 +158,7 @@ public final class Fees {
         long ofShares = ofShares(fees.perShareIn(instrument.quoteAssetId), instrument, lots);
         long left = Math.max(0, amount - Math.ceilDiv(ofShares, FULL));
         int withFee = FULL + (hasLimit ? fees.highestPpm() : fees.takerPpm());
-        long value = left / withFee * FULL + ((left % withFee + 1) * FULL - 1 - firstRest()) / withFee;
+        long value = left / withFee * FULL + ((left % withFee + 1) * FULL - 1 - FIRST_REST) / withFee;
         return Math.max(0, Math.min(value, amount - fees.minimumIn(instrument.quoteAssetId)));
     }
 
@@ -172,7 +168,7 @@ public final class Fees {
             return 0;
         }
         FeeSchedule fees = buy ? ofBuyInQuote(account, instrument) : of(account, instrument);
-        long rest = firstRest() + ofShares(fees.perShareIn(instrument.quoteAssetId), instrument, lots);
+        long rest = FIRST_REST + ofShares(fees.perShareIn(instrument.quoteAssetId), instrument, lots);
         long fee = Math.max(fee(value, fees.takerPpm(), rest), fees.minimumIn(instrument.quoteAssetId));
         return buy ? fee : Math.min(fee, value);
     }
@@ -180,7 +176,7 @@ public final class Fees {
     /** Returns the fee in base units of a new buy that trades lots at once. */
     public long previewInBase(int account, CoreInstrument instrument, long lots) {
         return paysInBase(account, instrument)
-                ? fee(instrument.baseUnits(lots), of(account, instrument).takerPpm(), firstRest())
+                ? fee(instrument.baseUnits(lots), of(account, instrument).takerPpm(), FIRST_REST)
                 : 0;
     }
 
@@ -229,13 +225,8 @@ public final class Fees {
         if (snapshot.isLoading()) {
             schedules.clear();
         }
-        if (snapshot.since(3)) {
-            snapshot.values(
-                    "fee schedules",
-                    sorted(),
-                    Saved.class,
-                    saved -> schedules.put(saved.accountId(), saved.schedule()));
-        }
+        snapshot.values(
+                "fee schedules", sorted(), Saved.class, saved -> schedules.put(saved.accountId(), saved.schedule()));
     }
 
     private RejectReason check(int accountId, FeeSchedule schedule, Flag removed) {
@@ -275,10 +266,6 @@ public final class Fees {
 
     private long withMinimum(int order, long byRate) {
         return Math.max(orders.unpaidMinimum(order), byRate - orders.prepaidFee(order));
-    }
-
-    private long firstRest() {
-        return version.since(3) ? FULL - 1 : 0;
     }
 
     private List<Saved> sorted() {

@@ -166,7 +166,7 @@ public final class KeyRisk {
             charge.keyId = snapshot.number("key of an order", charge.keyId);
             charge.open = snapshot.number("open value of an order", charge.open);
             charge.ofLot = snapshot.number("value of a lot", charge.ofLot);
-            charge.divisor = snapshot.since(3) ? snapshot.integer("divisor of a lot", charge.divisor) : 1;
+            charge.divisor = snapshot.integer("divisor of a lot", charge.divisor);
         });
     }
 

@@ -111,9 +111,7 @@ public final class OrderMoney {
     /** Saves or loads what buy orders have prepaid. */
     public void transfer(Snapshot snapshot) {
         Map<Integer, Integer> sorted = snapshot.isLoading() ? new TreeMap<>() : new TreeMap<>(prepaid);
-        if (snapshot.since(3)) {
-            snapshot.values("prepaid fractions", sorted, int.class, int.class);
-        }
+        snapshot.values("prepaid fractions", sorted, int.class, int.class);
         if (snapshot.isLoading()) {
             prepaid.clear();
             prepaid.putAll(sorted);

@@ -10,7 +10,6 @@ import dev.bourse.exchange.core.output.TransferOutputs;
 import dev.bourse.exchange.core.sequence.ClientId;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.Announcements;
 import dev.bourse.exchange.core.table.ClientIds;
 import dev.bourse.exchange.core.table.CoreTransfer;
@@ -54,7 +53,6 @@ public final class TransferCommands {
     private static final ClientId MARGIN = reason("margin");
     private static final ClientId TRADE_AMENDED = reason("trade amended");
 
-    private final VersionInForce version;
     private final OutputNumbering numbering;
     private final Assets assets;
     private final Accounts accounts;
@@ -75,7 +73,6 @@ public final class TransferCommands {
     private final ClientId expired = new ClientId();
 
     public TransferCommands(
-            VersionInForce version,
             OutputNumbering numbering,
             Assets assets,
             Accounts accounts,
@@ -88,7 +85,6 @@ public final class TransferCommands {
             CoreTransfers transfers,
             Credit credit,
             BalanceAdjustments balanceAdjustments) {
-        this.version = version;
         this.numbering = numbering;
         this.assets = assets;
         this.accounts = accounts;
@@ -211,8 +207,8 @@ public final class TransferCommands {
                 reason = credit.checkOutflow(account, transfer.assetId, transfer.amount);
             }
         }
-        int first = version.since(3) ? transfers.first(corrected) : ClientIds.NONE;
-        if (reason == RejectReason.NULL_VAL && version.since(3) && command.unlimited() != Flag.YES) {
+        int first = transfers.first(corrected);
+        if (reason == RejectReason.NULL_VAL && command.unlimited() != Flag.YES) {
             reason = checkReversal(first, subject);
         }
         if (reason == RejectReason.NULL_VAL) {

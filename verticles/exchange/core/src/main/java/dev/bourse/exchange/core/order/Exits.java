@@ -5,7 +5,6 @@ import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.money.Credit;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.Backlog;
 import dev.bourse.exchange.core.table.ContingentOrder;
 import dev.bourse.exchange.core.table.ContingentOrders;
@@ -65,7 +64,6 @@ public final class Exits {
 
     private static final int NO_ORDER = -1;
 
-    private final VersionInForce version;
     private final OutputNumbering numbering;
     private final Accounts accounts;
     private final Balances balances;
@@ -83,7 +81,6 @@ public final class Exits {
     private final IntArrayList displaced = new IntArrayList();
 
     public Exits(
-            VersionInForce version,
             OutputNumbering numbering,
             Accounts accounts,
             Balances balances,
@@ -96,7 +93,6 @@ public final class Exits {
             Credit credit,
             Settlement settlement,
             ContingentStops stops) {
-        this.version = version;
         this.numbering = numbering;
         this.accounts = accounts;
         this.balances = balances;
@@ -163,7 +159,7 @@ public final class Exits {
         PositionExits exits = positions.find(account, instrument, buy);
         long missing = exits == null || lots <= 0 ? 0 : lots - room(account, instrument, buy);
         ContingentOrder exit = exits == null ? null : exits.oldest;
-        for (int i = 0; exits != null && exit != null && i < maxYielding() && missing > 0; i++, exit = exit.newerExit) {
+        for (int i = 0; exits != null && exit != null && i < MAX_ORDERS && missing > 0; i++, exit = exit.newerExit) {
             if (yields(exits, exit, order)) {
                 missing -= exit.lots;
                 displaced.addInt(orders.find(exit.id));
@@ -256,7 +252,7 @@ public final class Exits {
     private long suspend(PositionExits exits, long lots, int order) {
         long freed = 0;
         ContingentOrder exit = exits.oldest;
-        for (int i = 0; exit != null && i < maxYielding() && freed < lots; i++, exit = exit.newerExit) {
+        for (int i = 0; exit != null && i < MAX_ORDERS && freed < lots; i++, exit = exit.newerExit) {
             if (yields(exits, exit, order)) {
                 freed += exit.lots;
                 suspend(exits, exit);
@@ -648,14 +644,10 @@ public final class Exits {
     private long yielding(@Nullable PositionExits exits, int order) {
         long lots = 0;
         ContingentOrder exit = exits == null ? null : exits.oldest;
-        for (int i = 0; exits != null && exit != null && i < maxYielding(); i++, exit = exit.newerExit) {
+        for (int i = 0; exits != null && exit != null && i < MAX_ORDERS; i++, exit = exit.newerExit) {
             lots += yields(exits, exit, order) ? exit.lots : 0;
         }
         return lots;
-    }
-
-    private int maxYielding() {
-        return version.since(3) ? MAX_ORDERS : 0;
     }
 
     private boolean yields(PositionExits exits, ContingentOrder exit, int order) {
@@ -681,9 +673,7 @@ public final class Exits {
                 turns.put(Objects.requireNonNull(exits.oldest).id, exits.deferred.key);
             }
         });
-        if (snapshot.since(3)) {
-            snapshot.values("deferred exits", turns, long.class, long.class);
-        }
+        snapshot.values("deferred exits", turns, long.class, long.class);
         if (snapshot.isLoading()) {
             positions.forEach(exits -> loaded(exits, turns.get(Objects.requireNonNull(exits.oldest).id)));
         }

@@ -5,7 +5,6 @@ import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.core.output.AccountOutputs;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.ContingentOrder;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
@@ -34,7 +33,6 @@ import org.agrona.collections.IntArrayList;
 public final class MassCancels {
     private static final int ANY_INSTRUMENT = CancelAllOfAccountDecoder.instrumentIdNullValue();
 
-    private final VersionInForce version;
     private final Accounts accounts;
     private final Exposures exposures;
     private final Instruments instruments;
@@ -49,7 +47,6 @@ public final class MassCancels {
     private final OrderVisitor findOverdue = this::noteIfOverdue;
 
     public MassCancels(
-            VersionInForce version,
             OutputNumbering numbering,
             Accounts accounts,
             Exposures exposures,
@@ -59,7 +56,6 @@ public final class MassCancels {
             Expiries expiries,
             ContingentOrders contingent,
             Settlement settlement) {
-        this.version = version;
         this.accounts = accounts;
         this.exposures = exposures;
         this.instruments = instruments;
@@ -159,7 +155,7 @@ public final class MassCancels {
                 continue;
             }
             CoreInstrument instrument = instruments.get(orders.instrumentId(order));
-            if (version.since(3) && instrument.book.couldFillInAuction(orders.orderId(order))) {
+            if (instrument.book.couldFillInAuction(orders.orderId(order))) {
                 expiries.markOverdue(order);
                 instrument.hasOverdueOrders = true;
             } else {

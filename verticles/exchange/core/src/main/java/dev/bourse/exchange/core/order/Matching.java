@@ -1,6 +1,5 @@
 package dev.bourse.exchange.core.order;
 
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.Backlog;
 import dev.bourse.exchange.core.table.ContingentOrder;
 import dev.bourse.exchange.core.table.ContingentOrders;
@@ -15,7 +14,6 @@ import dev.bourse.exchange.matching.OrderBook;
  * or the budget is spent. Not thread-safe.
  */
 public final class Matching {
-    private final VersionInForce version;
     private final Backlog backlog;
     private final ExitPositions exitPositions;
     private final ContingentOrders contingent;
@@ -28,7 +26,6 @@ public final class Matching {
     private long spent;
 
     public Matching(
-            VersionInForce version,
             Backlog backlog,
             ExitPositions exitPositions,
             ContingentOrders contingent,
@@ -36,7 +33,6 @@ public final class Matching {
             ContingentStops stops,
             Exits exits,
             Brackets brackets) {
-        this.version = version;
         this.backlog = backlog;
         this.exitPositions = exitPositions;
         this.contingent = contingent;
@@ -91,7 +87,7 @@ public final class Matching {
             if (!instrument.triggers().changedExits.isEmpty()) {
                 OrderBook book = settlement.book(instrument);
                 book.automatic().renewBudget();
-                book.budget().spend(version.since(3) ? spent : 0);
+                book.budget().spend(spent);
                 exits.coverChanged(instrument, /* hasBudget= */ true);
                 afterMatching(instrument);
             }

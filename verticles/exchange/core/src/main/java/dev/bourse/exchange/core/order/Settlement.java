@@ -13,7 +13,6 @@ import dev.bourse.exchange.core.output.MarketOutputs;
 import dev.bourse.exchange.core.output.OptionOutputs;
 import dev.bourse.exchange.core.output.OrderOutputs;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.ExitPositions;
@@ -49,7 +48,6 @@ import org.jspecify.annotations.Nullable;
  * thread-safe.
  */
 public final class Settlement implements MatchListener {
-    private final VersionInForce version;
     private final OutputNumbering numbering;
     private final Accounts accounts;
     private final Balances balances;
@@ -90,7 +88,6 @@ public final class Settlement implements MatchListener {
     private long auctionQuantity;
 
     public Settlement(
-            VersionInForce version,
             OutputNumbering numbering,
             Accounts accounts,
             Balances balances,
@@ -112,7 +109,6 @@ public final class Settlement implements MatchListener {
             MarginOutputs marginOutputs,
             FirmRisk firmRisk,
             TermChanges termChanges) {
-        this.version = version;
         this.numbering = numbering;
         this.accounts = accounts;
         this.balances = balances;
@@ -289,7 +285,7 @@ public final class Settlement implements MatchListener {
         keyRisk.replaced(number, remaining, incoming.isAutomatic());
         changedPosition(number);
         outputs.replaced(number, price, remaining, keptPriority, contingent.isReportedSuspended(number), incoming);
-        if (keptPriority && version.since(3)) {
+        if (keptPriority) {
             reportFunding(instrument(), number);
         }
     }
@@ -445,12 +441,10 @@ public final class Settlement implements MatchListener {
                 | (order.hasOptions ? OrderRecords.OPTIONS : 0)
                 | (order.timeInForce == TimeInForce.DAY ? OrderRecords.DAY : 0)
                 | (order.timeInForce == TimeInForce.GTD ? OrderRecords.EXPIRES : 0);
-        if (order.isStop() && order.timeInForce == TimeInForce.IOC && version.since(3)) {
+        if (order.isStop() && order.timeInForce == TimeInForce.IOC) {
             flags |= OrderRecords.IOC_STOP;
         }
-        if (version.since(3)) {
-            flags |= OrderRecords.kindOf(order);
-        }
+        flags |= OrderRecords.kindOf(order);
         if (order.funds != 0 && order.isMarketInAuction()) {
             flags |= OrderRecords.FUNDS;
         }
@@ -522,10 +516,8 @@ public final class Settlement implements MatchListener {
     private void changedPosition(int order) {
         if (exitPositions.exist()) {
             exitPositions.changed(orders.account(order), instrument().baseAssetId);
-            if (version.since(3)) {
-                // The money can be a position too, if it is traded against another currency.
-                exitPositions.changed(orders.account(order), instrument().quoteAssetId);
-            }
+            // The money can be a position too, if it is traded against another currency.
+            exitPositions.changed(orders.account(order), instrument().quoteAssetId);
         }
     }
 

@@ -193,13 +193,12 @@ public final class CircuitBreaker {
 
     /** Saves or loads the rules, the index and its members. */
     public void transfer(Snapshot snapshot) {
-        boolean stored = snapshot.since(3);
-        rules = stored ? snapshot.value("circuit breaker", rules) : BreakerRules.DEFAULT;
-        reportedBps = stored ? snapshot.integer("change of the index", reportedBps) : 0;
-        level = stored ? snapshot.integer("level of the circuit breaker", level, 0, BreakerRules.LAST_LEVEL) : 0;
-        halting = stored && snapshot.flag("halt by the circuit breaker", halting);
-        resumeTime = stored ? snapshot.number("end of the halt", resumeTime) : 0;
-        for (int i = 0; stored && i < instruments.count(); i++) {
+        rules = snapshot.value("circuit breaker", rules);
+        reportedBps = snapshot.integer("change of the index", reportedBps);
+        level = snapshot.integer("level of the circuit breaker", level, 0, BreakerRules.LAST_LEVEL);
+        halting = snapshot.flag("halt by the circuit breaker", halting);
+        resumeTime = snapshot.number("end of the halt", resumeTime);
+        for (int i = 0; i < instruments.count(); i++) {
             transfer(snapshot, instruments.at(i));
         }
         index.addUp();

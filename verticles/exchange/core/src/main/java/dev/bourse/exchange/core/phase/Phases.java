@@ -6,7 +6,6 @@ import dev.bourse.exchange.core.order.Matching;
 import dev.bourse.exchange.core.order.Settlement;
 import dev.bourse.exchange.core.output.MarketOutputs;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
-import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.CoreInstrument;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.Markets;
@@ -32,7 +31,6 @@ public final class Phases {
     /** Passed as the time of a change that must wait neither for a random end nor for an extension. */
     public static final long AT_ONCE = Long.MIN_VALUE;
 
-    private final VersionInForce version;
     private final Instruments instruments;
     private final Markets markets;
     private final RandomEnds randomEnds;
@@ -46,7 +44,6 @@ public final class Phases {
     private final MarketOutputs outputs;
 
     public Phases(
-            VersionInForce version,
             OutputNumbering numbering,
             Instruments instruments,
             Markets markets,
@@ -57,7 +54,6 @@ public final class Phases {
             Exits exits,
             Matching matching,
             MassCancels massCancels) {
-        this.version = version;
         this.instruments = instruments;
         this.markets = markets;
         this.randomEnds = randomEnds;
@@ -140,7 +136,7 @@ public final class Phases {
     private void moveOrExtend(CoreInstrument instrument, Phase to) {
         OrderBook book = settlement.book(instrument);
         exits.beforePhase(instrument, to);
-        if (!version.since(3) || book.phase() == Phase.VOLATILITY_AUCTION || !book.needsExtension(to)) {
+        if (book.phase() == Phase.VOLATILITY_AUCTION || !book.needsExtension(to)) {
             move(instrument, to);
             return;
         }
@@ -155,7 +151,7 @@ public final class Phases {
     }
 
     private boolean reopens(CoreInstrument instrument, Phase to) {
-        return to == Phase.CONTINUOUS && version.since(3) && instrument.durations.reopeningSeconds() > 0;
+        return to == Phase.CONTINUOUS && instrument.durations.reopeningSeconds() > 0;
     }
 
     /** Halts all instruments that are neither closed nor halted, and returns their number. */
@@ -250,7 +246,7 @@ public final class Phases {
     private void endVolatilityAuction(CoreInstrument instrument, Phase next, long now) {
         OrderBook book = settlement.book(instrument);
         exits.beforePhase(instrument, next);
-        boolean mayExtend = version.since(3) && !instrument.extended && !instrument.awaitsRandomEnd;
+        boolean mayExtend = !instrument.extended && !instrument.awaitsRandomEnd;
         if (mayExtend && book.needsExtension(next)) {
             extend(instrument);
             return;
@@ -278,7 +274,7 @@ public final class Phases {
 
     private void follow(CoreInstrument instrument) {
         OrderBook book = instrument.book;
-        if (version.since(3) && book.phase() == Phase.CONTINUOUS && book.guard().isBlocked()) {
+        if (book.phase() == Phase.CONTINUOUS && book.guard().isBlocked()) {
             book.guard().allowInterruption();
         }
         matching.afterMatching(instrument);

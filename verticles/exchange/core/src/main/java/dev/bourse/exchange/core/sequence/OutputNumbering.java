@@ -31,7 +31,9 @@ public final class OutputNumbering {
     private final SideEffects sideEffects = new SideEffects();
 
     private OutputConsumer consumer = NO_CONSUMER;
-    private final VersionInForce version;
+
+    /** The rules and formats that apply to the current command. */
+    public final VersionInForce version;
 
     /** A block whose outputs only prepare the command or follow from it. */
     public static final class SideEffects implements AutoCloseable {

@@ -15,7 +15,7 @@ import org.agrona.MutableDirectBuffer;
  * changed rule therefore keeps its old form:
  *
  * <pre>{@code
- * long fee = version.since(3) ? newFee : oldFee;
+ * long fee = numbering.version.since(4) ? newFee : oldFee;
  * }</pre>
  *
  * <p>A journal begins with the version in the header of its first command. Not thread-safe.

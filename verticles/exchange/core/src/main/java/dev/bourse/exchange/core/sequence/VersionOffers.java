@@ -4,7 +4,6 @@ import dev.bourse.exchange.protocol.OfferVersionDecoder;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
-import java.util.function.IntConsumer;
 
 /**
  * Switches the version in force when all nodes can apply a newer one. Such a node repeats its offer every few seconds.
@@ -16,13 +15,10 @@ public final class VersionOffers {
 
     private final OutputNumbering numbering;
     private final VersionInForce inForce;
-    private final IntConsumer onSwitch;
     private final long[] versions = new long[MAX_NODES];
     private final long[] times = new long[MAX_NODES];
 
-    /** @param onSwitch gets the previous version after a switch, to derive the state that the new one adds */
-    public VersionOffers(OutputNumbering numbering, VersionInForce inForce, IntConsumer onSwitch) {
-        this.onSwitch = onSwitch;
+    public VersionOffers(OutputNumbering numbering, VersionInForce inForce) {
         this.numbering = numbering;
         this.inForce = inForce;
     }
@@ -61,6 +57,5 @@ public final class VersionOffers {
         int previous = inForce.number();
         inForce.set(next);
         numbering.send(numbering.begin().versionSwitched().previous(previous).inForce(next));
-        onSwitch.accept(previous);
     }
 }

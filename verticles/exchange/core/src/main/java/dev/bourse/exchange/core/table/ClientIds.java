@@ -233,11 +233,7 @@ public final class ClientIds {
 
     /** Saves or loads all entries. The index is built again. */
     public void transfer(Snapshot snapshot) {
-        transfer(snapshot, 0);
-    }
 
-    /** Saves or loads all entries without their last longs, which the version of the snapshot does not have. */
-    void transfer(Snapshot snapshot, int absentWords) {
         if (retention != null) {
             retention.transfer(snapshot);
         }
@@ -250,7 +246,7 @@ public final class ClientIds {
             int at = at(entry);
             snapshot.numbers("id", page, at, at + PERIOD_AND_SLOT);
             int period = snapshot.integer("period of an id", high(entry, PERIOD_AND_SLOT));
-            snapshot.numbers("words of an id", page, at + HEADER, at + width - absentWords);
+            snapshot.numbers("words of an id", page, at + HEADER, at + width);
             if (snapshot.isLoading()) {
                 page[at + PERIOD_AND_SLOT] = pack(period, 0);
             }

@@ -209,10 +209,10 @@ public final class ContingentOrders {
             ContingentOrder order = snapshot.isLoading() ? add(instrument, number) : get(number);
             order.options.transfer(snapshot);
             order.exitId = snapshot.number("exit order", order.exitId);
-            if (snapshot.since(3) && order.options.isExit()) {
+            if (order.options.isExit()) {
                 order.suspended = snapshot.flag("suspended", order.suspended);
             }
-            if (snapshot.since(3) && order.trails()) {
+            if (order.trails()) {
                 order.trail.transfer(snapshot);
             }
             if (order.options.isOco() || order.trails()) {

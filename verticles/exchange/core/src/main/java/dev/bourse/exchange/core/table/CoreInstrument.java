@@ -305,21 +305,19 @@ public final class CoreInstrument implements PricedInstrument {
     public void transfer(Snapshot snapshot, OrderRecords orders) {
         fees = fees.transfer(snapshot);
         delisted = snapshot.flag("delisted", delisted);
-        int none = snapshot.since(3) ? Phase.values().length : Phase.REOPENING_AUCTION.code();
+        int none = Phase.values().length;
         int due = snapshot.integer(
                 "phase after the halt", phaseAfterHalt == null ? none : phaseAfterHalt.code(), 0, none);
         phaseAfterHalt = due == none ? null : Phase.of(due);
         timer.key = snapshot.number("timer", timer.key);
-        if (snapshot.since(3)) {
-            awaitsRandomEnd = snapshot.flag("awaits its random end", awaitsRandomEnd);
-            extended = snapshot.flag("extended", extended);
-            hasOverdueOrders = snapshot.flag("has overdue orders", hasOverdueOrders);
-            feeAsset = snapshot.value("fee asset", feeAsset);
-            durations = snapshot.value("durations", durations);
-            marginTerms = snapshot.value("margin terms", marginTerms);
-            mark.transfer(snapshot);
-        }
-        closesAfterAuction = snapshot.since(3) && snapshot.flag("closes after the auction", closesAfterAuction);
+        awaitsRandomEnd = snapshot.flag("awaits its random end", awaitsRandomEnd);
+        extended = snapshot.flag("extended", extended);
+        hasOverdueOrders = snapshot.flag("has overdue orders", hasOverdueOrders);
+        feeAsset = snapshot.value("fee asset", feeAsset);
+        durations = snapshot.value("durations", durations);
+        marginTerms = snapshot.value("margin terms", marginTerms);
+        mark.transfer(snapshot);
+        closesAfterAuction = snapshot.flag("closes after the auction", closesAfterAuction);
         limits.transfer(snapshot);
         trades.transfer(snapshot);
         setBounds(snapshot.value("bounds", bounds));
@@ -329,9 +327,7 @@ public final class CoreInstrument implements PricedInstrument {
         if (snapshot.isLoading()) {
             book.restore(image);
         }
-        if (snapshot.since(3)) {
-            setTicks(snapshot.value("tick divisors", tickHistory));
-        }
+        setTicks(snapshot.value("tick divisors", tickHistory));
         for (Side side : Side.values()) {
             transferOrders(snapshot, orders, side, book.orderCount(side), book::visitOrders);
             transferOrders(snapshot, orders, side, book.waitingCount(side), book::visitWaiting);

@@ -41,7 +41,6 @@ public final class CoreTransfers {
     private static final int FIRST_ENTRY = AMOUNT + 9;
 
     private static final int MORE_WORDS = 10;
-    private static final int WORDS_SINCE_3 = 2;
 
     private static final int ASSET_SHIFT = 2 * Byte.SIZE;
     private static final int BYTE = 0xFF;
@@ -183,22 +182,6 @@ public final class CoreTransfers {
         }
     }
 
-    /** Called at the switch from version 2, which did not count corrections. */
-    public void addUpCorrections() {
-        SortedMap<Long, Integer> byId = new TreeMap<>();
-        for (int entry = 0; entry < end(); entry++) {
-            references.setWord(entry, STANDING, references.word(entry, AMOUNT));
-            references.setWord(entry, FIRST_ENTRY, entry);
-            byId.put(references.word(entry, ID), entry);
-        }
-        for (int entry : byId.values()) {
-            Integer corrected = byId.get(references.word(entry, CORRECTED_ID));
-            if (corrected != null && first(corrected) != ClientIds.NONE) {
-                addCorrection(entry, first(corrected));
-            }
-        }
-    }
-
     /** The entry of a forgotten transfer belongs to a later one. */
     private int first(int entry) {
         int first = (int) references.word(entry, FIRST_ENTRY);
@@ -258,7 +241,7 @@ public final class CoreTransfers {
 
     /** Saves or loads all entries, and whether withdrawals are frozen. */
     public void transfer(Snapshot snapshot) {
-        references.transfer(snapshot, snapshot.since(3) ? 0 : WORDS_SINCE_3);
+        references.transfer(snapshot);
         openWithdrawals = snapshot.integer("open withdrawals", openWithdrawals, 0, Integer.MAX_VALUE);
         frozen = snapshot.flag("withdrawals frozen", frozen);
         if (snapshot.isLoading()) {

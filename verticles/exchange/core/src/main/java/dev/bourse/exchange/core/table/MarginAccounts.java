@@ -104,13 +104,11 @@ public final class MarginAccounts implements Balances.Listener {
             byAddress.clear();
             lent.clear();
         }
-        if (snapshot.since(3)) {
-            reviews.transfer(snapshot);
-            snapshot.objects("margin accounts", sorted(), int.class, each -> each.account, this::create, each -> {
-                each.transfer(snapshot);
-                reviews.transfer(snapshot, each);
-            });
-        }
+        reviews.transfer(snapshot);
+        snapshot.objects("margin accounts", sorted(), int.class, each -> each.account, this::create, each -> {
+            each.transfer(snapshot);
+            reviews.transfer(snapshot, each);
+        });
         if (snapshot.isLoading() && exist()) {
             readLedger();
         }

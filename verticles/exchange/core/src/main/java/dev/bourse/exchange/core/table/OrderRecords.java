@@ -432,11 +432,7 @@ public final class OrderRecords {
         for (int number = 0; number < end; number++) {
             set(number, ORDER_ID, snapshot.number("order id", get(number, ORDER_ID)));
             if (isOpen(number)) {
-                if (snapshot.since(3)) {
-                    transferWords(snapshot, number);
-                } else {
-                    transferWordsOfVersion2(snapshot, number);
-                }
+                transferWords(snapshot, number);
                 if (clientOrderId(number) != ClientIds.NONE) {
                     int at = number * ClientId.WORDS;
                     snapshot.numbers("client order id", idsUpTo(number), at, at + ClientId.WORDS);
@@ -459,23 +455,6 @@ public final class OrderRecords {
         if (hasMinimum(number)) {
             snapshot.numbers("minimum fee", minimumsUpTo(number), 3 * number, 3 * number + 3);
         }
-    }
-
-    /** Version 2 has the rest in ten thousandths, and both fees in basis points above the flags. */
-    private void transferWordsOfVersion2(Snapshot snapshot, int number) {
-        int unit = FeeSchedule.PPM_PER_BPS;
-        int bps = ((makerPpm(number) / unit) << Short.SIZE) | (takerPpm(number) / unit);
-        long rest = snapshot.number("order record", feeRest(number) / unit);
-        for (int field = FEES + 1; field <= HELD; field++) {
-            if (field == FLAGS_AND_INSTRUMENT) {
-                long word = snapshot.number("order record", pack(bps, low(number, field)));
-                bps = (int) (word >> Integer.SIZE);
-                set(number, field, pack(0, (int) word));
-            } else {
-                set(number, field, snapshot.number("order record", get(number, field)));
-            }
-        }
-        setFees(number, (bps >>> Short.SIZE) * unit, (bps & 0xFFFF) * unit, rest * unit);
     }
 
     private long[] minimumsUpTo(int number) {

@@ -39,7 +39,7 @@ public final class RandomEnds {
     /** Saves or loads the secret. */
     public void transfer(Snapshot snapshot) {
         for (int i = 0; i < key.length; i++) {
-            key[i] = snapshot.since(3) ? snapshot.number("secret of the auctions", key[i]) : 0;
+            key[i] = snapshot.number("secret of the auctions", key[i]);
         }
     }
 

@@ -54,13 +54,6 @@ public final class RecentTrades {
         atReference[1] = price;
     }
 
-    /** Called at the switch to version 3. Earlier trades cannot be amended, because their days were not recorded. */
-    public void begin(long lastMatch, long lastPrice) {
-        convert(lastMatch, lastPrice);
-        dayBegan = lastMatch;
-        endDay(lastMatch);
-    }
-
     /**
      * Notes that prices or quantities were converted, which makes earlier trades final. Takes the converted last price.
      */
@@ -153,15 +146,13 @@ public final class RecentTrades {
     }
 
     void transfer(Snapshot snapshot) {
-        if (snapshot.since(3)) {
-            snapshot.numbers("latest trades", latest, 0, latest.length);
-            snapshot.numbers("trades at the close", atClose, 0, atClose.length);
-            snapshot.numbers("trades at the reference", atReference, 0, atReference.length);
-            next = 2 * snapshot.integer("next trade", next / 2, 0, KNOWN - 1);
-            dayBegan = snapshot.number("last match before the day", dayBegan);
-            dayBeforeBegan = snapshot.number("last match before the earlier day", dayBeforeBegan);
-            converted = snapshot.number("last match before a conversion", converted);
-        }
+        snapshot.numbers("latest trades", latest, 0, latest.length);
+        snapshot.numbers("trades at the close", atClose, 0, atClose.length);
+        snapshot.numbers("trades at the reference", atReference, 0, atReference.length);
+        next = 2 * snapshot.integer("next trade", next / 2, 0, KNOWN - 1);
+        dayBegan = snapshot.number("last match before the day", dayBegan);
+        dayBeforeBegan = snapshot.number("last match before the earlier day", dayBeforeBegan);
+        converted = snapshot.number("last match before a conversion", converted);
     }
 
     /** A close from before a conversion has other units. */
