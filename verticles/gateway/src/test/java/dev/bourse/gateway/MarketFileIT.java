@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,6 +68,24 @@ class MarketFileIT {
         assertThat(apply(file.replace("500", "'500.0'")).summary()).endsWith("no change");
         assertThat(audited()).isEqualTo(audited).endsWith("addAsset", "addInstrument", "setLimits", "setPriceBand");
         assertThat(rules("ONCE")).contains("\"takerFeeBps\":10", "\"maxPosition\":\"500\"", "\"bandBps\":null");
+    }
+
+    @Test
+    void theInstrumentsOfALargeFileAreNumberedInItsOrder() throws Exception {
+        List<String> symbols =
+                IntStream.range(0, 80).mapToObj(i -> "S" + (i * 37 % 80)).toList();
+        StringBuilder assets = new StringBuilder("assets:\n  - {symbol: EUR, decimals: 2}\n");
+        StringBuilder instruments = new StringBuilder("instruments:\n");
+        for (String symbol : symbols) {
+            assets.append("  - {symbol: %s, decimals: 0}\n".formatted(symbol));
+            instruments.append(
+                    "  - {symbol: %1$s, base: %1$s, quote: EUR, tickSize: 0.01, lotSize: 1}\n".formatted(symbol));
+        }
+        try (TestGateway large = TestGateway.start(folder.resolve("large"), TestGateway.UNLIMITED)) {
+            large.apply(assets.toString() + instruments).await();
+
+            assertThat(symbols.stream().map(large::instrumentId)).isSorted();
+        }
     }
 
     @Test

@@ -174,6 +174,16 @@ final class TestGateway implements AutoCloseable {
         return group.apply(MarketDefinition.parse("market.yaml", file));
     }
 
+    int instrumentId(String symbol) {
+        GatewayServices services = group.services();
+        return services.call(() -> services.exchange().caughtUp().map(current -> idOf(services, symbol)))
+                .await();
+    }
+
+    private static int idOf(GatewayServices services, String symbol) {
+        return services.exchange().model().listed(symbol).id();
+    }
+
     int binaryPort() {
         return embedded == null ? group.binaryPort() : embedded.binaryPort();
     }

@@ -33,6 +33,8 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Gatherers;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,6 +51,9 @@ public final class MarketUpdate {
     /** These errors mean that another gateway, or the calendar, has just made the same change. */
     private static final Set<ErrorCode> DONE =
             Set.of(ErrorCode.ASSET_EXISTS, ErrorCode.INSTRUMENT_EXISTS, ErrorCode.INVALID_PHASE);
+
+    /** Listings that are applied concurrently, so that their calls share the fsyncs of the audit log and journal. */
+    private static final int BATCH = 32;
 
     private static final int SHOWN_DIGITS = 12;
     private static final int SHOWN_SYMBOLS = 10;
@@ -106,9 +111,23 @@ public final class MarketUpdate {
         StartFailure.unlessEmpty(definition.listings.stream()
                 .flatMap(listing -> conflicts(listing).stream())
                 .toList());
-        return each(definition.listings, listing -> later().compose(turn -> apply(listing)))
+        return each(batches(), batch -> later().compose(turn -> apply(batch)))
                 .compose(applied -> store.save(next))
                 .map(saved -> result());
+    }
+
+    /** The listings in the order of the file. No batch mixes kinds, because an instrument needs its assets. */
+    private List<List<Listing>> batches() {
+        return Stream.of(Listed.Kind.ASSET, Listed.Kind.INSTRUMENT)
+                .flatMap(kind -> definition.listings.stream()
+                        .filter(listing -> listing.kind() == kind)
+                        .gather(Gatherers.windowFixed(BATCH)))
+                .toList();
+    }
+
+    /** Waits for all listings even if one fails, so that a retry does not overlap with them. */
+    private Future<Void> apply(List<Listing> batch) {
+        return Future.join(batch.stream().map(this::apply).toList()).mapEmpty();
     }
 
     /**
