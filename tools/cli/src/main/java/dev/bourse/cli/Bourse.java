@@ -2,6 +2,7 @@ package dev.bourse.cli;
 
 import dev.bourse.classification.registry.EngineCommand;
 import dev.bourse.cli.analyse.AnalyseCommand;
+import dev.bourse.cli.aot.TrainingRun;
 import dev.bourse.cli.backtest.BacktestCommand;
 import dev.bourse.cli.backup.BackupCommand;
 import dev.bourse.cli.backup.RestoreCommand;
@@ -25,6 +26,7 @@ import dev.bourse.marketdata.multicast.MulticastCommand;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.CommandLines;
 import dev.bourse.sandbox.command.SandboxCommand;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -104,11 +106,15 @@ public final class Bourse implements Runnable {
     private Bourse() {}
 
     /** Runs a command. The process ends with its exit code, unless the command has started groups in it. */
-    public static void main(String[] arguments) {
-        int code = commandLine(arguments).execute(arguments);
+    public static void main(String[] arguments) throws IOException {
+        int code = TrainingRun.isRequested() ? TrainingRun.run(Bourse::execute) : execute(arguments);
         if (code != Application.RUNNING) {
             System.exit(code);
         }
+    }
+
+    private static int execute(String[] arguments) {
+        return commandLine(arguments).execute(arguments);
     }
 
     /**

@@ -13,7 +13,7 @@ public final class Folders {
     private Folders() {}
 
     /** Creates a folder and its parents so that all users can read them, whatever the umask is. */
-    static void create(Path folder) throws IOException {
+    public static void create(Path folder) throws IOException {
         Subprocess.run("mkdir", "-p", folder.toString());
     }
 

@@ -210,6 +210,8 @@ final class Packages {
         // The main thread of a benchmark, before it measures.
         "dev.bourse.bench.core.ExchangeCorePipeline",
         "dev.bourse.bench.gateway.TimingSubscriber",
+        // The main thread and the shutdown hook of the AOT cache's trainer, which has no event loop.
+        "dev.bourse.cli.aot.Trainer",
         // The main thread and the shutdown hook of the supervisor.
         "dev.bourse.cli.supervise.SuperviseCommand",
         // The main thread of the failure suite, a benchmark or a test. The supervisor uses only its futures.

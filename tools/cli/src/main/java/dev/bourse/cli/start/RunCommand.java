@@ -1,8 +1,11 @@
 package dev.bourse.cli.start;
 
+import dev.bourse.cli.aot.AotCache;
 import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.cli.site.LastStart;
 import dev.bourse.cli.site.SiteLayout;
+import dev.bourse.platform.config.SettingSources;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.launch.Group;
@@ -81,6 +84,7 @@ public final class RunCommand implements Callable<Integer>, RunsGroups {
         int code = Application.start(settings, StandaloneApplication.groups());
         if (code == Application.RUNNING) {
             LastStart.note(SiteLayout.PLAIN, settings, System.getenv());
+            AotCache.trainIfMissing(Settings.of(SettingSources.read(settings, System.getenv())));
         }
         return code;
     }

@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -36,7 +37,10 @@ class ScriptIT {
             "sleep",
             "ls",
             "tail",
-            "cp");
+            "cp",
+            "id",
+            "cat",
+            "cksum");
     private static final String SOURCE = "verticles/state/src/main/java/A.java";
 
     @TempDir
@@ -49,9 +53,10 @@ class ScriptIT {
     void aTree() throws IOException {
         folder = folder.toRealPath();
         tree = folder.resolve("my tree");
-        // The JDKs of this machine must stay out of sight.
+        // This machine's JDKs and root's cache must stay out of sight.
         script = Files.readString(Path.of(System.getProperty("bourse.root", "../../.."), "bourse"))
-                .replaceAll(" (/usr/lib/jvm|/usr/java|/opt|/Library)/", " /nowhere$1/");
+                .replaceAll(" (/usr/lib/jvm|/usr/java|/opt|/Library)/", " /nowhere$1/")
+                .replace("/var/cache", "$XDG_CACHE_HOME");
         program(tree.resolve("bourse"), script);
         for (String file : List.of("pom.xml", "cluster.xml", "docs/reference/settings.md", SOURCE, "webroot/a")) {
             write(tree.resolve(file), "");
@@ -72,7 +77,6 @@ class ScriptIT {
             """);
         program(folder.resolve("bin/node"), "#!/bin/sh\necho v20.19.0\n");
         program(folder.resolve("bin/npm"), "");
-        program(folder.resolve("bin/id"), "#!/bin/sh\necho 1000\n");
         program(folder.resolve("bin/uname"), "#!/bin/sh\necho Linux\n");
         for (String tool : TOOLS) {
             Path real = Stream.of("/usr/bin", "/bin")
@@ -278,6 +282,58 @@ class ScriptIT {
 
     private String installing(String title, String name) {
         return "bourse: installing " + title + " from conda-forge into " + folder + "/my cache/bourse/" + name;
+    }
+
+    @Test
+    void theAotCacheIsKeyedByTheJdkTheFlagsAndTheJars() throws Exception {
+        List<Path> caches = new ArrayList<>(List.of(trainedCache()));
+        assertThat(run("my tree/bourse", "sandbox")).contains("-XX:AOTCache=" + caches.getFirst());
+
+        for (Path file : List.of(
+                folder.resolve("jdk/release"),
+                tree.resolve("tools/cli/jvm/all.flags"),
+                tree.resolve("tools/cli/target/lib/bourse-web.jar"),
+                tree.resolve("tools/cli/target/lib/netty.jar"))) {
+            write(file, "JAVA_VERSION=\"25.0.2\"\n");
+            caches.add(trainedCache());
+        }
+
+        assertThat(caches).doesNotHaveDuplicates();
+    }
+
+    @Test
+    void anAotCacheThatIsDamagedOrWritableByOthersIsDeleted() throws Exception {
+        Path damaged = trainedCache();
+        write(Path.of(damaged + ".cksum"), "1 0");
+        assertThat(run("my tree/bourse", "run")).noneMatch(flag -> flag.startsWith("-XX:AOTCache"));
+        assertThat(damaged).doesNotExist();
+
+        Path writable = Files.setPosixFilePermissions(trainedCache(), PosixFilePermissions.fromString("r---w----"));
+        assertThat(run("my tree/bourse", "run")).noneMatch(flag -> flag.startsWith("-XX:AOTCache"));
+        assertThat(writable).doesNotExist();
+    }
+
+    @Test
+    void jvmOptionsOtherThanSystemPropertiesTurnTheAotCacheOff() throws Exception {
+        Path cache = trainedCache();
+
+        for (String variable : List.of("BOURSE_JAVA_OPTIONS", "JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS")) {
+            assertThat(run(Map.of(variable, "-Da=b"), "my tree/bourse", "run")).contains("-XX:AOTCache=" + cache);
+            assertThat(run(Map.of(variable, "-Da=b -Xshare:off"), "my tree/bourse", "run"))
+                    .noneMatch(flag -> flag.contains("bourse.aot"));
+        }
+    }
+
+    /** Writes an empty file with its checksum where 'run' would train the cache, inside this test's folder. */
+    private Path trainedCache() throws IOException {
+        Path cache = run("my tree/bourse", "run").stream()
+                .filter(flag -> flag.startsWith("-Dbourse.aot.file=" + folder))
+                .map(flag -> Path.of(flag.substring(flag.indexOf('=') + 1)))
+                .findFirst()
+                .orElseThrow();
+        write(cache, "");
+        write(Path.of(cache + ".cksum"), "4294967295 0");
+        return Files.setPosixFilePermissions(cache, PosixFilePermissions.fromString("r--------"));
     }
 
     private static String building(String module) {

@@ -8,6 +8,9 @@ import java.nio.file.Path;
 
 /** The folder in which this user's media drivers share memory with their clients. Other users have no access. */
 public final class SharedMemory {
+    /** The system property that replaces {@code /dev/shm}, for a process that must leave nothing there. */
+    public static final String PARENT_PROPERTY = "bourse.shared-memory";
+
     private static final Path SELF = Path.of("/proc/self");
     private static final String OWNER = "unix:uid";
 
@@ -15,7 +18,7 @@ public final class SharedMemory {
 
     /** Returns the path of the folder. {@link #open} creates it. */
     public static Path folder() {
-        Path shared = Path.of("/dev/shm");
+        Path shared = Path.of(System.getProperty(PARENT_PROPERTY, "/dev/shm")).toAbsolutePath();
         Path parent = Files.isDirectory(shared) ? shared : Path.of(System.getProperty("java.io.tmpdir"));
         return parent.resolve("bourse-" + System.getProperty("user.name"));
     }
