@@ -135,7 +135,7 @@ function modules(folder = '.') {
     const inputs = ['package.json', 'package-lock.json', '.npmrc'].map((name) => join(folder, name));
     const exists = existsSync(join(folder, 'node_modules/.package-lock.json'));
     unlessSame(`modules-${basename(resolve(folder))}`, inputs, exists, () =>
-        npm('ci', '--prefix', folder, '--no-audit', '--no-fund', '--loglevel=error'),
+        npm('ci', '--prefix', folder, '--no-audit', '--no-fund', '--no-update-notifier', '--loglevel=error'),
     );
 }
 

@@ -14,14 +14,13 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.slf4j.LoggerFactory;
 
 /** Chooses the programs of the servers, and installs them if the machine has none. Blocks. Safe for all threads. */
 final class ServerPrograms {
     private static final String VARIABLE = "BOURSE_POSTGRES";
     private static final Pattern MAJOR_VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
-    /** Logs at warning level, because the servers start before logging is configured, when only warnings are shown. */
-    private static final Installer INSTALLER = Installer.ofThisUser(LoggerFactory.getLogger(Installer.class)::warn);
+    /** Prints to the terminal, because the servers start before logging is configured. */
+    private static final Installer INSTALLER = Installer.ofThisUser(note -> System.err.println("bourse: " + note));
 
     private static final ExternalProgram POSTGRES = Programs.POSTGRES.onlyIf(ServerUser.POSTGRES::canRun);
     private static final ExternalProgram REDIS = Programs.REDIS.onlyIf(ServerUser.REDIS::canRun);
