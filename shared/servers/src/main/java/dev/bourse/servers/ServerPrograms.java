@@ -1,6 +1,7 @@
 package dev.bourse.servers;
 
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.launch.Application;
 import dev.bourse.platform.process.Program;
 import dev.bourse.programs.ExternalProgram;
 import dev.bourse.programs.Installer;
@@ -20,7 +21,7 @@ final class ServerPrograms {
     private static final String VARIABLE = "BOURSE_POSTGRES";
     private static final Pattern MAJOR_VERSION = Pattern.compile("\\(PostgreSQL\\) (\\d+)");
     /** Prints to the terminal, because the servers start before logging is configured. */
-    private static final Installer INSTALLER = Installer.ofThisUser(note -> System.err.println("bourse: " + note));
+    private static final Installer INSTALLER = Installer.ofThisUser(Application::tell);
 
     private static final ExternalProgram POSTGRES = Programs.POSTGRES.onlyIf(ServerUser.POSTGRES::canRun);
     private static final ExternalProgram REDIS = Programs.REDIS.onlyIf(ServerUser.REDIS::canRun);

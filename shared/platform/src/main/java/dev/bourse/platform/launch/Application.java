@@ -160,6 +160,11 @@ public final class Application {
         }
     }
 
+    /** Prints a line for the user on standard error. Unlike a logger, it works before logging is configured. */
+    public static void tell(String line) {
+        System.err.println("bourse: " + line);
+    }
+
     /**
      * Rejects the files of an unsupported data version before any server or group has changed them. Blocks.
      *
