@@ -8,6 +8,8 @@ import dev.bourse.exchange.session.SequencedExchange;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
@@ -84,6 +86,9 @@ public final class ReplayTool implements Callable<Integer> {
      * outputs of that day are printed.
      */
     private long replay(OutputPrinter history, Consumer<SequencedExchange> atEnd) throws IOException {
+        if (Files.notExists(journal)) {
+            throw new NoSuchFileException(journal.toString());
+        }
         LocalDate wanted = day;
         String name = ArchiveContents.read(journal).replayable().name();
         BoundedReplay.Range range = wanted == null
