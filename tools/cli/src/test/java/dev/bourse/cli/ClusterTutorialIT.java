@@ -15,8 +15,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -98,13 +96,13 @@ class ClusterTutorialIT {
         return "until " + condition + "; do sleep 1; done\n";
     }
 
-    /** This JVM's {@code java} comes first. The package of promtool also has the Prometheus server. */
+    /** The package of promtool also has the Prometheus server. */
     private static String path() {
-        Stream<Path> programs = Stream.concat(
-                Stream.of(Path.of(JavaCommand.java())),
-                Installer.ofThisUser(note -> {}).find(Programs.PROMTOOL).stream());
-        return programs.map(program -> program.getParent() + ":").collect(Collectors.joining()) + System.getenv("PATH")
-                + ":/usr/sbin";
+        return Installer.ofThisUser(note -> {})
+                        .find(Programs.PROMTOOL)
+                        .map(promtool -> promtool.getParent() + ":")
+                        .orElse("")
+                + System.getenv("PATH") + ":/usr/sbin";
     }
 
     /** Connects with the name and the address that the tutorial gives for Management Center. */

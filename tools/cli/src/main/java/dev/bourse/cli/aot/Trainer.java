@@ -102,7 +102,8 @@ final class Trainer {
             }
             PrivateFiles.folder(work);
             // The log exists from here on, so that a training that gets this process killed also counts as failed.
-            Files.writeString(log, "");
+            Files.writeString(
+                    log, "This training failed or was killed. Delete this file to retry before a day has passed.\n");
             try {
                 String outcome =
                         isUsable(file) ? "the AOT cache " + file + " does not fit this JVM's options" : train();

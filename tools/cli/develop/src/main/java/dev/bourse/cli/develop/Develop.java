@@ -20,6 +20,7 @@ public final class Develop {
     /** The commands, in the order of the help. */
     public static final List<Class<?>> COMMANDS = List.of(
             Build.class,
+            Env.class,
             TestCommand.class,
             Format.class,
             Docs.class,
@@ -69,6 +70,25 @@ public final class Develop {
         public Integer call() throws IOException {
             Workspace tree = new Workspace();
             return groups.isEmpty() ? tree.buildAll("lint") : new FatJars(tree).build(groups);
+        }
+    }
+
+    @Command(
+            name = "env",
+            description =
+                    "Prints shell commands that put the JDK, Maven and Node.js that Bourse uses on the PATH. Apply"
+                            + " them with: eval \"$(./bourse env)\"")
+    static final class Env implements Runnable {
+        /** The script has already chosen this JDK, and put the other tools on this process's PATH. */
+        @Override
+        public void run() {
+            String jdk = System.getProperty("java.home");
+            export("JAVA_HOME", jdk);
+            export("PATH", jdk + "/bin:" + System.getenv("PATH"));
+        }
+
+        private static void export(String variable, String value) {
+            System.out.println("export " + variable + "='" + value.replace("'", "'\\''") + "'");
         }
     }
 

@@ -1,9 +1,6 @@
 package dev.bourse.cli.develop;
 
 import java.io.IOException;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 
 /** Builds the fat jars of some verticle groups, which is much faster than building and linting everything. */
@@ -21,7 +18,7 @@ record FatJars(Workspace tree) {
             "history");
 
     /**
-     * Builds the jars, prints the command that starts each one, and returns Maven's exit code.
+     * Builds the jars, prints where they are, and returns Maven's exit code.
      *
      * @throws IllegalArgumentException if a name is not that of a group
      */
@@ -31,13 +28,8 @@ record FatJars(Workspace tree) {
         int code = tree.run(
                 ".",
                 Workspace.maven("-q -T 1C -Dmaven.test.skip -DskipTests package -am -pl " + String.join(",", modules)));
-        Path java = Path.of(System.getProperty("java.home"), "bin", "java");
-        for (String module : code == 0 ? modules : List.<String>of()) {
-            try (DirectoryStream<Path> jars =
-                    Files.newDirectoryStream(tree.root().resolve(module + "/target"), "*-fat.jar")) {
-                jars.forEach(
-                        jar -> System.out.println(java + " -jar " + tree.root().relativize(jar)));
-            }
+        if (code == 0) {
+            modules.forEach(module -> Develop.tell("built " + module + "/target/*-fat.jar"));
         }
         return code;
     }

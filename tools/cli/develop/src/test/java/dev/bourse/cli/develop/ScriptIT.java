@@ -154,6 +154,26 @@ class ScriptIT {
     }
 
     @Test
+    void aLockWithThePidOfTheScriptItselfIsStale() throws Exception {
+        Files.createDirectories(tree.resolve("target"));
+        program(
+                tree.resolve("restarted"),
+                "#!/bin/sh\ncd \"${0%/*}\" && ln -s $$ target/build.lock && exec ./bourse run\n");
+
+        assertThat(run("my tree/restarted")).startsWith(building("tools/cli")).endsWith("run");
+    }
+
+    @Test
+    void aLockThatCannotBeCreatedIsAnError() throws Exception {
+        write(tree.resolve("target/build.lock"), "");
+
+        assertThat(run("my tree/bourse", "run"))
+                .singleElement()
+                .asString()
+                .startsWith("bourse: cannot create the lock");
+    }
+
+    @Test
     void aFailedBuildStartsNothing() throws Exception {
         program(folder.resolve("bin/mvn"), "#!/bin/sh\n[ \"$2\" = --version ] && echo 'Apache Maven 4.0.0'\n");
 
