@@ -5,15 +5,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The tests that cover a folder but are in another module, usually because they need a whole sandbox or Bourse. */
+/** The tests that cover a path but are in another module, usually because they need a whole sandbox or Bourse. */
 final class CoveringTests {
     private static final String SANDBOX = "verticles/sandbox/src/test/java/dev/bourse/sandbox/";
     private static final String CLI = "tools/cli/src/test/java/dev/bourse/cli/";
     private static final String CHECKS = "tools/checks/src/test/java/dev/bourse/checks/";
 
-    /** For each folder, test classes by their simple names and folders of tests by their paths. */
+    /** For each folder or file, test classes by their simple names and folders of tests by their paths. */
     static final Map<String, List<String>> BY_FOLDER = Map.ofEntries(
             covered(".github", "WorkflowsIT"),
+            covered("README.md", CHECKS + "document", "ClusterTutorialIT", "CrashTestCommandIT", "RunIT"),
+            covered("bourse", "ScriptIT", "SmokeIT"),
+            covered("cluster.xml", "shared/platform/src/test/java/dev/bourse/platform/cluster"),
+            covered("pom.xml", "."),
             covered("clients/alpaca", "AlpacaClientsIT"),
             covered("clients/binance", "BinanceClientsIT", "BotPairsIT", "CrashTestCommandIT"),
             covered("clients/fix", "CertificationIT"),

@@ -75,6 +75,9 @@ final class TestSelection {
         String type = name.replaceFirst("#.*", "");
         String suffix = name.substring(type.length());
         Path place = root.resolve(type).normalize();
+        if (type.isBlank() || !place.startsWith(root)) {
+            throw new IllegalArgumentException("'" + type + "' is neither a test class nor a path in the repository");
+        }
         List<Source> classes = Files.isDirectory(place) ? List.of() : find(type);
         if (classes.isEmpty() && Files.exists(place) && suffix.isEmpty()) {
             addCovering(place, name);

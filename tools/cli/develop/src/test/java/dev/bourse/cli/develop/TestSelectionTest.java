@@ -158,7 +158,7 @@ class TestSelectionTest {
         TestSelection selection = new TestSelection(REPOSITORY, TestTier.ALL);
 
         CoveringTests.BY_FOLDER.forEach((folder, tests) -> {
-            assertThat(REPOSITORY.resolve(folder)).isDirectory();
+            assertThat(REPOSITORY.resolve(folder)).exists();
             assertThatCode(() -> tests.forEach(selection::add)).doesNotThrowAnyException();
         });
     }
@@ -183,7 +183,9 @@ class TestSelectionTest {
     @Test
     void aSelectionThatWouldRunNothingIsRejected() {
         assertThatThrownBy(() -> plan("OrderBookTest#nope")).hasMessage("OrderBookTest has no method 'nope'");
-        assertThatThrownBy(() -> plan("webroot/nonsense")).hasMessageContaining("is neither");
+        for (String name : List.of("webroot/nonsense", "..", "/", "")) {
+            assertThatThrownBy(() -> plan(name)).hasMessageContaining("is neither");
+        }
         assertThatThrownBy(() -> plan("LICENSE")).hasMessage("no test covers 'LICENSE'");
         assertThatThrownBy(() -> plan("verticles/exchange", TestTier.INTEGRATION))
                 .hasMessage("no integration test covers 'verticles/exchange'");
