@@ -296,7 +296,8 @@ class ScriptIT {
     private void aptCache(String versionOfNode) throws IOException {
         program(folder.resolve("bin/apt-cache"), """
             #!/bin/sh
-            case $3 in nodejs) echo 'Version: %s' ;; maven) echo 'Version: 3.9.9-1' ;; *) echo 'Version: 25.0.1+8-1' ;; esac
+            case $3 in nodejs) version=%s ;; maven) version=3.9.9-1 ;; *) version=25.0.1+8-1 ;; esac
+            echo "Version: $version"
             """.formatted(versionOfNode));
     }
 
