@@ -92,7 +92,7 @@ class TrainerIT {
         Path log = cache("1").resolveSibling("training.log");
         jvm("echo out of memory; exit 3");
         assertThat(train("1", "a.jar")).endsWith("a JVM failed, see " + log);
-        assertThat(log).hasContent("out of memory");
+        assertThat(log).content().contains("Delete this file to retry", "out of memory");
         assertThat(names(entries)).containsExactly("1", "lock");
 
         jvm(WORKING_JVM);
