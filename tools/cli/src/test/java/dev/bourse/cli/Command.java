@@ -106,7 +106,7 @@ final class Command {
     /** Returns the command that runs a group's fat jar. */
     static String[] jar(String group, List<String> arguments) throws IOException {
         List<String> command = JavaCommand.of(
-                fatJar(group),
+                fatJar(group).toAbsolutePath(),
                 JavaCommand.quick("-Xmx512m", "-XX:+UseCompactObjectHeaders", "-XX:+ExitOnOutOfMemoryError"));
         command.addAll(arguments);
         return command.toArray(String[]::new);

@@ -2,6 +2,8 @@ package dev.bourse.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.platform.process.FreePorts;
 import java.io.BufferedReader;
 import java.io.InputStreamReader;
 import java.net.InetAddress;
@@ -9,6 +11,7 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -54,11 +57,8 @@ class FatJarIT {
     @Test
     void aManagementPortInUseIsReported(@TempDir Path folder) throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Command.Result result = jar(
-                    "--management.port=" + taken.getLocalPort(),
-                    "--web.port=0",
-                    "--trading.enabled=false",
-                    "--log.file=" + folder.resolve("bourse.log"));
+            Command.Result result =
+                    Command.run(Map.of(), standalone(folder, "--management.port=" + taken.getLocalPort()));
 
             assertThat(result.code()).isEqualTo(1);
             assertThat(result.err())
@@ -69,17 +69,8 @@ class FatJarIT {
 
     @Test
     void itPrintsItsAddressesAndLogsToAFile(@TempDir Path folder) throws Exception {
-        Path log = folder.resolve("logs").resolve("bourse.log");
-        Process process = Command.start(
-                Map.of(),
-                Command.jar(
-                        "standalone",
-                        List.of(
-                                "--management.port=0",
-                                "--web.port=0",
-                                "--trading.enabled=false",
-                                "--data.instruments=100",
-                                "--log.file=" + log)));
+        Path log = folder.toRealPath().resolve("logs").resolve("bourse.log");
+        Process process = Command.start(Map.of(), standalone(folder, "--management.port=0", "--data.instruments=100"));
         try (BufferedReader out =
                 new BufferedReader(new InputStreamReader(process.getInputStream(), StandardCharsets.UTF_8))) {
             assertThat(out.lines()
@@ -87,6 +78,8 @@ class FatJarIT {
                             .findFirst())
                     .hasValueSatisfying(line -> assertThat(line).startsWith("Bourse is up after "));
             assertThat(out.readLine()).startsWith("Bourse is at http://127.0.0.1:");
+            assertThat(out.readLine()).startsWith("This is a signal service");
+            assertThat(out.readLine()).startsWith("For the console");
             assertThat(out.readLine()).isEqualTo("Settings, ports and logs are in " + log);
 
             // Process.destroy would close the streams, which are still needed.
@@ -100,6 +93,19 @@ class FatJarIT {
         } finally {
             process.destroyForcibly();
         }
+    }
+
+    /** The command of a signal service that uses free ports, and keeps its data in the folder. */
+    private static String[] standalone(Path folder, String... settings) throws Exception {
+        List<String> command = new ArrayList<>(List.of("sh", "-c", "cd \"$0\" && exec \"$@\"", folder.toString()));
+        command.addAll(List.of(Command.jar("standalone", List.of(settings))));
+        command.addAll(List.of(
+                "--trading.enabled=false",
+                "--web.port=0",
+                "--gateway.port=0",
+                "--history.port=0",
+                "--exchange.port=" + FreePorts.firstOf(NodePorts.OF_A_NODE)));
+        return command.toArray(String[]::new);
     }
 
     private static Command.Result jar(String... arguments) throws Exception {

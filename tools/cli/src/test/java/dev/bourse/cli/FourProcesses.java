@@ -45,6 +45,7 @@ final class FourProcesses implements AutoCloseable {
                                         "--cluster.port=" + cluster.port(),
                                         "--cluster.members=127.0.0.1:" + cluster.port() + ",127.0.0.1:"
                                                 + (cluster.port() + 1),
+                                        "--log.folder=" + logs.resolve("cluster"),
                                         "--management.port=0"));
                 command.addAll(
                         switch (group) {

@@ -2,8 +2,11 @@ package dev.bourse.data;
 
 import dev.bourse.data.DataOptions.BatchOptions;
 import dev.bourse.data.feed.ConfiguredFeeds;
+import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.data.feed.Feed;
+import dev.bourse.data.feed.Feeds;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.replay.LogFolder;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
 import io.vertx.core.Future;
@@ -38,7 +41,7 @@ public final class DataGroup implements Group {
     /**
      * As {@link #DataGroup(Function)}, in a process that records the ticks.
      *
-     * @param recording completes when ticks are recorded. Without a replay log, the feeds start only then
+     * @param recording completes when ticks are recorded. Feeds start only then, except the logged feed of the exchange
      */
     public DataGroup(Function<Settings, Optional<Feed>> own, Future<?> recording) {
         this(own, recording, BatchOptions.DEFAULT);
@@ -65,15 +68,22 @@ public final class DataGroup implements Group {
     public Future<?> deploy(Node node, Settings settings) {
         DataOptions options = DataOptions.from(settings, own.apply(settings)).with(batches);
         DataVerticle verticle = new DataVerticle(node, options);
-        Future<?> ready = node.logs().ticks().keeps() || recording.succeeded()
+        LogFolder folder = new LogFolder(node.vertx(), settings);
+        boolean ofExchange = options.feeds().stream().anyMatch(ExchangeFeed.class::isInstance);
+        Future<?> ready = (ofExchange && node.logs().ticks().keeps()) || recording.succeeded()
                 ? Future.succeededFuture()
                 : Future.fromCompletionStage(
                         recording.toCompletionStage(), node.vertx().getOrCreateContext());
-        return ready.compose(now -> node.vertx().deployVerticle(verticle)).onSuccess(deployed -> {
-            running = verticle;
-            settings.follow(DataOptions::instruments, verticle::changeInstruments);
-            settings.live().follow("data.", next -> ConfiguredFeeds.from(next, own.apply(next)), verticle::changeFeeds);
-        });
+        return ready.compose(now -> folder.require(Feeds.SETTING, Feeds.source(options.feeds())))
+                .compose(now -> node.vertx().deployVerticle(verticle))
+                .onSuccess(deployed -> {
+                    running = verticle;
+                    settings.follow(DataOptions::instruments, verticle::changeInstruments);
+                    settings.live().follow("data.", next -> ConfiguredFeeds.from(next, own.apply(next)), next -> {
+                        folder.change(Feeds.SETTING, Feeds.source(next.feeds()));
+                        verticle.changeFeeds(next);
+                    });
+                });
     }
 
     @Override

@@ -55,12 +55,11 @@ final class Gateway {
         exchange = new ExchangeService(
                 vertxContext, vertx, access.commands(), options.model().limits(), telemetry);
         queue = new OutputQueue(MAX_WAITING_OUTPUTS, vertxContext, exchange);
-        boolean simulated = options.market().simulated();
-        Users known = new Users(!simulated);
+        Users known = new Users(options.market().real());
         AccountAccess accounts = new AccountAccess(known, exchange);
         Audit audit = new Audit(stores.audit(), known, exchange, clock);
         context = new FeatureContext(
-                vertxContext, exchange, known, accounts, audit, clock, access.clock(), telemetry, simulated);
+                vertxContext, exchange, known, accounts, audit, clock, access.clock(), telemetry, options.market());
         users = new UsersFeature(context, options.identity(), stores, new SecureRandom());
         admission = ClientAdmission.of(vertx, options, known, users.signatures(), audit, clock, telemetry);
         storeChecks = new StoreChecks(context, stores.audit(), options.storage().accepted());

@@ -389,11 +389,14 @@ public final class GatewayGroup implements Group {
         Path password = options.storage().folder().resolve(FirstPassword.FILE);
         signIn = Optional.of(password.toAbsolutePath()).filter(Files::exists).map(file -> SIGN_IN + file);
         List<String> lines = new ArrayList<>();
-        lines.add(MARKET
-                + (options.market().simulated()
-                        ? "simulated, with play money. For a real one, use --market FILE"
-                        : "real, and nothing is simulated"
-                                + updated.map(result -> ". " + result.summary()).orElse("")));
+        if (options.market().real()) {
+            lines.add(MARKET + "real, and nothing is simulated"
+                    + updated.map(result -> ". " + result.summary()).orElse(""));
+        } else if (options.market().simulated()) {
+            lines.add(MARKET + "simulated, with play money. For a real one, use --market FILE");
+        } else {
+            lines.add("This is a signal service, without trading. To add a simulated exchange, use --trading.enabled");
+        }
         updated.ifPresent(result -> lines.addAll(result.notes()));
         lines.forEach(line -> LOG.info("{}", line));
         market = String.join(System.lineSeparator(), lines);

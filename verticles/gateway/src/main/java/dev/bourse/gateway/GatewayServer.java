@@ -23,6 +23,8 @@ import dev.bourse.gateway.trading.TradingFeature;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.time.Clock;
@@ -32,6 +34,10 @@ import java.util.Optional;
 
 /** The API of a gateway: the calls of all features, by REST, WebSocket and the binary protocol. Runs on its context. */
 final class GatewayServer {
+    /** A signal service rejects these requests, so it has no listings, accounts or money to trade with. */
+    private static final List<Call> TRADING_CALLS =
+            List.of(Call.ADD_ASSET, Call.ADD_INSTRUMENT, Call.OPEN_ACCOUNT, Call.DEPOSIT, Call.PLACE_ORDER);
+
     private final List<Feature> features;
     private final Calls calls;
     private final Authentication authentication;
@@ -73,6 +79,12 @@ final class GatewayServer {
         calls = newCalls(gateway, contract);
         for (Feature feature : features) {
             feature.addTo(calls);
+        }
+        if (!options.market().trading()) {
+            TRADING_CALLS.forEach(call -> calls.guard(
+                    call,
+                    (request, handler) -> Future.failedFuture(Problem.of(
+                            ErrorCode.NOT_ALLOWED, call.operation() + " needs trading.enabled, which is false"))));
         }
         authentication = new Authentication(users.sessions(), users.signatures(), options.services()::principal);
         listeners = new Listeners(context, options, gateway.admission(), calls, trading.events(), authentication);

@@ -3,6 +3,7 @@ package dev.bourse.history;
 import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.history.query.QueryLimits;
 import dev.bourse.platform.config.HostPort;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ReadAdmission;
 import dev.bourse.platform.http.SessionSource;
@@ -44,7 +45,7 @@ record HistoryOptions(
         return new HistoryOptions(
                 settings.listener("history.host", "history.port", 8_094),
                 SessionSource.Options.from(settings),
-                settings.flag("history.exchange", true),
+                settings.flag("history.exchange", MarketOptions.from(settings).trading()),
                 folder,
                 settings.duration("history.flush", "1m", "1s", "1h"),
                 settings.duration("history.retention", "365d", "1d", "36500d"),

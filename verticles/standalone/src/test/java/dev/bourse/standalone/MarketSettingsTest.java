@@ -2,16 +2,20 @@ package dev.bourse.standalone;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.platform.cluster.ClusterOptions;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.MarketOptions;
+import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Application;
+import dev.bourse.state.StateGroup;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -42,6 +46,53 @@ class MarketSettingsTest {
         assertThat(MarketOptions.from(real).simulated()).isFalse();
         assertThat(real.faults()).isEmpty();
         assertThat(real.effective()).anyMatch(line -> line.matches("marketdata.open-depth\\W+false.*"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        --data.feed=http                          | service   | data/analysis                 | 8
+        --data.feed=tcp,kraken:BTC/USD            | service   | data/analysis                 | 8
+        --data.feed=http --log.folder=mine        | service   | mine                          | 64
+        --data.feed=http --log.folder=            | service   |                               | 64
+        --data.feed=http --cluster.join           | service   | data/cluster                  | 64
+        --data.feed=pom.xml                       | service   |                               | 64
+        --trading.enabled=false                   | service   |                               | 64
+        --data.feed=generator                     | simulated |                               | 64
+        --data.feed=http --trading.enabled        | simulated | data/analysis                 | 8
+        --data.feed=http --participants.seed=7    | simulated | data/analysis                 | 8
+        --data.feed=http,exchange                 | simulated | data/exchange/node-0/analysis | 8
+        --data.feed=http --market.simulated=false | real      | data/analysis                 | 8
+        """)
+    void theFeedDeterminesTheKindOfMarketAndWhereTheAnalysisIsStored(
+            String options, String kind, Path stored, int partitions) {
+        Settings settings = settings(List.of(options.split(" ")));
+        MarketOptions market = MarketOptions.from(settings);
+        ClusterOptions cluster = ClusterOptions.from(settings, false);
+
+        assertThat(settings.faults()).isEmpty();
+        assertThat(market.real() ? "real" : market.simulated() ? "simulated" : "service")
+                .isEqualTo(kind);
+        assertThat(cluster.logs().folder()).isEqualTo(Optional.ofNullable(stored));
+        assertThat(cluster.partitions().count()).isEqualTo(partitions);
+    }
+
+    @Test
+    void aFeedInTheSharedConfigurationChangesNeitherTheKindOfMarketNorTheFolder() {
+        Settings settings =
+                Settings.of(SettingSources.read(List.of(), Map.of()).withShared(Map.of("data.feed", "http")));
+        Application.check(settings, StandaloneApplication.groups());
+
+        assertThat(MarketOptions.from(settings).simulated()).isTrue();
+        assertThat(settings.text("log.folder")).contains("data/exchange/node-0/analysis");
+    }
+
+    @Test
+    void theJarsOfOneClusterShareADefaultFolder() {
+        assertThat(Application.settings(List.of(), Map.of(), new StateGroup()).text("log.folder"))
+                .contains("data/cluster");
+        assertThat(Application.settings(List.of("--cluster.name=b"), Map.of(), new StateGroup())
+                        .text("log.folder"))
+                .contains("data/cluster-b");
     }
 
     @ParameterizedTest

@@ -5,6 +5,8 @@ import dev.bourse.platform.cache.CacheOptions;
 import dev.bourse.platform.cache.RedisCache;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
+import dev.bourse.platform.cluster.replay.LogFolder;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.launch.Group;
@@ -65,7 +67,17 @@ public final class StateGroup implements Group {
         owned.context.runOnContext(own -> owned.derived.addMissing());
         settings.follow(
                 StateOptions::topics, topics -> owned.context.runOnContext(own -> owned.derived.change(topics)));
-        return node.ownership().register(name(), owned);
+        return requireSameCalendar(node, settings, options)
+                .compose(same -> node.ownership().register(name(), owned));
+    }
+
+    /** Another calendar discards all checkpoints. Only a market that runs on this system sets its own trading hours. */
+    private static Future<Void> requireSameCalendar(Node node, Settings settings, StateOptions options) {
+        MarketOptions market = MarketOptions.from(settings);
+        return market.simulated() || market.file().isPresent()
+                ? Future.succeededFuture()
+                : new LogFolder(node.vertx(), settings)
+                        .require("calendar", options.rules().calendar().name());
     }
 
     /** The partitions that this process owns. */

@@ -25,7 +25,7 @@ import java.util.Optional;
  * @param sortInterval {@code web.order-interval}: shortest time between two sorts of rows by a changing value
  * @param chartInterval {@code web.chart-interval}: shortest time between two queries for one chart
  * @param timeouts how long the server waits for browsers and for other groups
- * @param simulated {@code market.simulated}: whether the page offers what only a simulated market has
+ * @param market determines whether the web UI offers trading and demo accounts
  */
 public record WebOptions(
         HostPort address,
@@ -36,7 +36,7 @@ public record WebOptions(
         Duration sortInterval,
         Duration chartInterval,
         Timeouts timeouts,
-        boolean simulated) {
+        MarketOptions market) {
     /** Messages a second of one browser. */
     private static final int MAX_MESSAGES = 50;
 
@@ -77,7 +77,7 @@ public record WebOptions(
                 settings.duration("web.order-interval", "1s", "100ms", "1m"),
                 settings.duration("web.chart-interval", "1s", "100ms", "1m"),
                 timeouts,
-                MarketOptions.from(settings).simulated());
+                MarketOptions.from(settings));
     }
 
     private static Map<Upstream, Origin> upstreams(Settings settings) {

@@ -289,9 +289,10 @@ public final class WebServer extends VerticleBase {
         Optional<JsonObject> starting = upstreams
                 .starting()
                 .map(step -> JsonObject.of("text", step.text(), "number", step.number(), "steps", step.steps()));
-        boolean play = options.simulated() && upstreams.has(Upstream.GATEWAY);
+        boolean play = options.market().simulated() && upstreams.has(Upstream.GATEWAY);
         JsonObject configuration = new JsonObject()
-                .put("trading", upstreams.has(Upstream.GATEWAY))
+                .put("signIn", upstreams.has(Upstream.GATEWAY))
+                .put("trading", options.market().trading() && upstreams.has(Upstream.GATEWAY))
                 .put("orderBooks", upstreams.has(Upstream.MARKETDATA))
                 .put("demo", play && ConnectionGuard.of(context).client().isLoopback());
         if (play) {

@@ -333,12 +333,14 @@ class ProxyIT {
     void configuration() throws Exception {
         assertThat(call(WEB, HttpMethod.GET, "/config.json", Map.of(), "").body())
                 .isEqualTo(new JsonObject()
+                        .put("signIn", true)
                         .put("trading", true)
                         .put("orderBooks", true)
                         .put("demo", false)
                         .put("starting", JsonObject.of("text", "Listing 100 instruments", "number", 4, "steps", 6)));
         assertThat(call(ALONE, HttpMethod.GET, "/config.json", Map.of(), "").body())
                 .isEqualTo(new JsonObject()
+                        .put("signIn", false)
                         .put("trading", false)
                         .put("orderBooks", false)
                         .put("demo", false));

@@ -73,6 +73,9 @@ final class HazelcastConfiguration {
         if (options.quorum().size() > 0) {
             keepHighest(config);
         }
+        if (options.join() && !config.isLiteMember()) {
+            SharedFolderCheck.announce(config.getMemberAttributeConfig(), options.logs());
+        }
         config.getMemberAttributeConfig()
                 .setAttribute(ClusterNames.GROUPS, String.join(",", identity.groups()))
                 .setAttribute(ClusterNames.NODE, identity.node())

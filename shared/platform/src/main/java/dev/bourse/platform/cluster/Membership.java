@@ -111,6 +111,7 @@ public final class Membership {
         HazelcastInstance hazelcast = start(options, identity, quorumCheck, pauseDetector);
         awaitAMemberWithData(hazelcast);
         try {
+            SharedFolderCheck.require(hazelcast.getCluster());
             boolean storesData = !hazelcast.getCluster().getLocalMember().isLiteMember();
             ClusterVersion.follow(
                     hazelcast.getCluster(), options.logs().folder().filter(folder -> storesData));
@@ -315,7 +316,7 @@ public final class Membership {
         if (!logs.keeps() || logs.folder().isEmpty()) {
             return Future.succeededFuture();
         }
-        ColdStart start = new ColdStart(node, logs.folder().get(), logs.folders());
+        ColdStart start = new ColdStart(node, logs.folder().get(), Math.max(1, logs.folders()));
         return start.load().compose(loaded -> instruments.reload()).compose(known -> start.copyMaps(behind));
     }
 

@@ -4,13 +4,16 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The kind of market, which is the same for all processes.
+ * The kind of market, which is the same for all processes: real, simulated, or a signal service without trading.
  *
- * @param simulated {@code market.simulated}: whether the money is play money. Only then do simulators run, and only
- *     then can operators work without a second factor and a second operator
+ * @param trading {@code trading.enabled}: false for a signal service
+ * @param simulated {@code market.simulated}: whether simulators run and demo accounts get play money
  * @param file {@code market}: the file that describes a real market
  */
-public record MarketOptions(boolean simulated, Optional<Path> file) {
+public record MarketOptions(boolean trading, boolean simulated, Optional<Path> file) {
+    /** The key of {@link #trading}. */
+    public static final String TRADING = "trading.enabled";
+
     /** The key of {@link #simulated}. */
     public static final String SIMULATED = "market.simulated";
 
@@ -24,14 +27,22 @@ public record MarketOptions(boolean simulated, Optional<Path> file) {
             settings.fault(
                     SIMULATED, "'true' is not allowed with --market, because a market file is for a real market");
         }
-        return new MarketOptions(simulated, settings.readableFile(FILE));
+        boolean trading = settings.flag(TRADING, true);
+        if (!trading && (simulated || settings.text(FILE).isPresent())) {
+            settings.fault(
+                    TRADING,
+                    "'false' is not allowed with --" + (simulated ? SIMULATED : FILE)
+                            + ", because a market needs its exchange");
+        }
+        return new MarketOptions(trading, simulated, settings.readableFile(FILE));
     }
 
-    /** Makes the market a simulated one, unless the user has named a market file or said otherwise. */
-    public static void simulateByDefault(Settings settings) {
-        if (settings.text(FILE).isEmpty()) {
-            settings.provide(SIMULATED, "true");
-        }
+    /**
+     * Whether the money is real, so that operators need 2FA and four-eyes approval. The journal and the database store
+     * this value permanently, so no restart can drop these checks, or admit users who were created without them.
+     */
+    public boolean real() {
+        return trading && !simulated;
     }
 
     /**
@@ -40,11 +51,15 @@ public record MarketOptions(boolean simulated, Optional<Path> file) {
      * @param store such as "the journal in data/exchange"
      */
     public String otherKind(String store) {
+        if (real()) {
+            return store + " belongs to a simulated market or a signal service, which cannot become a real market."
+                    + " Start the real market in another folder, or this one with its original options";
+        }
         return store
                 + (simulated
                         ? " belongs to a real market, where no simulator may run. Start it with --market FILE, or start"
                                 + " the simulated market in another folder"
-                        : " belongs to a simulated market, whose play money must not become real. Start the real market"
-                                + " in another folder, or this one with --market.simulated and without --market");
+                        : " belongs to a real market. Start it with --market FILE, or start the signal"
+                                + " service in another folder");
     }
 }

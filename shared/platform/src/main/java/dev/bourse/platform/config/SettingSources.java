@@ -27,6 +27,9 @@ public final class SettingSources {
     /** The source of values from Redis, as the user sees it. */
     static final String SHARED = "configuration in Redis";
 
+    /** The source of the defaults that one group sets for another. */
+    static final String PROVIDED = "this process";
+
     private static final String PREFIX = "BOURSE_";
     /** Variables of the launcher script and the tests. */
     private static final Set<String> NOT_SETTINGS =
@@ -164,7 +167,7 @@ public final class SettingSources {
         if (shared.containsKey(key)) {
             return Optional.of(new Given(shared.get(key), SHARED));
         }
-        return Optional.ofNullable(provided.get(key)).map(text -> new Given(text, "this process"));
+        return Optional.ofNullable(provided.get(key)).map(text -> new Given(text, PROVIDED));
     }
 
     /** The option, variable or file that overrides the shared configuration of this key. */

@@ -66,6 +66,14 @@ public final class Settings {
         sources.provide(key, value);
     }
 
+    /** Returns the value of an option, an environment variable or the settings file. Does not declare the key. */
+    public Optional<String> local(String key) {
+        return sources.find(key)
+                .filter(given ->
+                        !List.of(SettingSources.SHARED, SettingSources.PROVIDED).contains(given.source()))
+                .map(SettingSources.Given::text);
+    }
+
     /** The settings file, if there is one. */
     public Optional<String> configFile() {
         return sources.configFile();

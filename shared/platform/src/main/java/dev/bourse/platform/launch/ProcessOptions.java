@@ -1,12 +1,14 @@
 package dev.bourse.platform.launch;
 
 import dev.bourse.platform.cluster.ClusterOptions;
+import dev.bourse.platform.cluster.replay.LogFolder;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.store.ConfigurationOptions;
 import dev.bourse.platform.management.ManagementOptions;
 import dev.bourse.platform.telemetry.LatencyThresholds;
 import dev.bourse.platform.telemetry.LoggingOptions;
+import java.util.Set;
 
 /**
  * The options of every process.
@@ -22,6 +24,8 @@ record ProcessOptions(
         LatencyThresholds thresholds,
         boolean supervised,
         boolean killable) {
+    /** The groups that persist the analysis by default. */
+    private static final Set<String> ANALYSIS_GROUPS = Set.of("data", "state", "classification", "web", "history");
 
     /**
      * @param groups the groups of the process. A process with several groups joins no cluster unless the settings say
@@ -31,6 +35,9 @@ record ProcessOptions(
         boolean standalone = groups.length > 1;
         // Declares the market's settings in every process, so that all processes can be given the same ones.
         MarketOptions.from(settings);
+        if (!standalone && ANALYSIS_GROUPS.contains(groups[0].name()) && settings.flag("cluster.join", true)) {
+            settings.provide(LogFolder.KEY, LogFolder.ofCluster(settings).toString());
+        }
         return new ProcessOptions(
                 ClusterOptions.from(settings, !standalone),
                 ManagementOptions.from(settings, standalone ? "standalone" : groups[0].name()),

@@ -1,6 +1,7 @@
 package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
@@ -32,7 +33,7 @@ class ColdStartIT {
     @DisplayName("after all members were killed, a new cluster waits for each folder and continues from the newest"
             + " files")
     void continuesFromTheNewestFiles() {
-        TestNode.TestCluster before = TestNode.cluster();
+        TestNode.TestCluster before = TestNode.cluster().with("log.folders", "1");
         TestNode formerOwner = start(before, "a");
         TestNode lastOwner = start(before, "b");
         Instrument acme = formerOwner
@@ -82,6 +83,22 @@ class ColdStartIT {
                     .isEqualTo(Lease.released(ahead));
         } finally {
             after.kill();
+        }
+    }
+
+    @Test
+    void aMemberWithASeparateFolderIsRejectedUnlessAllMembersSetTheNumberOfFolders() {
+        TestNode.TestCluster cluster = TestNode.cluster();
+        TestNode first = start(cluster, "a");
+        try {
+            assertThatThrownBy(() -> start(cluster, "b")).hasMessageContainingAll("not the same folder", "log.folders");
+            cluster.with("log.folder", folder.resolve("b/../a").toString())
+                    .start("test")
+                    .close();
+            assertThatThrownBy(() -> start(cluster.with("log.folders", "2"), "c"))
+                    .hasMessageContaining("on all of them");
+        } finally {
+            first.kill();
         }
     }
 

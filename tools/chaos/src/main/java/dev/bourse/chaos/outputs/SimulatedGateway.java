@@ -87,7 +87,7 @@ final class SimulatedGateway extends FollowingGroup {
         vertx.setPeriodic(1_000, timer -> service.snapshot(snapshots, queue));
         // Stands in for the production check of the stores, which needs a database.
         service.begin(
-                new MarketOptions(true, Optional.empty()),
+                new MarketOptions(true, true, Optional.empty()),
                 () -> service.caughtUp()
                         .otherwiseEmpty()
                         .onSuccess(current ->

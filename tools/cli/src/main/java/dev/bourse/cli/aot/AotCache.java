@@ -1,12 +1,12 @@
 package dev.bourse.cli.aot;
 
 import com.sun.management.OperatingSystemMXBean;
-import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.JavaCommand;
 import dev.bourse.platform.process.Processes;
 import dev.bourse.servers.EmbeddedPostgres;
+import dev.bourse.standalone.trading.RunDefaults;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -74,9 +74,8 @@ public final class AotCache {
         if (hasJavaAncestor || given.flag("node.supervised", false)) {
             return Optional.of("a test or another program started this process");
         }
-        MarketOptions.simulateByDefault(given);
-        if (!MarketOptions.from(given).simulated()) {
-            return Optional.of("it would compete with a real market for CPU and memory");
+        if (!RunDefaults.market(given).simulated()) {
+            return Optional.of("it would compete with a real market or a signal service for CPU and memory");
         }
         if (Stream.concat(EmbeddedPostgres.KEYS.stream(), Stream.of("redis.url"))
                 .anyMatch(key -> given.secret(key).isPresent())) {

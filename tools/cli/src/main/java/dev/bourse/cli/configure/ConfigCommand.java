@@ -23,7 +23,6 @@ import dev.bourse.platform.telemetry.Logging;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.servers.EmbeddedRedis;
 import dev.bourse.standalone.participants.ParticipantsGroup;
-import dev.bourse.standalone.trading.TradingGroup;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.io.IOException;
@@ -288,7 +287,6 @@ public final class ConfigCommand implements Runnable {
                 Application.check(settings, group.create());
             }
             Application.check(settings, new ParticipantsGroup(new GatewayGroup()));
-            TradingGroup.isEnabled(settings);
         });
     }
 

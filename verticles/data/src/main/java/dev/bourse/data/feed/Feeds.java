@@ -19,7 +19,8 @@ public final class Feeds {
     /** Setting with the names of the feeds, or the path of one file. */
     public static final String SETTING = "data.feed";
 
-    private static final String DEFAULT = "generator";
+    /** The name of the feed that generates ticks, which is the default. */
+    public static final String GENERATOR = "generator";
 
     private Feeds() {}
 
@@ -37,12 +38,12 @@ public final class Feeds {
         // Without a market file or an exchange in this process, this may be an analysis that has no market at all.
         boolean real = market.file().isPresent() || (own.isPresent() && !market.simulated());
         List<Feed> chosen = new ArrayList<>();
-        for (String name : names(settings, own.map(Feed::name).orElse(DEFAULT))) {
+        for (String name : names(settings.text(SETTING, own.map(Feed::name).orElse(GENERATOR)))) {
             Feed feed = known.get(venueOf(name).orElse(name));
             if (feed == null) {
                 settings.fault(
                         SETTING, "must be one of " + known.keySet() + " or the path of a file, but is '" + name + "'");
-            } else if (real && feed.name().equals(DEFAULT)) {
+            } else if (real && feed.name().equals(GENERATOR)) {
                 settings.fault(
                         SETTING,
                         "'" + name + "' is not allowed in a real market, because it invents trades. Use exchange");
@@ -59,7 +60,7 @@ public final class Feeds {
 
     /** The symbols in entries such as {@code coinbase:BTC-USD+ETH-USD}. An entry without any gives an empty symbol. */
     static List<String> markets(Settings settings, String venue) {
-        return SharedSettings.feeds(settings.text(SETTING, DEFAULT)).stream()
+        return SharedSettings.feeds(settings.text(SETTING, GENERATOR)).stream()
                 .filter(entry -> venueOf(entry).equals(Optional.of(venue)))
                 .flatMap(entry -> Stream.of(entry.replaceFirst(venue + ":?", "").split("\\+", -1)))
                 .map(symbol -> symbol.toUpperCase(Locale.ROOT))
@@ -75,18 +76,29 @@ public final class Feeds {
 
     /** The file in {@code data.feed}, empty if the setting is not a path. */
     static Optional<Path> file(Settings settings) {
-        return file(settings, DEFAULT);
-    }
-
-    private static Optional<Path> file(Settings settings, String otherwise) {
-        String value = settings.text(SETTING, otherwise);
+        String value = settings.text(SETTING, GENERATOR);
         return isPath(value) ? Optional.of(Path.of(value)) : Optional.empty();
     }
 
-    private static List<String> names(Settings settings, String otherwise) {
-        return file(settings, otherwise).isPresent()
-                ? List.of(FileFeed.NAME)
-                : SharedSettings.feeds(String.join(",", settings.list(SETTING, List.of(otherwise))));
+    /** The entries in a value of {@code data.feed}. A path stands for the feed {@code file}. */
+    public static List<String> names(String value) {
+        return isPath(value) ? List.of(FileFeed.NAME) : SharedSettings.feeds(value);
+    }
+
+    /** Whether a feed delivers the ticks of a running market, as opposed to a file or the generator. */
+    public static boolean isLive(String name) {
+        return !name.equals(GENERATOR) && !name.equals(FileFeed.NAME);
+    }
+
+    /**
+     * Describes where the ticks come from. One live feed can continue the analysis of another. Generated prices would
+     * corrupt it, and the stored position in a file is meaningless for another file.
+     */
+    public static String source(List<Feed> feeds) {
+        if (feeds.isEmpty() || feeds.stream().map(Feed::name).anyMatch(Feeds::isLive)) {
+            return "a live feed";
+        }
+        return feeds.getFirst() instanceof FileFeed file ? file.describe() : "the generator";
     }
 
     private static boolean isPath(String value) {

@@ -71,6 +71,10 @@ public final class FileFeed implements Feed {
         options = FileOptions.from(settings);
     }
 
+    String describe() {
+        return "the file " + path.getFileName();
+    }
+
     @Override
     public boolean waits() {
         return true;

@@ -152,9 +152,7 @@ public final class ExchangeGroup implements Group {
      */
     private boolean isMeant(MarketOptions market, SequencerNode node, NodeOptions options) {
         Flag simulated = node.counts().simulated();
-        boolean other = market.simulated()
-                ? simulated == Flag.NO
-                : simulated == Flag.YES && market.file().isPresent();
+        boolean other = market.real() ? simulated == Flag.YES && market.file().isPresent() : simulated == Flag.NO;
         if (other) {
             onOtherKind.accept(market.otherKind("the journal in " + options.directory()));
         }

@@ -127,7 +127,7 @@ public final class ExchangeService implements Outputs.Owner {
      * @param check runs once the exchange has answered. If it fails, the gateway refuses all calls
      */
     public void begin(MarketOptions market, Supplier<Future<?>> check) {
-        submit(commands.declareMarket(market.simulated())).onComplete(answered -> {
+        submit(commands.declareMarket(!market.real())).onComplete(answered -> {
             if (answered.failed()) {
                 if (!closed) {
                     vertx.setTimer(pauses.nextMillis(), again -> begin(market, check));

@@ -1,6 +1,7 @@
 package dev.bourse.gateway.call;
 
 import dev.bourse.gateway.identity.Users;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Context;
@@ -13,7 +14,7 @@ import io.vertx.core.Vertx;
  * @param accounts decides which accounts a caller may use
  * @param clock the time of clients: signatures, sessions, rate limits and heartbeats
  * @param marketClock the time of the exchange, which differs only in a sandbox
- * @param simulated {@code market.simulated}: whether the money is play money
+ * @param market the kind of market
  */
 public record FeatureContext(
         Context context,
@@ -24,7 +25,12 @@ public record FeatureContext(
         Clock clock,
         Clock marketClock,
         Telemetry telemetry,
-        boolean simulated) {
+        MarketOptions market) {
+    /** Whether simulators and demo accounts are allowed. */
+    public boolean simulated() {
+        return market.simulated();
+    }
+
     /** The owner of the context. */
     public Vertx vertx() {
         return context.owner();

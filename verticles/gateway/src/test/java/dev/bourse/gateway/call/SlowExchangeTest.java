@@ -119,7 +119,7 @@ class SlowExchangeTest {
             ExchangeService.Limits limits =
                     new ExchangeService.Limits(8, Duration.ofMillis(50), new ReadModel.Bounds(1, 1));
             ExchangeService exchange = new ExchangeService(context, vertx, restored, limits, telemetry);
-            MarketOptions market = new MarketOptions(true, Optional.empty());
+            MarketOptions market = new MarketOptions(true, true, Optional.empty());
 
             context.runOnContext(now -> exchange.begin(market, Promise.promise()::future));
             exchange.declared().otherwiseEmpty().await();

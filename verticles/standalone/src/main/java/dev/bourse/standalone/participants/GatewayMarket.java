@@ -196,7 +196,7 @@ final class GatewayMarket implements FlowMarket {
     public void publish(Headline headline) {
         long now = node.clock().micros();
         new NewsItem(
-                        "simulation",
+                        NewsItem.SIMULATION,
                         now + "-" + ++headlines,
                         now,
                         headline.symbols(),

@@ -26,7 +26,6 @@ import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.launch.StartStep;
 import dev.bourse.reporting.ReportingGroup;
 import dev.bourse.standalone.participants.ParticipantsGroup;
-import dev.bourse.standalone.participants.ParticipantsOptions;
 import dev.bourse.standalone.services.SimulatedServicesGroup;
 import dev.bourse.web.WebGroup;
 import dev.bourse.web.proxy.Upstream;
@@ -60,6 +59,8 @@ public final class TradingGroup implements Group {
 
     private static final List<String> STEPS =
             List.of("Starting the exchange", "Starting the gateway", "Starting market data, reports and history");
+    private static final List<String> SERVICE_STEPS =
+            List.of("Opening the journal", "Starting sign-in and alerts", "Starting history");
 
     private final ExchangeGroup exchange;
     private final GatewayGroup gateway = new GatewayGroup(this::connect);
@@ -79,7 +80,7 @@ public final class TradingGroup implements Group {
     private final Promise<Void> started = Promise.promise();
     private final boolean ownNode;
     private volatile Optional<ExchangeAddress> remote = Optional.empty();
-    private volatile boolean enabled;
+    private volatile boolean trading = true;
     /**
      * The number of the current startup step, 0 after startup. The page can ask for it before {@link #deploy} is
      * called.
@@ -123,26 +124,23 @@ public final class TradingGroup implements Group {
 
     @Override
     public void checkData(Settings settings) {
-        if (isEnabled(settings)) {
-            stages(market(settings)).forEach(stage -> stage.checkData(settings));
-        }
+        stages(market(settings)).forEach(stage -> stage.checkData(settings));
     }
 
     @Override
     public void check(Settings settings) {
         MarketOptions market = market(settings);
-        if (!isEnabled(settings) && market.file().isPresent()) {
-            settings.fault(
-                    "trading.enabled", "'false' is not allowed with --market, because a market needs its exchange");
-        }
-        stages(market).forEach(stage -> stage.check(settings));
-        if (!market.simulated()) {
-            simulatorKeys().forEach(key -> settings.refuse(key, "because a real market runs no simulators"));
-        } else if (isEnabled(settings)) {
+        // A signal service accepts the settings of the trading services, so that one settings file can serve both.
+        (market.simulated() ? stages : withoutSimulators()).forEach(stage -> stage.check(settings));
+        if (market.simulated()) {
             participants.checkFolder(settings);
         } else {
-            List.of(ParticipantsOptions.REPLAY, ParticipantsOptions.SCENARIO)
-                    .forEach(key -> settings.refuse(key, "because trading.enabled is false"));
+            String reason =
+                    market.real() ? "because a real market runs no simulators" : "because trading.enabled is false";
+            simulatorKeys().forEach(key -> settings.refuse(key, reason));
+        }
+        if (ownNode && !market.trading() && RunDefaults.feeds(settings).contains(ExchangeFeed.NAME)) {
+            settings.fault("data.feed", "'exchange' is not allowed, because trading.enabled is false");
         }
         if (ownNode && settings.integer("exchange.members", 1, 1, 9) != 1) {
             settings.fault("exchange.members", "must be 1, because this process runs the exchange's only node");
@@ -151,37 +149,33 @@ public final class TradingGroup implements Group {
 
     @Override
     public Future<?> deploy(Node node, Settings settings) {
-        Future<?> done = Future.succeededFuture();
-        enabled = isEnabled(settings);
-        if (enabled) {
-            boolean ownTrades =
-                    analysed && settings.text("data.feed").orElse("exchange").equals("exchange");
-            boolean simulated = market(settings).simulated();
-            steps = STEPS.size() + (simulated ? ParticipantsGroup.STEPS : 0);
-            done = node.vertx().executeBlocking(() -> {
-                DemoRetention.provide(settings, simulated, ownTrades);
-                return null;
-            });
-            remote = ownNode ? Optional.empty() : Optional.of(ExchangeAddress.from(settings));
-            List<Group> chosen = stages(market(settings));
-            for (Group stage : ownNode ? chosen : chosen.subList(1, chosen.size())) {
-                if (simulators.contains(stage) && chosen.indexOf(stage) > chosen.indexOf(gateway)) {
-                    // No simulator calls the gateway before the exchange has confirmed that its money is play money.
-                    done = done.compose(before -> gateway.declared());
-                }
-                done = done.compose(before -> {
-                    deployed.add(stage);
-                    step = 2 + Integer.signum(chosen.indexOf(stage) - chosen.indexOf(gateway));
-                    exchange.node().ifPresent(own -> own.keepOutputsFrom(this::firstNeededOutput));
-                    if (!stage.equals(exchange)) {
-                        nodeStart.countDown();
-                    }
-                    return start(stage, node, settings);
-                });
+        trading = market(settings).trading();
+        analysed = ownNode && RunDefaults.feeds(settings).contains(ExchangeFeed.NAME);
+        boolean ownTrades = analysed && RunDefaults.feeds(settings).size() == 1;
+        boolean simulated = market(settings).simulated();
+        steps = STEPS.size() + (simulated ? ParticipantsGroup.STEPS : 0);
+        Future<?> done = node.vertx().executeBlocking(() -> {
+            DemoRetention.provide(settings, simulated, ownTrades);
+            return null;
+        });
+        remote = ownNode ? Optional.empty() : Optional.of(ExchangeAddress.from(settings));
+        List<Group> chosen = stages(market(settings));
+        for (Group stage : ownNode ? chosen : chosen.subList(1, chosen.size())) {
+            if (simulators.contains(stage) && chosen.indexOf(stage) > chosen.indexOf(gateway)) {
+                // No simulator calls the gateway before the exchange has confirmed that its money is play money.
+                done = done.compose(before -> gateway.declared());
             }
-            done = done.compose(before -> gateway.declared());
+            done = done.compose(before -> {
+                deployed.add(stage);
+                step = 2 + Integer.signum(chosen.indexOf(stage) - chosen.indexOf(gateway));
+                exchange.node().ifPresent(own -> own.keepOutputsFrom(this::firstNeededOutput));
+                if (!stage.equals(exchange)) {
+                    nodeStart.countDown();
+                }
+                return start(stage, node, settings);
+            });
         }
-        return done.<Void>mapEmpty()
+        return done.compose(before -> gateway.declared())
                 .onComplete(started)
                 .compose(all -> participants.entered())
                 .andThen(entered -> step = 0);
@@ -196,31 +190,34 @@ public final class TradingGroup implements Group {
         return Optional.of(
                 started.future().succeeded() && steps > STEPS.size()
                         ? participants.step(STEPS.size())
-                        : new StartStep(STEPS.get(number - 1), number, steps));
+                        : new StartStep((trading ? STEPS : SERVICE_STEPS).get(number - 1), number, steps));
     }
 
     private long firstNeededOutput() {
-        return Math.min(reporting.firstNeededOutput(), history.firstNeededOutput());
+        return trading ? Math.min(reporting.firstNeededOutput(), history.firstNeededOutput()) : Long.MAX_VALUE;
     }
 
-    /** By default, an exchange in this process is simulated, and one in other processes is real. */
+    /** By default, an exchange in other processes is real. */
     private MarketOptions market(Settings settings) {
-        if (ownNode) {
-            MarketOptions.simulateByDefault(settings);
-        }
-        return MarketOptions.from(settings);
+        return ownNode ? RunDefaults.market(settings) : MarketOptions.from(settings);
     }
 
+    /** A signal service runs an idle exchange, because the gateway and backups identify their stores by its journal. */
     private List<Group> stages(MarketOptions market) {
-        return stages.stream()
-                .filter(stage -> market.simulated() || !simulators.contains(stage))
-                .toList();
+        if (!market.trading()) {
+            return List.of(exchange, gateway, history);
+        }
+        return market.simulated() ? stages : withoutSimulators();
+    }
+
+    private List<Group> withoutSimulators() {
+        return stages.stream().filter(stage -> !simulators.contains(stage)).toList();
     }
 
     /** The settings that only simulators read. */
     private List<String> simulatorKeys() {
         Settings defaults = Settings.of(Map.of());
-        stages(new MarketOptions(false, Optional.empty())).forEach(stage -> stage.check(defaults));
+        withoutSimulators().forEach(stage -> stage.check(defaults));
         List<Setting> ofOthers = defaults.declared();
         simulators.forEach(simulator -> simulator.check(defaults));
         return defaults.declared().stream()
@@ -309,7 +306,7 @@ public final class TradingGroup implements Group {
 
         @Override
         public boolean has(Upstream upstream) {
-            return enabled;
+            return trading || upstream == Upstream.GATEWAY || upstream == Upstream.HISTORY;
         }
 
         @Override
@@ -335,38 +332,20 @@ public final class TradingGroup implements Group {
 
     /**
      * Returns the feed with the trades of this process's exchange. It is the default of {@code data.feed}. It is empty
-     * if the exchange is disabled.
-     *
-     * <p>With this feed, the analysis is stored beside the exchange and continues after a restart.
+     * for a signal service.
      */
     public Optional<Feed> feed(Settings settings) {
-        market(settings);
-        return isEnabled(settings) ? Optional.of(new ExchangeFeed(this::outputsOf, this::pastOf)) : Optional.empty();
+        RunDefaults.persistAnalysis(settings);
+        return market(settings).trading()
+                ? Optional.of(new ExchangeFeed(configured -> feed, this::pastOf))
+                : Optional.empty();
     }
 
     private List<Bar> pastOf(String symbol) {
         return participants.simulation().map(market -> market.lead(symbol)).orElse(List.of());
     }
 
-    /** Called when the feed is configured, but not if the settings name another one. */
-    private FollowedOutputs.Source outputsOf(Settings settings) {
-        settings.provide(
-                "log.folder", ExchangeGroup.folder(settings).resolve("analysis").toString());
-        settings.provide("state.bars", "1s:600");
-        if (!settings.flag("cluster.join", false)) {
-            // No other process shares the partitions, and each one has a log to replay at the start.
-            settings.provide("cluster.partitions", "8");
-        }
-        analysed = true;
-        return feed;
-    }
-
     private FollowedOutputs.Source outputs() {
         return ConnectedOutputs.over(() -> connect(NO_COMMANDS));
-    }
-
-    /** Returns the setting {@code trading.enabled}. */
-    public static boolean isEnabled(Settings settings) {
-        return settings.flag("trading.enabled", true);
     }
 }

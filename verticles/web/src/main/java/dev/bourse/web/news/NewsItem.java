@@ -23,6 +23,9 @@ public record NewsItem(
         Optional<String> summary,
         Optional<String> url,
         boolean simulated) {
+    /** The vendor of the simulated market's news. */
+    public static final String SIMULATION = "simulation";
+
     /** Names each symbol once. */
     public NewsItem {
         symbols = symbols.stream().distinct().toList();

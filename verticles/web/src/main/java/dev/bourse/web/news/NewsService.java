@@ -2,6 +2,7 @@ package dev.bourse.web.news;
 
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ApiRequest;
 import dev.bourse.platform.http.PoolPermits;
@@ -43,11 +44,15 @@ public final class NewsService {
      *
      * @param tokens vendors that may send items. Without tokens, none may
      * @param kept number of items of each vendor
+     * @param trading false for a signal service, which hides the news that an earlier demo left in the database
      */
-    public record Options(Tokens tokens, int kept) {
+    public record Options(Tokens tokens, int kept, boolean trading) {
         /** Reads {@code news.*}. */
         public static Options from(Settings settings) {
-            return new Options(Tokens.from(settings, "news.tokens"), settings.integer("news.kept", 5_000, 1, 100_000));
+            return new Options(
+                    Tokens.from(settings, "news.tokens"),
+                    settings.integer("news.kept", 5_000, 1, 100_000),
+                    MarketOptions.from(settings).trading());
         }
     }
 
@@ -132,6 +137,9 @@ public final class NewsService {
             return;
         }
         NewsItem item = NewsItem.of(new JsonObject(text));
+        if (!options.trading() && item.simulated() && item.vendor().equals(NewsItem.SIMULATION)) {
+            return;
+        }
         index.add(item);
         received.increment();
         listeners.forEach(listener -> listener.accept(item));

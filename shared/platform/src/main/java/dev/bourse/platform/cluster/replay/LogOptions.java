@@ -10,7 +10,8 @@ import java.util.Optional;
  * @param keeps whether ticks and checkpoints are stored in the cluster. False without a cluster
  * @param folder {@code log.folder}: where a process stores ticks, signals, checkpoints and instruments. Empty if it
  *     begins again at each start
- * @param folders {@code log.folders}: number of members whose folders a new cluster reads before it works
+ * @param folders {@code log.folders}: number of members whose folders a new cluster reads before it works. 0 if all
+ *     members must share one folder
  * @param ticksBytes maximum size of a partition's ticks. With a full log, feeds wait, drop ticks or merge them
  * @param signalsBytes size of a partition's newest signals, while no reader is behind
  */
@@ -19,11 +20,11 @@ public record LogOptions(boolean keeps, Optional<Path> folder, int folders, long
 
     /** Reads {@code log.*}. */
     public static LogOptions from(Settings settings, boolean join) {
-        Optional<Path> folder = settings.text("log.folder").map(Path::of);
+        Optional<Path> folder = settings.text(LogFolder.KEY).map(Path::of);
         return new LogOptions(
                 join,
                 folder,
-                settings.integer("log.folders", 1, 1, 10_000),
+                settings.integer("log.folders", 0, 0, 10_000),
                 (long) settings.integer("log.ticks-megabytes", 4, 1, 1_024) * MEGABYTE,
                 (long) settings.integer("log.signals-megabytes", 1, 1, 1_024) * MEGABYTE);
     }

@@ -46,7 +46,7 @@ final class SecondOperator {
     private record Amount(Asset asset, long units) {}
 
     SecondOperator(FeatureContext gateway, ProposalStore store, ProposalFacts facts) {
-        required = !gateway.simulated();
+        required = gateway.market().real();
         users = gateway.users();
         exchange = gateway.exchange();
         this.store = store;

@@ -151,8 +151,8 @@ public final class GatewayDatabase implements GatewayStores {
     /** Stores the kind of market at the first start. Fails if the database belongs to the other kind. */
     public static Future<Void> declare(Database database, MarketOptions market) {
         Tables tables = new Tables(database.pool());
-        return untilAvailable(database.vertx(), () -> tables.probe(KIND, Tuple.of(market.simulated())))
-                .compose(rows -> rows.iterator().next().getBoolean(0) == market.simulated()
+        return untilAvailable(database.vertx(), () -> tables.probe(KIND, Tuple.of(!market.real())))
+                .compose(rows -> rows.iterator().next().getBoolean(0) != market.real()
                         ? Future.succeededFuture()
                         : Future.failedFuture(new StartFailure(market.otherKind(
                                 "the database " + database.options().address()))));

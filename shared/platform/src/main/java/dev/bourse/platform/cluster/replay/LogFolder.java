@@ -1,0 +1,73 @@
+package dev.bourse.platform.cluster.replay;
+
+import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.file.PrivateFiles;
+import io.vertx.core.Future;
+import io.vertx.core.Vertx;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Optional;
+import org.slf4j.LoggerFactory;
+
+/**
+ * The folder in which the analysis is stored. It records the settings that its content depends on, each in a file named
+ * after the setting, so that a restart with a forgotten option fails instead of destroying the state.
+ */
+public final class LogFolder {
+    /** The setting that names the folder. */
+    public static final String KEY = "log.folder";
+
+    /** The default of {@code ./bourse run} with an external feed. A cluster has another file layout. */
+    public static final Path STANDALONE = Path.of("data", "analysis");
+
+    private final Vertx vertx;
+    private final Optional<Path> folder;
+
+    /** If the settings name no folder, nothing is recorded or checked. */
+    public LogFolder(Vertx vertx, Settings settings) {
+        this.vertx = vertx;
+        folder = settings.text(KEY).map(Path::of);
+    }
+
+    /** The default of cluster members. Clusters with different names must not share their files. */
+    public static Path ofCluster(Settings settings) {
+        String suffix = settings.text("cluster.name")
+                .map(name -> "-" + URLEncoder.encode(name, StandardCharsets.UTF_8))
+                .orElse("");
+        return Path.of("data", "cluster" + suffix);
+    }
+
+    /** Records a setting on first use. Fails with a {@link StartFailure} if the folder has another value. */
+    public Future<Void> require(String key, String value) {
+        if (folder.isEmpty()) {
+            return Future.succeededFuture();
+        }
+        Path file = folder.get().resolve(key);
+        return vertx.executeBlocking(() -> {
+            if (Files.notExists(file)) {
+                PrivateFiles.replace(file, value);
+            }
+            String stored = Files.readString(file).strip();
+            if (!stored.equals(value)) {
+                throw new StartFailure(key + ": is " + value + ", but the analysis in " + folder.get()
+                        + " was computed with " + stored + ". Use the original --" + key + ". To start over, stop all"
+                        + " processes and delete that folder, or choose another --log.folder");
+            }
+            return null;
+        });
+    }
+
+    /** Records a setting that an operator has changed at runtime. */
+    public void change(String key, String value) {
+        folder.map(path -> path.resolve(key))
+                .ifPresent(file -> vertx.executeBlocking(() -> {
+                            PrivateFiles.replace(file, value);
+                            return file;
+                        })
+                        .onFailure(failure ->
+                                LoggerFactory.getLogger(LogFolder.class).error("cannot write {}", file, failure)));
+    }
+}
