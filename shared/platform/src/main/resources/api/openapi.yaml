@@ -4329,7 +4329,7 @@ paths:
     post:
       operationId: postTicks
       tags: [Feeds]
-      summary: Send ticks to the analysis
+      summary: Send ticks and bars to the analysis
       description: >-
         For vendors. The header Bourse-Vendor has the name of the vendor, and Authorization has Bearer and its token from data.http.tokens.
         A wrong line does not affect the others. docs/reference/protocol/http-feed.md has the fields of each kind of tick.
@@ -8077,10 +8077,10 @@ components:
       properties:
         lines: {type: integer, format: int64, description: Lines that were read}
         accepted: {type: integer, format: int64}
-        repeated: {type: integer, format: int64, description: Ticks whose sequence had arrived before}
+        repeated: {type: integer, format: int64, description: Duplicates of earlier lines}
         rejected: {type: integer, format: int64}
         lastSequence: {type: integer, format: int64, description: Last sequence of the vendor}
-        late: {type: array, items: {type: integer, format: int64}, description: Lines of trades that are too late for their bars}
+        late: {type: array, items: {type: integer, format: int64}, description: Accepted lines that are too late for the live state}
         faults:
           type: array
           items:
@@ -8089,6 +8089,7 @@ components:
             properties:
               line: {type: integer, format: int64}
               reason: {type: string}
+              detail: {type: string, description: Explains the reason}
       examples: [{lines: 2, accepted: 2, repeated: 0, rejected: 0, lastSequence: 2, late: [], faults: []}]
     NewClusterInstrument:
       type: object

@@ -5,8 +5,11 @@ import dev.bourse.data.batch.PartitionBatcher;
 import dev.bourse.data.batch.PartitionBatchers;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.data.feed.TickIntake;
+import dev.bourse.data.tick.LiveTick;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.platform.time.Clock;
 import java.time.Duration;
+import java.util.function.Consumer;
 
 /**
  * Passes the ticks of one feed to the batchers, and remembers if one was refused. Runs on the context of the data
@@ -64,11 +67,32 @@ final class FeedIntake implements TickIntake {
     }
 
     @Override
-    public boolean recordTrade(int instrument, long time) {
-        PartitionBatcher batcher = batchers.batcherOf(instrument);
-        return batcher == null
-                || claims.isOfAnother(feed, instrument)
-                || batcher.recordTrade(instrument, time) <= latenessMillis;
+    public Result admit(LiveTick tick, Consumer<RecordVerdict> outcome) {
+        PartitionBatcher batcher = batchers.batcherOf(tick.instrument());
+        if (batcher == null) {
+            return Result.NOT_OWNED;
+        }
+        RecordVerdict verdict = claims.claim(feed, tick.instrument())
+                ? batcher.recent().check(tick, latenessMillis)
+                : RecordVerdict.OTHER_FEED;
+        if (verdict.kind() == RecordVerdict.Kind.ACCEPTED) {
+            Result result = offer(tick);
+            if (result != Result.ACCEPTED) {
+                return result;
+            }
+            if (batcher.wasShed()) {
+                verdict = RecordVerdict.SHED;
+            } else {
+                batcher.recent().add(tick);
+            }
+        }
+        outcome.accept(verdict);
+        return Result.ACCEPTED;
+    }
+
+    @Override
+    public boolean hasOnlyVendors() {
+        return claims.hasOnlyVendors();
     }
 
     @Override

@@ -49,8 +49,8 @@ final class LoggedSender implements TickSender {
         /** Current positions of the feeds, by name. */
         Map<String, FeedPosition> positions();
 
-        /** The last sequences of the instruments, including the batch that is being sent. */
-        long[] sequences();
+        /** What the next owner needs, including the batch that is being sent. */
+        PartitionMark mark();
 
         /** A batch was appended, so all ticks up to these positions are in the log. */
         void logged(Map<String, FeedPosition> positions);
@@ -168,8 +168,9 @@ final class LoggedSender implements TickSender {
         LogEntry entry =
                 new LogEntry(sequence, BatchCodec.encode(batch), new PartitionNote(watermark, positions).toBytes());
         Optional<LogMark> mark = marks.due(node.clock().monotonicNanos(), entry.bytes())
-                ? Optional.of(new LogMark(sequence, new PartitionMark(owner.sequences()).toBytes()))
+                ? Optional.of(new LogMark(sequence, owner.mark().toBytes()))
                 : Optional.empty();
+        mark.ifPresent(written -> marks.written(written.bytes().length));
         append(new Append(batch, entry, mark, positions));
     }
 

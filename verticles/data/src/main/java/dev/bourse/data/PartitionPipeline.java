@@ -4,6 +4,7 @@ import dev.bourse.data.batch.BatcherCounters;
 import dev.bourse.data.batch.PartitionBatcher;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.resume.PartitionMark;
 import dev.bourse.data.resume.PartitionRecovery;
 import dev.bourse.data.resume.PublishWindow;
 import dev.bourse.platform.cluster.Node;
@@ -82,6 +83,7 @@ final class PartitionPipeline implements LoggedSender.Owner {
                 feeds.size(),
                 counters);
         batcher.resume(recovery.sequences(), recovery.watermark());
+        batcher.restore(recovery.recent());
         this.derived = new DerivedTickReceiver(
                 node,
                 partition,
@@ -228,8 +230,8 @@ final class PartitionPipeline implements LoggedSender.Owner {
     }
 
     @Override
-    public long[] sequences() {
-        return batcher.sequences();
+    public PartitionMark mark() {
+        return new PartitionMark(batcher.sequences(), batcher.recent().toBytes());
     }
 
     @Override

@@ -33,6 +33,7 @@ final class SymbolClaims {
     private @Nullable String[] feedById = {};
     private List<String> feeds = List.of();
     private Set<String> listed = Set.of();
+    private boolean onlyVendors;
     private Future<?> saving = Future.succeededFuture();
 
     SymbolClaims(Node node) {
@@ -48,6 +49,7 @@ final class SymbolClaims {
     void configure(List<Feed> configured, Set<String> symbols) {
         feeds = configured.stream().map(Feed::name).toList();
         listed = symbols;
+        onlyVendors = configured.stream().allMatch(Feed::isForVendors);
     }
 
     /** Whether a feed may send a tick of an instrument. If so, the instrument is now its own. */
@@ -79,10 +81,9 @@ final class SymbolClaims {
         return wins;
     }
 
-    /** Whether the instrument belongs to a feed other than this one. */
-    boolean isOfAnother(Feed feed, int instrument) {
-        String holder = instrument < feedById.length ? feedById[instrument] : null;
-        return holder != null && !holder.equals(feed.name()) && feeds.contains(holder);
+    /** Whether all configured feeds are for vendors. */
+    boolean hasOnlyVendors() {
+        return onlyVendors;
     }
 
     private String symbol(int instrument) {

@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.resume.PartitionMark;
 import dev.bourse.data.resume.PublishWindow;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
@@ -251,8 +252,8 @@ final class LoggedSenderIT {
         }
 
         @Override
-        public long[] sequences() {
-            return new long[] {1};
+        public PartitionMark mark() {
+            return new PartitionMark(new long[] {1});
         }
 
         @Override

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -217,6 +218,42 @@ final class VendorFailoverIT {
             assertThat(post(port, mixed).getJsonArray("late")).containsExactly(3);
             assertThat(post(other, mixed).getJsonArray("late")).containsExactly(3);
             assertThat(log.count()).isEqualTo(208);
+        }
+    }
+
+    @Test
+    void resentBarsAreRecognisedThroughAnotherProcessAndAfterAFailover() throws Exception {
+        try (TestNode survivor = cluster.start("data");
+                TestNode killed = cluster.start("data")) {
+            int port = ((HttpFeed) run(survivor, "http").feeds().getFirst()).port();
+            int other = ((HttpFeed) run(killed, "http").feeds().getFirst()).port();
+            TestNode.awaitShares(DataGroup.NAME, survivor, killed);
+            LoggedTicks log = new LoggedTicks(survivor.node());
+            long start = 1_380_893_400_000L;
+            StringBuilder bars = new StringBuilder();
+            for (int line = 0; line < 3 * SYMBOLS; line++) {
+                bars.append(JsonObject.of("kind", "bar", "period", "1m", "open", 2, "high", 3, "low", 1, "close", 2)
+                                .put("symbol", "S" + line % SYMBOLS)
+                                .put("timestamp", start + line / SYMBOLS * 60_000L))
+                        .append('\n');
+            }
+            String changed = bars.toString().replace("\"high\":3", "\"high\":4");
+
+            assertThat(post(other, bars.toString()).getInteger("accepted")).isEqualTo(3 * SYMBOLS);
+            assertThat(post(port, bars.toString()).getInteger("repeated")).isEqualTo(3 * SYMBOLS);
+            assertThat(post(port, changed).getInteger("rejected")).isEqualTo(3 * SYMBOLS);
+            awaitSafe(survivor);
+            killed.kill();
+            TestNode.awaitShares(DataGroup.NAME, survivor);
+
+            assertThat(post(port, bars.toString()).getInteger("repeated")).isEqualTo(3 * SYMBOLS);
+            assertThat(post(port, changed).getJsonArray("faults"))
+                    .hasSize(3 * SYMBOLS)
+                    .allMatch(fault -> fault.toString().contains("bar_changed"));
+            assertThat(log.count()).isEqualTo(4 * 3 * SYMBOLS);
+            await().until(() -> IntStream.range(0, 16)
+                    .allMatch(partition ->
+                            log.batches(partition).getLast().header().watermark() == start + 180_000));
         }
     }
 

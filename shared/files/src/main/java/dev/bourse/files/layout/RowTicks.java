@@ -2,15 +2,16 @@ package dev.bourse.files.layout;
 
 import dev.bourse.files.format.Digits;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.BarPrice;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.PriceRules;
 import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.math.RoundingMode;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
-import java.util.List;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -18,8 +19,6 @@ import java.util.stream.Stream;
 
 /** Makes the ticks of the rows of one layout, without their time and symbol. Used by one thread. */
 final class RowTicks {
-    /** The digits of a floating-point number that some calculations leave intact. */
-    private static final int EXACT_DIGITS = 14;
 
     /** A split, a dividend, a quote and a bar. */
     private static final int MAX_TICKS = 8;
@@ -30,7 +29,6 @@ final class RowTicks {
     /** The price of an empty side in the files of Databento. */
     private static final byte[] UNDEFINED = Long.toString(Long.MAX_VALUE).getBytes(StandardCharsets.US_ASCII);
 
-    private static final int BAR_PART = TickFlags.BAR_PART | TickFlags.NO_VOLUME;
     private static final int RATIO_DECIMALS = 12;
     private static final int MAX_OLD_SHARES = 1_000;
     private static final Pattern RATIO =
@@ -87,7 +85,7 @@ final class RowTicks {
             bar(row);
         } else if (kind != TickFlags.SPLIT && (count == 0 || hasNewTrade(row))) {
             trade(row, kind);
-            if (count == 1 && kind == TickFlags.TRADE && ticks[0].price == 0 && ticks[0].size == 0) {
+            if (count == 1 && PriceRules.isPlaceholder(ticks[0].price, ticks[0].size, kind)) {
                 return RecordVerdict.NO_PRICE;
             }
         }
@@ -117,19 +115,18 @@ final class RowTicks {
                 && units(row, ColumnRole.SIZE, false) <= 0;
     }
 
-    /** Vendors write 0 for a missing price. It counts as a real price only in files that also have negative prices. */
     private boolean hasZeroForPrice(Row row) {
-        boolean any = false;
-        boolean all = true;
+        int zeros = 0;
+        int prices = 0;
         for (ColumnRole role : Layout.OF_BARS) {
             if (layout.has(role)) {
                 long price = units(row, role, true);
                 hadNegativeBar |= price < 0;
-                any |= price == 0;
-                all &= price == 0;
+                zeros += price == 0 ? 1 : 0;
+                prices++;
             }
         }
-        return all || (any && !hadNegativeBar);
+        return PriceRules.lacksPrice(zeros, prices, hadNegativeBar);
     }
 
     /**
@@ -182,6 +179,7 @@ final class RowTicks {
         } else if (layout.has(ColumnRole.SIZE)) {
             size(row, ColumnRole.SIZE, tick);
         }
+        tick.flags = PriceRules.markEmptySide(tick.price, tick.size, tick.flags);
     }
 
     /** An empty cell leaves its side as it was. A price of 0 without a size means that the side has no orders. */
@@ -203,35 +201,32 @@ final class RowTicks {
         if (has(row, size)) {
             size(row, size, tick);
         }
-        tick.flags |= tick.price == 0 && tick.size == 0 ? TickFlags.EMPTY : 0;
+        tick.flags = PriceRules.markEmptySide(tick.price, tick.size, tick.flags);
     }
 
     private static boolean isUndefined(Row row, int column) {
         return Arrays.equals(row.bytes(), row.from(column), row.to(column), UNDEFINED, 0, UNDEFINED.length);
     }
 
-    /** Makes the ticks of a bar. In a rising bar, the low comes before the high. The close carries the whole volume. */
     private void bar(Row row) {
         int first = count;
         BigDecimal close = price(row, ColumnRole.CLOSE);
         BigDecimal open = layout.has(ColumnRole.OPEN) ? price(row, ColumnRole.OPEN) : close;
-        if ((layout.has(ColumnRole.HIGH) && isAbove(open.max(close), price(row, ColumnRole.HIGH)))
-                || (layout.has(ColumnRole.LOW) && isAbove(price(row, ColumnRole.LOW), open.min(close)))) {
+        BigDecimal high = layout.has(ColumnRole.HIGH) ? price(row, ColumnRole.HIGH) : open.max(close);
+        BigDecimal low = layout.has(ColumnRole.LOW) ? price(row, ColumnRole.LOW) : open.min(close);
+        if (!PriceRules.isConsistent(open, high, low, close)) {
             throw new InvalidRow(
                     RecordVerdict.PRICE_RANGE,
                     "open and close are not between low and high."
                             + " If the columns have another order, name them with --columns");
         }
-        boolean rising = close.compareTo(open) >= 0;
-        for (ColumnRole role : List.of(
-                ColumnRole.OPEN,
-                rising ? ColumnRole.LOW : ColumnRole.HIGH,
-                rising ? ColumnRole.HIGH : ColumnRole.LOW)) {
+        for (BarPrice part : BarPrice.inOrder(close.compareTo(open) >= 0)) {
+            ColumnRole role = ColumnRole.valueOf(part.name());
             if (layout.has(role)) {
-                priced(row, role, BAR_PART | (role == ColumnRole.OPEN ? 0 : TickFlags.NO_LAST));
+                priced(row, role, part.flags());
             }
         }
-        FileTick last = priced(row, ColumnRole.CLOSE, TickFlags.BAR_CLOSE | TickFlags.NO_COUNT);
+        FileTick last = ticks[count - 1];
         if (has(row, ColumnRole.SIZE)) {
             size(row, ColumnRole.SIZE, last);
         } else {
@@ -241,12 +236,6 @@ final class RowTicks {
         for (int index = first; index < count && layout.has(ColumnRole.OPEN); index++) {
             ticks[index].id = (long) index - count;
         }
-    }
-
-    /** Prices that were adjusted as floating-point numbers can differ in their last digits, although they are equal. */
-    private static boolean isAbove(BigDecimal one, BigDecimal other) {
-        return one.compareTo(other) > 0
-                && one.subtract(other).scaleByPowerOfTen(EXACT_DIGITS).compareTo(one.abs()) > 0;
     }
 
     /** Ratios of 0 and 1 stand for no split. */

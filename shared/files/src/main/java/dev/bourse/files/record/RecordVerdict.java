@@ -7,6 +7,8 @@ package dev.bourse.files.record;
 public enum RecordVerdict {
     /** The record became one or more ticks. */
     ACCEPTED(Kind.ACCEPTED, "accepted"),
+    /** Tells a vendor that the history has the record, but it is too late for the live state. Counted as accepted. */
+    LATE(Kind.ACCEPTED, "late"),
 
     /** The first line of a file, with the names of its columns. */
     HEADER(Kind.NOT_A_TICK, "header"),
@@ -22,7 +24,7 @@ public enum RecordVerdict {
     EMPTY_CROSS(Kind.NOT_A_TICK, "empty_cross"),
     /** A trade that the venue has cancelled, or the message that cancels it. */
     BROKEN_TRADE(Kind.NOT_A_TICK, "broken_trade"),
-    /** A record with a sequence that was already received. */
+    /** A sequence, bar or split that was already received. */
     REPEATED(Kind.NOT_A_TICK, "repeated"),
     /** A row of a file with zeros or nothing in place of prices, as some vendors write a holiday. */
     NO_PRICE(Kind.NOT_A_TICK, "no_price"),
@@ -76,7 +78,31 @@ public enum RecordVerdict {
     /** The shares of a split are not whole numbers in the allowed range. */
     RATIO(Kind.REJECTED, "ratio"),
     /** The sequence of a vendor is not a number, or earlier ones are missing. */
-    SEQUENCE(Kind.REJECTED, "sequence");
+    SEQUENCE(Kind.REJECTED, "sequence"),
+    /** The vendor has used the sequence before, but the record is newer than all that it has sent. */
+    SEQUENCE_REUSED(Kind.REJECTED, "sequence_reused"),
+    /** The record has a field that its kind does not have, or has a field twice. */
+    UNKNOWN_FIELD(Kind.REJECTED, "unknown_field"),
+    /** The period of a bar is not a whole number of seconds up to a day. */
+    PERIOD(Kind.REJECTED, "period"),
+    /** The timestamp of a bar is not the start of its period. */
+    MISALIGNED(Kind.REJECTED, "misaligned"),
+    /** The bar has not ended yet. */
+    UNFINISHED(Kind.REJECTED, "unfinished"),
+    /** The bar was already received with other values. */
+    BAR_CHANGED(Kind.REJECTED, "bar_changed"),
+    /** A bar covers the time of other bars or trades, or a trade falls into a bar, so volume would count twice. */
+    OVERLAP(Kind.REJECTED, "overlap"),
+    /** A bar or split arrives after later prices of its instrument. */
+    OUT_OF_ORDER(Kind.REJECTED, "out_of_order"),
+    /** The bar is older than those that are remembered, so it cannot be compared with the original. */
+    TOO_OLD(Kind.REJECTED, "too_old"),
+    /** The instrument belongs to another feed. */
+    OTHER_FEED(Kind.REJECTED, "other_feed"),
+    /** There was no room, and the overflow policy has dropped the tick. */
+    SHED(Kind.REJECTED, "shed"),
+    /** A member of the cluster runs a release that does not support the record. */
+    UPGRADE_INCOMPLETE(Kind.REJECTED, "upgrade_incomplete");
 
     /** The three kinds of verdicts. */
     public enum Kind {

@@ -117,6 +117,11 @@ public final class TickFlags {
         return (flags & (BAR_PART | BAR_CLOSE)) != 0;
     }
 
+    /** Whether another tick of the same quote or bar follows. */
+    public static boolean isContinued(int flags) {
+        return (flags & (ASK_FOLLOWS | BAR_PART)) != 0;
+    }
+
     public static boolean isInvented(int flags) {
         return (flags & INVENTED) != 0;
     }

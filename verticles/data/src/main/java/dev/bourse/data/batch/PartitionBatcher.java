@@ -1,11 +1,11 @@
 package dev.bourse.data.batch;
 
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.resume.RecentRecords;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.Map;
 
 /**
@@ -15,13 +15,18 @@ import java.util.Map;
 public final class PartitionBatcher {
     private static final long MINUTE = 60_000;
 
+    /** A batch may exceed its size by this many ticks, so that no quote or bar is split between two batches. */
+    private static final int RECORD_TICKS = 5;
+
     private final BatchOutput output;
     private final int batchTicks;
     private TickBatchBuilder pending;
     private final Sequences sequences;
     private final MergedTicks merged = new MergedTicks();
     private final BatcherCounters counters;
-    private final Map<Integer, Long> newestTrades = new HashMap<>();
+    private RecentRecords recent;
+    private boolean inRecord;
+    private boolean shed;
     private long[] watermarks;
     /**
      * Positions of the feeds before the first merged tick. A batch without the merged ticks must not report later
@@ -42,9 +47,10 @@ public final class PartitionBatcher {
             Partitions partitions, BatchOutput output, int batchTicks, int feeds, BatcherCounters counters) {
         this.output = output;
         this.batchTicks = batchTicks;
-        this.pending = new TickBatchBuilder(batchTicks);
+        this.pending = new TickBatchBuilder(batchTicks + RECORD_TICKS);
         this.sequences = new Sequences(partitions);
         this.counters = counters;
+        this.recent = new RecentRecords(partitions);
         this.watermarks = new long[feeds];
     }
 
@@ -53,7 +59,7 @@ public final class PartitionBatcher {
      *
      * @param firstSequence sequence of the tick if it is the first of its instrument here, 1 unless the feed numbers
      *     its ticks
-     * @return false if the feed must offer the tick again later. Cancels and splits wait with every policy
+     * @return false if the feed must offer the tick again later. Bars, cancels and splits wait with every policy
      */
     public boolean offer(
             OverflowPolicy policy,
@@ -64,7 +70,10 @@ public final class PartitionBatcher {
             long size,
             int flags,
             long nowNanos) {
-        if (makeRoom(nowNanos)) {
+        boolean room = (inRecord && !pending.isFull()) || makeRoom(nowNanos);
+        inRecord = room && TickFlags.isContinued(flags);
+        shed = false;
+        if (room) {
             add(instrument, firstSequence, time, price, size, flags, nowNanos);
             return true;
         }
@@ -73,7 +82,10 @@ public final class PartitionBatcher {
                 counters.blocked();
                 return false;
             }
-            case SHED -> counters.shed();
+            case SHED -> {
+                shed = true;
+                counters.shed();
+            }
             case CONFLATE -> {
                 if (merged.isEmpty()) {
                     heldPositions = output.positions();
@@ -118,9 +130,19 @@ public final class PartitionBatcher {
         watermarks[feed] = Math.max(watermarks[feed], time);
     }
 
-    /** Records the time of a live trade, and returns how far it is behind the newest one of its instrument. */
-    public long recordTrade(int instrument, long time) {
-        return newestTrades.merge(instrument, time, Math::max) - time;
+    /** The vendors' recent records, including those that wait for the next batch. */
+    public RecentRecords recent() {
+        return recent;
+    }
+
+    /** Continues with the recent records of the previous owner. */
+    public void restore(RecentRecords recovered) {
+        recent = recovered;
+    }
+
+    /** Whether the last offered tick was dropped. */
+    public boolean wasShed() {
+        return shed;
     }
 
     /** Whether ticks wait to be sent. */
@@ -151,15 +173,15 @@ public final class PartitionBatcher {
     }
 
     private static boolean mayBeLost(int flags) {
-        return TickFlags.isTrade(flags) || TickFlags.isQuote(flags);
+        return (TickFlags.isTrade(flags) || TickFlags.isQuote(flags)) && !TickFlags.isOfBar(flags);
     }
 
     /** Sends full batches, and returns whether a tick can be added then. */
     private boolean makeRoom(long nowNanos) {
-        while (pending.isFull() && output.ready()) {
+        while (pending.size() >= batchTicks && output.ready()) {
             send(nowNanos);
         }
-        return !pending.isFull();
+        return pending.size() < batchTicks;
     }
 
     /**
@@ -169,7 +191,7 @@ public final class PartitionBatcher {
     private void addMerged(long nowNanos) {
         int size = merged.size();
         if (size > batchTicks) {
-            pending = new TickBatchBuilder(size);
+            pending = new TickBatchBuilder(size + RECORD_TICKS);
         }
         merged.drainTo(tick ->
                 add(tick.instrument, tick.firstSequence, tick.time, tick.price, tick.size, tick.flags, nowNanos));
@@ -187,7 +209,7 @@ public final class PartitionBatcher {
         long ingested = pending.isEmpty() ? nowNanos : pending.ingestedNanos();
         output.send(watermark, ingested, merged.isEmpty() ? output.positions() : heldPositions, pending::build);
         if (ticks > batchTicks) {
-            pending = new TickBatchBuilder(batchTicks);
+            pending = new TickBatchBuilder(batchTicks + RECORD_TICKS);
         }
         if (!merged.isEmpty()) {
             addMerged(nowNanos);

@@ -1,6 +1,7 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.vendor.VendorFields;
 import dev.bourse.data.venue.AlpacaProtocol;
 import dev.bourse.data.venue.Listing;
 import dev.bourse.data.venue.StockSequence;
@@ -202,7 +203,7 @@ public final class AlpacaFeed implements Feed {
                         new StockSequence.Place(
                                 after.mark(stock.symbol()), after.mark(stock.symbol() + TRADES_AT_TIME)),
                         counters,
-                        () -> node.clock().millis() + LiveFeed.AHEAD_MILLIS);
+                        () -> node.clock().millis() + VendorFields.AHEAD_MILLIS);
                 followed.put(stock.symbol(), sequence);
                 if (subscribed) {
                     sequence.subscribed();
@@ -267,7 +268,7 @@ public final class AlpacaFeed implements Feed {
         /** Offers the ticks that are due, and sends one request at a time for each stock with a gap. */
         void proceed() {
             followed.forEach((symbol, sequence) -> {
-                sequence.drain(tick -> intake.offer(tick, () -> {}) == TickIntake.Result.ACCEPTED);
+                sequence.drain(tick -> intake.offer(tick) == TickIntake.Result.ACCEPTED);
                 sequence.request()
                         .filter(_ -> requesting.add(sequence))
                         .ifPresent(request -> client.get(request)

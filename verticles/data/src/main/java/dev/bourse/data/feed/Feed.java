@@ -27,6 +27,11 @@ public interface Feed {
         return false;
     }
 
+    /** Whether vendors deliver the records. Such feeds share one watermark. */
+    default boolean isForVendors() {
+        return false;
+    }
+
     /** Whether the feed needs existing instruments, because it has no symbols of its own. */
     default boolean needsInstruments() {
         return false;

@@ -4,6 +4,7 @@ import dev.bourse.data.feed.TickIntake.Result;
 import dev.bourse.data.vendor.ForwardedTicks;
 import dev.bourse.data.vendor.ForwardedTicks.Tick;
 import dev.bourse.data.vendor.VendorProgress;
+import dev.bourse.files.record.RecordVerdict;
 import io.vertx.core.Future;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.eventbus.Message;
@@ -22,37 +23,35 @@ final class ForwardedTickReceiver {
 
     private final VendorProgress progress;
     private final Consumer<Runnable> whenRoom;
-    private final LiveIntake intake;
+    private final TickIntake intake;
     private final MessageConsumer<Buffer> consumer;
     private final List<Job> unanswered = new ArrayList<>();
     private boolean closed;
 
     private static final class Job {
         final ForwardedTicks ticks;
-        final Message<Buffer> message;
 
-        /** The answer: the indexes of the ticks that are too late for their bars. */
-        final Buffer late = Buffer.buffer();
+        /** The request and its retries, which all get the same verdicts. */
+        final List<Message<Buffer>> messages = new ArrayList<>();
 
-        int processed;
+        final List<RecordVerdict> verdicts = new ArrayList<>();
 
         Job(ForwardedTicks ticks, Message<Buffer> message) {
             this.ticks = ticks;
-            this.message = message;
+            messages.add(message);
+        }
+
+        boolean isProcessed() {
+            return verdicts.size() == ticks.ticks().size();
         }
     }
 
     /** @param whenRoom runs a task when there is room again */
     ForwardedTickReceiver(
-            FeedContext context,
-            String feed,
-            int partition,
-            VendorProgress progress,
-            Consumer<Runnable> whenRoom,
-            LiveIntake intake) {
+            FeedContext context, String feed, int partition, VendorProgress progress, Consumer<Runnable> whenRoom) {
         this.progress = progress;
         this.whenRoom = whenRoom;
-        this.intake = intake;
+        this.intake = context.intake();
         this.consumer =
                 context.node().vertx().eventBus().consumer(TickForwarder.address(feed, partition), this::received);
     }
@@ -87,45 +86,58 @@ final class ForwardedTickReceiver {
             message.fail(BAD_REQUEST, String.valueOf(unreadable.getMessage()));
             return;
         }
-        proceed(new Job(ticks, message));
+        for (Job earlier : unanswered) {
+            if (earlier.ticks.equals(ticks)) {
+                earlier.messages.add(message);
+                return;
+            }
+        }
+        Job job = new Job(ticks, message);
+        unanswered.add(job);
+        proceed(job);
+    }
+
+    /** Offers a tick to the partition, unless it has the vendor's sequence already. Bars are always compared. */
+    Result offer(String vendor, Tick tick, Consumer<RecordVerdict> outcome) {
+        if (tick.sequence() <= progress.accepted(vendor) && !tick.tick().isBar()) {
+            outcome.accept(RecordVerdict.REPEATED);
+            return Result.ACCEPTED;
+        }
+        return intake.admit(tick.tick(), verdict -> {
+            if (verdict.kind() == RecordVerdict.Kind.ACCEPTED) {
+                progress.accept(vendor, tick.sequence());
+            } else {
+                progress.skip(vendor, tick.sequence());
+            }
+            outcome.accept(verdict);
+        });
     }
 
     private void proceed(Job job) {
-        if (closed) {
-            rejectForNow(job);
-            return;
+        Result result = closed ? Result.NOT_OWNED : Result.ACCEPTED;
+        while (result == Result.ACCEPTED && !job.isProcessed()) {
+            result = offer(job.ticks.vendor(), job.ticks.ticks().get(job.verdicts.size()), job.verdicts::add);
         }
-        String vendor = job.ticks.vendor();
-        while (job.processed < job.ticks.ticks().size()) {
-            Tick tick = job.ticks.ticks().get(job.processed);
-            if (tick.sequence() > progress.accepted(vendor)) {
-                Result result = intake.offer(tick.tick(), () -> job.late.appendInt(job.processed));
-                if (result == Result.FULL) {
-                    whenRoom.accept(() -> proceed(job));
-                    return;
-                }
-                if (result == Result.NOT_OWNED) {
-                    rejectForNow(job);
-                    return;
-                }
-                progress.accept(vendor, tick.sequence());
+        switch (result) {
+            case ACCEPTED -> logged();
+            case FULL -> whenRoom.accept(() -> proceed(job));
+            case NOT_OWNED -> {
+                unanswered.remove(job);
+                rejectForNow(job);
             }
-            job.processed++;
-        }
-        if (!answered(job)) {
-            unanswered.add(job);
         }
     }
 
     private boolean answered(Job job) {
-        boolean safe = progress.logged(job.ticks.vendor()) >= job.ticks.last();
+        boolean safe = job.isProcessed() && progress.logged(job.ticks.vendor()) >= job.ticks.last();
         if (safe) {
-            job.message.reply(job.late);
+            job.messages.forEach(message -> message.reply(Buffer.buffer(ForwardedTicks.reply(job.verdicts))));
         }
         return safe;
     }
 
     private void rejectForNow(Job job) {
-        job.message.fail(UNAVAILABLE, "the partition is moving to another process");
+        job.messages.forEach(message -> message.fail(UNAVAILABLE, "the partition is moving to another process"));
+        job.messages.clear();
     }
 }

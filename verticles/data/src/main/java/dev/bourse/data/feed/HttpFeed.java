@@ -60,6 +60,7 @@ public final class HttpFeed extends LiveFeed {
 
     @Override
     public void configure(Settings settings) {
+        super.configure(settings);
         address = settings.address("data.http.address", ADDRESS);
         tokens = NetworkFeeds.tokens(settings, "data.http.tokens", "data.http.address", address);
         http = HttpOptions.from(settings);

@@ -158,12 +158,14 @@ final class HttpTickRequest {
                 .rejected(body.rejected())
                 .lastSequence(body.vendor().lastSequence())
                 .late(body.late().stream().map(Integer::longValue).toList())
-                .faults(body.faults().stream()
-                        .map(fault -> new Api.TickReceiptFaultsItem()
-                                .line(fault.line())
-                                .reason(fault.reason()))
-                        .toList())
+                .faults(body.faults().stream().map(HttpTickRequest::item).toList())
                 .json();
+    }
+
+    private static Api.TickReceiptFaultsItem item(NdjsonBody.Fault fault) {
+        Api.TickReceiptFaultsItem item =
+                new Api.TickReceiptFaultsItem().line(fault.line()).reason(fault.reason());
+        return fault.detail().isEmpty() ? item : item.detail(fault.detail());
     }
 
     /** The rest of a refused body is not read, so the connection is closed after the response. */

@@ -11,6 +11,10 @@ import dev.bourse.data.vendor.Vendors;
 import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RejectionListener;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.config.CalendarOptions;
+import dev.bourse.platform.config.LatenessOptions;
+import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Future;
@@ -31,8 +35,6 @@ import org.slf4j.LoggerFactory;
  */
 abstract class LiveFeed implements Feed {
     private static final Logger LOG = LoggerFactory.getLogger(LiveFeed.class);
-    /** Maximum time that a tick may be ahead of the clock. */
-    static final long AHEAD_MILLIS = 60_000;
 
     private static final int MAX_VENDORS = 1_000;
 
@@ -44,22 +46,36 @@ abstract class LiveFeed implements Feed {
     private Vendor localVendor = new Vendor(VendorProgress.LOCAL_PREFIX, false);
     private @Nullable FeedContext context;
     private @Nullable VendorFields fields;
-    private @Nullable LiveIntake intake;
+    private @Nullable VendorWatermark watermark;
+    private TradingCalendar calendar = TradingCalendar.of(TradingCalendar.CONTINUOUS);
+    private Duration lateness = Duration.ZERO;
     /** Null without a log, since a process that is alone owns all partitions. */
     private @Nullable VendorTickRouter router;
 
     private @Nullable VendorSequenceStore sequenceStore;
 
+    @Override
+    public void configure(Settings settings) {
+        calendar = CalendarOptions.from(settings).calendar();
+        lateness = LatenessOptions.from(settings).lateness();
+    }
+
+    @Override
+    public final boolean isForVendors() {
+        return true;
+    }
+
     /** Prepares the feed for records. */
     final VendorRecordHandler open(FeedContext feedContext) {
         context = feedContext;
         counters = new RecordCounters(feedContext.rejections());
-        LiveIntake activeIntake = new LiveIntake(feedContext);
-        intake = activeIntake;
-        VendorFields reading = NetworkFeeds.fields(feedContext.instruments());
+        VendorWatermark activeWatermark = new VendorWatermark(feedContext, lateness, this::allVendors);
+        watermark = activeWatermark;
+        VendorFields reading = NetworkFeeds.fields(feedContext.instruments(), calendar);
         fields = reading;
         if (!feedContext.node().logs().ticks().keeps()) {
-            return new VendorRecordHandler(reading, counters, directTarget(activeIntake));
+            return new VendorRecordHandler(
+                    reading, counters, activeWatermark.following(directTarget(feedContext.intake())));
         }
         vendors.shareProgress();
         localVendor = new Vendor(
@@ -68,26 +84,21 @@ abstract class LiveFeed implements Feed {
                 false);
         sequenceStore = new VendorSequenceStore(feedContext.node(), name());
         VendorTickRouter activeRouter = new VendorTickRouter(
-                feedContext,
-                name(),
-                localVendor,
-                this::whenRoom,
-                activeIntake,
-                (vendor, partition) -> forwarded(vendor));
+                feedContext, name(), localVendor, this::whenRoom, (vendor, partition) -> forwarded(vendor));
         router = activeRouter;
-        return new VendorRecordHandler(reading, counters, activeRouter);
+        return new VendorRecordHandler(reading, counters, activeWatermark.following(activeRouter));
     }
 
     /** Ticks wait if their partition is not acquired yet, since this takes only a moment. */
-    private static VendorTarget directTarget(LiveIntake activeIntake) {
-        return (vendor, sequence, tick, whenLate) -> activeIntake.offer(tick, whenLate) == Result.ACCEPTED;
+    private static VendorTarget directTarget(TickIntake intake) {
+        return (vendor, sequence, tick, outcome) -> intake.admit(tick, outcome) == Result.ACCEPTED;
     }
 
     /** Updates the time limit for ticks and the known symbols. Call before the records of each turn. */
     final void refresh() {
         VendorFields reading = fields;
         if (reading != null) {
-            reading.refresh(context().node().clock().millis() + AHEAD_MILLIS);
+            reading.refresh(context().node().clock().millis());
         }
     }
 
@@ -118,14 +129,16 @@ abstract class LiveFeed implements Feed {
         if (store == null) {
             return Future.succeededFuture();
         }
-        return store.find(vendor.name()).map(durable -> {
-            if (anew) {
-                vendor.rewind();
-                forget(vendor);
-            }
-            vendor.resume(durable);
-            return null;
-        });
+        return store.find(vendor.name())
+                .compose(durable -> store.findLatestTime(vendor.name()).map(time -> {
+                    vendor.reached(time);
+                    if (anew) {
+                        vendor.rewind();
+                        forget(vendor);
+                    }
+                    vendor.resume(durable);
+                    return null;
+                }));
     }
 
     /** Stores the durable sequence of a vendor in the cluster, then acknowledges it. */
@@ -135,7 +148,7 @@ abstract class LiveFeed implements Feed {
             return;
         }
         long durable = vendor.durable();
-        store.raise(vendor.name(), durable).onComplete(raised -> {
+        store.raise(vendor.name(), durable, vendor.latestTime()).onComplete(raised -> {
             storing.remove(vendor);
             if (raised.succeeded()) {
                 storePauses.reset();
@@ -166,9 +179,9 @@ abstract class LiveFeed implements Feed {
 
     @Override
     public Future<Void> acquire(int partition, Optional<FeedPosition> after) {
-        LiveIntake activeIntake = intake;
-        if (activeIntake != null) {
-            activeIntake.acquire(partition);
+        VendorWatermark activeWatermark = watermark;
+        if (activeWatermark != null) {
+            activeWatermark.acquire(partition);
         }
         VendorTickRouter activeRouter = router;
         Future<Void> ready = activeRouter == null
@@ -179,9 +192,9 @@ abstract class LiveFeed implements Feed {
 
     @Override
     public Future<FeedPosition> release(int partition) {
-        LiveIntake activeIntake = intake;
-        if (activeIntake != null) {
-            activeIntake.release(partition);
+        VendorWatermark activeWatermark = watermark;
+        if (activeWatermark != null) {
+            activeWatermark.release(partition);
         }
         VendorTickRouter activeRouter = router;
         return activeRouter == null ? Future.succeededFuture(FeedPosition.START) : activeRouter.release(partition);
@@ -202,7 +215,8 @@ abstract class LiveFeed implements Feed {
         activeRouter.logged(partition, upTo);
         for (Vendor vendor : allVendors()) {
             Long sequence = upTo.marks().get(vendor.name());
-            if (sequence != null && vendor.hasInFlight(partition)) {
+            // Forwarded ticks become durable with the reply, which has their verdicts.
+            if (sequence != null && vendor.hasInFlight(partition) && !activeRouter.forwards(vendor, partition)) {
                 vendor.logged(partition, sequence);
                 updateProgress(vendor);
             }
@@ -238,9 +252,9 @@ abstract class LiveFeed implements Feed {
 
     /** Stops what {@link #open} has started. */
     final void closed() {
-        LiveIntake activeIntake = intake;
-        if (activeIntake != null) {
-            activeIntake.stop();
+        VendorWatermark activeWatermark = watermark;
+        if (activeWatermark != null) {
+            activeWatermark.stop();
         }
     }
 

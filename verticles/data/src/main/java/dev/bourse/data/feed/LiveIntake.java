@@ -1,18 +1,16 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.tick.LiveTick;
-import dev.bourse.market.message.TickFlags;
 import java.util.HashSet;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Passes on the ticks of a live feed, and its watermark: the time of the newest tick. If vendors are silent, it follows
+ * Passes on the ticks of a venue, and its watermark: the time of the newest tick. If the venue is silent, it follows
  * the clock with a delay. Runs on the context of the data verticle.
  */
 final class LiveIntake {
-    /** Delay behind the clock, in which late ticks of vendors are still expected. */
-    private static final long DELAY_MILLIS = 5_000;
+    /** Delay behind the clock, in which late ticks are still expected. */
+    static final long DELAY_MILLIS = 5_000;
 
     private static final long INTERVAL_MILLIS = 500;
 
@@ -20,9 +18,6 @@ final class LiveIntake {
     private final Set<Integer> partitions = new HashSet<>();
     private final long timer;
     private long newest;
-
-    /** The quote whose bid has just been accepted, while its ask has found no room. */
-    private @Nullable LiveTick halfOffered;
 
     LiveIntake(FeedContext context) {
         this.context = context;
@@ -37,29 +32,12 @@ final class LiveIntake {
         partitions.remove(partition);
     }
 
-    /**
-     * Offers a tick or a quote. If a quote is refused, its bid may be passed on twice, which has no effect.
-     *
-     * @param whenLate runs if the tick is accepted, but too late for its bar
-     */
-    TickIntake.Result offer(LiveTick tick, Runnable whenLate) {
-        TickIntake.Result result = tick.equals(halfOffered) ? TickIntake.Result.ACCEPTED : offer(tick);
-        halfOffered = null;
-        if (result == TickIntake.Result.ACCEPTED && tick.ask() != null) {
-            result = offer(tick.ask());
-            halfOffered = result == TickIntake.Result.FULL ? tick : null;
-        }
+    TickIntake.Result offer(LiveTick tick) {
+        TickIntake.Result result = context.intake().offer(tick);
         if (result == TickIntake.Result.ACCEPTED) {
             newest = Math.max(newest, tick.time());
-            if (TickFlags.isTrade(tick.flags()) && !context.intake().recordTrade(tick.instrument(), tick.time())) {
-                whenLate.run();
-            }
         }
         return result;
-    }
-
-    private TickIntake.Result offer(LiveTick tick) {
-        return context.intake().offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size(), tick.flags());
     }
 
     void stop() {

@@ -3,6 +3,7 @@ package dev.bourse.data.feed;
 import dev.bourse.data.vendor.VendorFields;
 import dev.bourse.files.record.InstrumentDirectory;
 import dev.bourse.files.record.SymbolCache;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.config.HostPort;
@@ -31,7 +32,7 @@ final class NetworkFeeds {
     /**
      * A parser for ticks of known symbols. The feed itself adds unknown ones, since that must not block the event loop.
      */
-    static VendorFields fields(RegistryInstruments instruments) {
+    static VendorFields fields(RegistryInstruments instruments, TradingCalendar calendar) {
         InstrumentDirectory known = new InstrumentDirectory() {
             @Override
             public Optional<Instrument> find(String symbol) {
@@ -49,7 +50,7 @@ final class NetworkFeeds {
             }
         };
         SymbolCache symbols = new SymbolCache(known);
-        return new VendorFields(symbols);
+        return new VendorFields(symbols, calendar);
     }
 
     private static boolean isLoopback(String host) {

@@ -76,6 +76,7 @@ public final class PollFeed extends LiveFeed {
 
     @Override
     public void configure(Settings settings) {
+        super.configure(settings);
         url = settings.text("data.poll.url", "");
         if (!isHttp(url)) {
             settings.fault("data.poll.url", "must be an http or https URL, but is '" + url + "'");

@@ -14,6 +14,7 @@ import io.vertx.core.net.NetSocket;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -61,6 +62,7 @@ public final class TcpFeed extends LiveFeed {
 
     @Override
     public void configure(Settings settings) {
+        super.configure(settings);
         address = settings.address("data.tcp.address", ADDRESS);
         tokens = NetworkFeeds.tokens(settings, "data.tcp.tokens", "data.tcp.address", address);
     }
@@ -117,6 +119,9 @@ public final class TcpFeed extends LiveFeed {
         TcpConnection connection = byVendor.get(vendor.name());
         if (connection != null) {
             connection.acknowledge();
+        } else if (vendor == localVendor()) {
+            // Sends the verdicts on bars that were resent with a used sequence.
+            List.copyOf(byVendor.values()).forEach(TcpConnection::acknowledge);
         }
     }
 

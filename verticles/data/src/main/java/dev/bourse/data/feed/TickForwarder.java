@@ -3,6 +3,7 @@ package dev.bourse.data.feed;
 import dev.bourse.data.vendor.ForwardedTicks;
 import dev.bourse.data.vendor.ForwardedTicks.Tick;
 import dev.bourse.data.vendor.Vendor;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.flow.Backoff;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Consumer;
 import java.util.function.ObjIntConsumer;
 
 /**
@@ -45,7 +47,7 @@ final class TickForwarder {
     private final Counter retries;
     private final ObjIntConsumer<Vendor> onLogged;
 
-    private record Waiting(Tick tick, Runnable whenLate) {}
+    private record Waiting(Tick tick, Consumer<RecordVerdict> outcome) {}
 
     private static final class Channel {
         final Vendor vendor;
@@ -83,12 +85,12 @@ final class TickForwarder {
     }
 
     /** Adds a tick. Returns false if too many are waiting. */
-    boolean offer(Vendor vendor, int partition, Tick tick, Runnable whenLate) {
+    boolean offer(Vendor vendor, int partition, Tick tick, Consumer<RecordVerdict> outcome) {
         Channel channel = channels.computeIfAbsent(key(vendor, partition), key -> new Channel(vendor, partition));
         if (channel.waiting.size() >= MAX_WAITING) {
             return false;
         }
-        channel.waiting.add(new Waiting(tick, whenLate));
+        channel.waiting.add(new Waiting(tick, outcome));
         if (!channel.inFlight) {
             channel.inFlight = true;
             context.runOnContext(endOfTurn -> next(channel));
@@ -120,9 +122,10 @@ final class TickForwarder {
         ForwardedTicks ticks = new ForwardedTicks(
                 channel.vendor.name(), sent.stream().map(Waiting::tick).toList());
         Promise<Buffer> answer = Promise.promise();
-        answer.future().onSuccess(late -> {
-            for (int at = 0; at < late.length(); at += Integer.BYTES) {
-                sent.get(late.getInt(at)).whenLate().run();
+        answer.future().onSuccess(reply -> {
+            List<RecordVerdict> verdicts = ticks.verdicts(reply.getBytes());
+            for (int index = 0; index < sent.size(); index++) {
+                sent.get(index).outcome().accept(verdicts.get(index));
             }
             channel.pauses.reset();
             forwarded.add(ticks.ticks().size());

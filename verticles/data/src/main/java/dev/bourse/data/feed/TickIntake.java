@@ -1,5 +1,9 @@
 package dev.bourse.data.feed;
 
+import dev.bourse.data.tick.LiveTick;
+import dev.bourse.files.record.RecordVerdict;
+import java.util.function.Consumer;
+
 /** Accepts the ticks of one feed, on the context of the data verticle. */
 public interface TickIntake {
     /** The result of an offer. */
@@ -20,8 +24,21 @@ public interface TickIntake {
      */
     Result offer(int instrument, long firstSequence, long time, long price, long size, int flags);
 
-    /** Records the time of a trade that was accepted. Returns false if the trade is too late for its bar. */
-    boolean recordTrade(int instrument, long time);
+    /** Offers all ticks of a record. If there is room for the first, there is room for the others in the same batch. */
+    default Result offer(LiveTick tick) {
+        Result result = offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size(), tick.flags());
+        return result == Result.ACCEPTED && tick.next() != null ? offer(tick.next()) : result;
+    }
+
+    /**
+     * Compares a vendor's record with the earlier ones of its instrument, and offers it if it can take effect.
+     *
+     * @param outcome receives the verdict if the result is {@link Result#ACCEPTED}
+     */
+    Result admit(LiveTick tick, Consumer<RecordVerdict> outcome);
+
+    /** Whether all feeds of the process {@linkplain Feed#isForVendors are for vendors}. */
+    boolean hasOnlyVendors();
 
     /** The feed will send no more ticks of this partition from before {@code time}, except late ones. */
     void watermark(int partition, long time);

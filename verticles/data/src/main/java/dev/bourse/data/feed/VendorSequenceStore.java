@@ -1,6 +1,8 @@
 package dev.bourse.data.feed;
 
 import com.hazelcast.map.IMap;
+import dev.bourse.data.vendor.Vendor;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.cluster.Node;
 import io.vertx.core.Future;
 
@@ -9,6 +11,9 @@ import io.vertx.core.Future;
  * sequence is acknowledged only after it was stored here, so a vendor can continue at any process.
  */
 final class VendorSequenceStore {
+    /** Key suffix of a vendor's latest event time. */
+    private static final String TIME = "/time";
+
     private final Node node;
     private final String feed;
     private final IMap<String, Long> map;
@@ -21,14 +26,30 @@ final class VendorSequenceStore {
 
     /** The last durable sequence of a vendor, 0 if the vendor is unknown. */
     Future<Long> find(String vendor) {
-        return Future.fromCompletionStage(
-                        map.getAsync(key(vendor)), node.vertx().getOrCreateContext())
-                .map(sequence -> sequence == null ? 0L : sequence);
+        return get(key(vendor), 0);
     }
 
-    /** Stores a durable sequence, unless a higher one is stored already. */
-    Future<Void> raise(String vendor, long sequence) {
-        return node.vertx().executeBlocking(() -> raiseNow(key(vendor), sequence), false);
+    /** See {@link Vendor#latestTime}. Read it after the sequence. Members of release 0.3.0 do not update it. */
+    Future<Long> findLatestTime(String vendor) {
+        return DataVersion.ofCluster() >= 4
+                ? get(key(vendor) + TIME, Vendor.UNKNOWN_TIME)
+                : Future.succeededFuture(Vendor.UNKNOWN_TIME);
+    }
+
+    private Future<Long> get(String key, long absent) {
+        return Future.fromCompletionStage(map.getAsync(key), node.vertx().getOrCreateContext())
+                .map(value -> value == null ? absent : value);
+    }
+
+    /** Stores a durable sequence and the latest event time, unless higher ones are stored already. */
+    Future<Void> raise(String vendor, long sequence, long latestTime) {
+        return node.vertx()
+                .executeBlocking(
+                        () -> {
+                            raiseNow(key(vendor) + TIME, latestTime);
+                            return raiseNow(key(vendor), sequence);
+                        },
+                        false);
     }
 
     private Void raiseNow(String key, long sequence) {

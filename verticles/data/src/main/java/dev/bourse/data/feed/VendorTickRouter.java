@@ -8,6 +8,7 @@ import dev.bourse.data.vendor.Vendor;
 import dev.bourse.data.vendor.VendorProgress;
 import dev.bourse.data.vendor.VendorRecordHandler;
 import dev.bourse.data.vendor.VendorTarget;
+import dev.bourse.files.record.RecordVerdict;
 import io.vertx.core.Future;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -26,7 +27,7 @@ final class VendorTickRouter implements VendorTarget {
     private final Vendor localVendor;
     private final TickForwarder forwarder;
     private final Consumer<Runnable> whenRoom;
-    private final LiveIntake intake;
+
     private final Map<Integer, VendorProgress> own = new HashMap<>();
     private final Map<Integer, ForwardedTickReceiver> receivers = new HashMap<>();
     private final Set<Integer> leaving = new HashSet<>();
@@ -41,46 +42,44 @@ final class VendorTickRouter implements VendorTarget {
             String feed,
             Vendor localVendor,
             Consumer<Runnable> whenRoom,
-            LiveIntake intake,
             ObjIntConsumer<Vendor> onLogged) {
         this.context = context;
         this.feed = feed;
         this.localVendor = localVendor;
         this.whenRoom = whenRoom;
-        this.intake = intake;
+
         this.forwarder = new TickForwarder(context.node(), context.context(), feed, onLogged);
     }
 
     @Override
-    public boolean offer(Vendor vendor, long sequence, LiveTick tick, Runnable whenLate) {
+    public boolean offer(Vendor vendor, long sequence, LiveTick tick, Consumer<RecordVerdict> outcome) {
         if (sequence != VendorRecordHandler.UNNUMBERED) {
-            return route(vendor, sequence, tick, whenLate);
+            return route(vendor, sequence, tick, outcome);
         }
         long own = localVendor.lastSequence() + 1;
-        boolean taken = route(localVendor, own, tick, whenLate);
+        boolean taken = route(localVendor, own, tick, outcome);
         if (taken) {
             localVendor.lastSequence(own);
         }
         return taken;
     }
 
-    private boolean route(Vendor vendor, long sequence, LiveTick tick, Runnable whenLate) {
+    private boolean route(Vendor vendor, long sequence, LiveTick tick, Consumer<RecordVerdict> outcome) {
         int partition = context.node().partitions().of(tick.instrument());
         VendorProgress progress = own.get(partition);
-        boolean taken;
+        ForwardedTickReceiver receiver = receivers.get(partition);
         if (leaving.contains(partition)) {
             return false;
-        } else if (progress == null || forwarder.isForwarding(vendor, partition)) {
-            taken = forwarder.offer(vendor, partition, new Tick(sequence, tick), whenLate);
-        } else if (sequence <= progress.accepted(vendor.name())) {
-            taken = true;
-        } else {
-            taken = intake.offer(tick, whenLate) == Result.ACCEPTED;
-            if (taken) {
-                progress.accept(vendor.name(), sequence);
-            }
         }
-        if (taken && (progress == null || sequence > progress.logged(vendor.name()))) {
+        boolean taken;
+        boolean durable = false;
+        if (progress == null || receiver == null || forwarder.isForwarding(vendor, partition)) {
+            taken = forwarder.offer(vendor, partition, new Tick(sequence, tick), outcome);
+        } else {
+            taken = receiver.offer(vendor.name(), new Tick(sequence, tick), outcome) == Result.ACCEPTED;
+            durable = sequence <= progress.logged(vendor.name());
+        }
+        if (taken && !durable) {
             vendor.inFlight(partition, sequence);
         }
         return taken;
@@ -90,8 +89,7 @@ final class VendorTickRouter implements VendorTarget {
     Future<Void> acquire(int partition, FeedPosition after) {
         VendorProgress progress = new VendorProgress(after);
         own.put(partition, progress);
-        ForwardedTickReceiver receiver =
-                new ForwardedTickReceiver(context, feed, partition, progress, whenRoom, intake);
+        ForwardedTickReceiver receiver = new ForwardedTickReceiver(context, feed, partition, progress, whenRoom);
         receivers.put(partition, receiver);
         return receiver.registered();
     }

@@ -1,6 +1,7 @@
 package dev.bourse.data.feed;
 
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.vendor.VendorFields;
 import dev.bourse.data.venue.Listing;
 import dev.bourse.data.venue.QuoteSequence;
 import dev.bourse.data.venue.TradeSequence;
@@ -94,7 +95,7 @@ final class VenueSession implements VenueConnection.Listener {
                 trades,
                 quotes,
                 feed.counters(),
-                () -> feed.node().clock().millis() + LiveFeed.AHEAD_MILLIS);
+                () -> feed.node().clock().millis() + VendorFields.AHEAD_MILLIS);
         snapshot = feed.venue().snapshot(listing.symbol());
         tradeRepair = new Repair();
         bookRepair = new Repair();
@@ -187,7 +188,7 @@ final class VenueSession implements VenueConnection.Listener {
             return;
         }
         if (isOwner()) {
-            market.drain(tick -> feed.intake().offer(tick, () -> {}) == TickIntake.Result.ACCEPTED);
+            market.drain(tick -> feed.intake().offer(tick) == TickIntake.Result.ACCEPTED);
             if (trades.hasGap()) {
                 tradeRepair.run(this::fetchTrades);
             }

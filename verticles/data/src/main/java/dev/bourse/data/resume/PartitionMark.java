@@ -1,16 +1,23 @@
 package dev.bourse.data.resume;
 
 import dev.bourse.market.snapshot.ByteSnapshot;
+import dev.bourse.market.snapshot.Since;
 import java.util.Arrays;
 
 /**
  * The last sequences of a partition's instruments, written to the log at intervals. So the next owner need not read all
- * batches for them. The array is not copied.
+ * batches for them. The arrays are not copied.
  *
  * @param sequences last sequence of each instrument, by its slot in the partition
+ * @param recent see {@link RecentRecords#toBytes}
  */
 @SuppressWarnings("ArrayRecordComponent") // the array is never changed, and equals compares its content
-public record PartitionMark(long[] sequences) {
+public record PartitionMark(long[] sequences, @Since(4) byte[] recent) {
+    /** A mark without recent records. */
+    public PartitionMark(long[] sequences) {
+        this(sequences, new byte[0]);
+    }
+
     /** The binary form: the version, then the components. */
     public byte[] toBytes() {
         return ByteSnapshot.save("the mark", this);
@@ -29,7 +36,9 @@ public record PartitionMark(long[] sequences) {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof PartitionMark that && Arrays.equals(sequences, that.sequences);
+        return other instanceof PartitionMark that
+                && Arrays.equals(sequences, that.sequences)
+                && Arrays.equals(recent, that.recent);
     }
 
     @Override

@@ -19,6 +19,7 @@ public final class PartitionRecovery {
     private final long end;
     private final long after;
     private final PartitionNote note;
+    private final RecentRecords recent;
     private long read;
     private long[] sequences;
 
@@ -44,7 +45,9 @@ public final class PartitionRecovery {
         // If a log was lost while its writer was running, the new one has no mark at first. The state group accepts
         // sequences that start from 1 again in a later epoch.
         this.read = Math.max(head.mark().sequence(), head.first() - 1);
-        this.sequences = PartitionMark.of(head.mark().bytes()).sequences();
+        PartitionMark mark = PartitionMark.of(head.mark().bytes());
+        this.sequences = mark.sequences();
+        this.recent = new RecentRecords(partitions, mark);
     }
 
     /** The last batch in the log. */
@@ -90,6 +93,7 @@ public final class PartitionRecovery {
             for (int i = 0; i < ticks.size(); i++) {
                 raise(partitions.slot(ticks.instrument(i)), ticks.sequence(i));
             }
+            recent.add(ticks);
             read = entry.sequence();
         }
     }
@@ -97,6 +101,11 @@ public final class PartitionRecovery {
     /** The last sequence of each instrument, by its slot in the partition. Valid after {@link #complete}. */
     public long[] sequences() {
         return sequences.clone();
+    }
+
+    /** The vendors' recent records. Valid after {@link #complete}. */
+    public RecentRecords recent() {
+        return recent;
     }
 
     /** The position of a feed, empty if it has none. */

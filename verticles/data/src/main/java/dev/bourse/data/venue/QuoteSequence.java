@@ -71,7 +71,7 @@ public final class QuoteSequence {
     }
 
     private static long hashOf(LiveTick side) {
-        long rest = side.ask() == null ? 1 : hashOf(side.ask());
+        long rest = side.next() == null ? 1 : hashOf(side.next());
         return ((rest * HASH_FACTOR + side.price()) * HASH_FACTOR + side.size()) * HASH_FACTOR + side.flags();
     }
 

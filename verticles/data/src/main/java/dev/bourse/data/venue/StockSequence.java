@@ -1,11 +1,13 @@
 package dev.bourse.data.venue;
 
 import dev.bourse.data.tick.LiveTick;
+import dev.bourse.data.vendor.VendorFields;
 import dev.bourse.data.venue.StockEvent.MinuteBar;
 import dev.bourse.data.venue.StockEvent.Sale;
 import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.BarPrice;
 import dev.bourse.market.calendar.DayPhase;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
@@ -16,6 +18,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.function.IntSupplier;
@@ -174,7 +177,7 @@ public final class StockSequence {
                     return;
                 }
                 ticks.count(RecordVerdict.ACCEPTED, "");
-                counters.ticks(tick.ask() == null ? 1 : 2);
+                counters.ticks(tick.count());
             }
             passed = due.remove().after;
         }
@@ -285,18 +288,25 @@ public final class StockSequence {
         boolean inSession = Stream.of(bar.start(), bar.start() - MINUTE)
                 .map(time -> HOURS.at(Instant.EPOCH.plusNanos(time)).phase())
                 .anyMatch(phase -> phase == DayPhase.CONTINUOUS || phase == DayPhase.CLOSING_AUCTION);
-        if (inSession) {
-            int part = TickFlags.BAR_PART | TickFlags.NO_VOLUME;
-            queue(ticks.tick(last, new Level(bar.open(), BigDecimal.ZERO), part));
-            queue(ticks.tick(last, new Level(bar.low(), BigDecimal.ZERO), part | TickFlags.NO_LAST));
-            queue(ticks.tick(last, new Level(bar.high(), BigDecimal.ZERO), part | TickFlags.NO_LAST));
+        BigDecimal close = bar.closeAndVolume().price();
+        RecordVerdict verdict = VendorFields.checkBar(bar.open(), bar.high(), bar.low(), close);
+        boolean valid = verdict == RecordVerdict.ACCEPTED;
+        if (!valid) {
+            ticks.count(verdict, symbol + " " + bar);
+        } else if (inSession) {
+            Map<BarPrice, BigDecimal> parts =
+                    Map.of(BarPrice.OPEN, bar.open(), BarPrice.HIGH, bar.high(), BarPrice.LOW, bar.low());
+            for (BarPrice part : BarPrice.inOrder(close.compareTo(bar.open()) >= 0)) {
+                BigDecimal price = parts.get(part);
+                if (price != null) {
+                    queue(ticks.tick(last, new Level(price, BigDecimal.ZERO), part.flags()));
+                }
+            }
         }
         translated = new Place(bar.start() + MINUTE, 0);
         floor = translated;
-        queue(ticks.tick(
-                last,
-                bar.closeAndVolume(),
-                TickFlags.NO_COUNT | (inSession ? TickFlags.BAR_CLOSE : TickFlags.VOLUME_ONLY)));
+        int flags = inSession ? BarPrice.CLOSE.flags() : TickFlags.NO_COUNT | TickFlags.VOLUME_ONLY;
+        queue(valid ? ticks.tick(last, bar.closeAndVolume(), flags) : null);
     }
 
     private @Nullable LiveTick tick(Sale sale, int kind) {

@@ -6,6 +6,7 @@ import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.PriceRules;
 import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
@@ -57,6 +58,10 @@ final class VenueTicks {
                     instrument.symbol() + " " + size + " at " + price);
             return null;
         }
+        if (PriceRules.isPlaceholder(price.signum(), size.signum(), flags)) {
+            count(RecordVerdict.NO_PRICE, instrument.symbol());
+            return null;
+        }
         int extra = TickFlags.extraDecimals(
                 price.scale() - instrument.priceDecimals(), size.scale() - instrument.sizeDecimals());
         return new LiveTick(
@@ -64,7 +69,7 @@ final class VenueTicks {
                 time,
                 price.unscaledValue().longValue(),
                 size.unscaledValue().longValue(),
-                flags | extra);
+                PriceRules.markEmptySide(price.signum(), size.signum(), flags) | extra);
     }
 
     private static BigDecimal scaled(BigDecimal number, int minDecimals) {

@@ -3,6 +3,7 @@ package dev.bourse.data.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.market.bar.BarPrice;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
@@ -79,6 +80,22 @@ final class PartitionBatcherTest {
         boolean taken = batcher.offer(policy, instrument, 1, 1_000, price, 10, TickFlags.TRADE, 5);
         offered += taken ? 1 : 0;
         return taken;
+    }
+
+    @Test
+    void aBarIsNeverSplitBetweenBatchesOrShed() {
+        credit = 0;
+        offer(OverflowPolicy.SHED, 1, 100);
+        for (BarPrice part : BarPrice.inOrder(true)) {
+            assertThat(batcher.offer(OverflowPolicy.SHED, 2, 1, 1_000, 7, 0, part.flags(), 5))
+                    .isTrue();
+        }
+        assertThat(batcher.offer(OverflowPolicy.SHED, 3, 1, 1_000, 7, 0, BarPrice.OPEN.flags(), 5))
+                .isFalse();
+        credit = 9;
+        batcher.flush(9);
+
+        assertThat(sent).containsExactly("0 [1#1@100x10, 2#1@7x0, 2#2@7x0, 2#3@7x0, 2#4@7x0]");
     }
 
     @Test

@@ -2,6 +2,8 @@ package dev.bourse.data.feed;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.data.tick.LiveTick;
+import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.files.record.RejectionListener;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.TestNode;
@@ -17,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs one feed on a real node and stores its ticks as {@code SYMBOL time price size}. */
@@ -150,7 +153,16 @@ final class FeedRun {
         }
 
         @Override
-        public boolean recordTrade(int instrument, long time) {
+        public Result admit(LiveTick tick, Consumer<RecordVerdict> outcome) {
+            Result result = offer(tick);
+            if (result == Result.ACCEPTED) {
+                outcome.accept(RecordVerdict.ACCEPTED);
+            }
+            return result;
+        }
+
+        @Override
+        public boolean hasOnlyVendors() {
             return true;
         }
 

@@ -39,7 +39,8 @@ class TickForwarderTest {
             TickForwarder forwarder = new TickForwarder(node, context, "tcp", (_, _) -> events.add("logged"));
             Tick tick = new Tick(1, new LiveTick(1, 1, 1, 1, 0));
 
-            context.runOnContext(_ -> forwarder.offer(new Vendor("acme", false), 0, tick, () -> events.add("late")));
+            context.runOnContext(
+                    _ -> forwarder.offer(new Vendor("acme", false), 0, tick, verdict -> events.add(verdict.label())));
             Message<Buffer> first = next(messages);
             assertThat(next(messages).body()).isEqualTo(first.body());
             first.reply(Buffer.buffer().appendInt(0));

@@ -296,9 +296,9 @@ final class VenueMarketTest {
         for (VenueEvent event : received) {
             market.apply(event).ifPresent(events::add);
             market.drain(tick -> events.add(
-                    tick.ask() == null
+                    tick.next() == null
                             ? "trade " + tick.price()
-                            : "quote " + tick.price() + " " + tick.ask().price()));
+                            : "quote " + tick.price() + " " + tick.next().price()));
         }
     }
 

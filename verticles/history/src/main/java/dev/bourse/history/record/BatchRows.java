@@ -1,5 +1,7 @@
 package dev.bourse.history.record;
 
+import dev.bourse.market.bar.BarPrice;
+import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
@@ -91,19 +93,20 @@ public final class BatchRows {
     }
 
     private void addTicks(TickBatch ticks, Filter filter) {
+        long shift = 0;
         for (int i = 0; i < ticks.size(); i++) {
+            // The ticks of a longer bar are recorded in its first minute, where an import puts the same bar.
+            if (BarPrice.isOpen(ticks.flags(i))) {
+                shift = Math.max(0, BarPrice.lengthMillis(ticks.size(i)) - BarSize.MINUTE.nominalMillis());
+            }
+            long time = ticks.time(i) - shift;
+            shift = TickFlags.isBarPart(ticks.flags(i)) ? shift : 0;
             Instrument instrument = known.get(ticks.instrument(i));
             // Dividends are not recorded, because they change no recorded price. An invented past has not happened.
             boolean recorded =
                     TickFlags.kind(ticks.flags(i)) != TickFlags.DIVIDEND && !TickFlags.isInvented(ticks.flags(i));
-            if (instrument != null && recorded && filter.isNew(instrument.symbol(), ticks.time(i))) {
-                addTick(
-                        instrument,
-                        ticks.time(i) * MICROS,
-                        ticks.sequence(i),
-                        ticks.price(i),
-                        ticks.size(i),
-                        ticks.flags(i));
+            if (instrument != null && recorded && filter.isNew(instrument.symbol(), time)) {
+                addTick(instrument, time * MICROS, ticks.sequence(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             }
         }
     }

@@ -41,16 +41,18 @@ public final class TickSql {
             """.formatted(ticks);
     }
 
+    /** The prices of a feed's bars are not trades. They appear only in the bars. */
     private static String trades(String ticks) {
         return """
             SELECT day, time, symbol, sequence, price, quantity, aggressor,
               %s AS sets_high_low, %s AS sets_last, %s AS counts_volume
-            FROM (%s)
+            FROM (%s) WHERE %s
             """.formatted(
                         without(TickFlags.NO_HIGH_LOW),
                         without(TickFlags.NO_LAST),
                         without(TickFlags.NO_VOLUME),
-                        standing(ticks));
+                        standing(ticks),
+                        without(TickFlags.BAR_PART | TickFlags.BAR_CLOSE));
     }
 
     /** Both sides after each change. A side is a struct, so that an empty one replaces the one before. */

@@ -143,7 +143,8 @@ public final class DiskLog implements Closeable {
     }
 
     private void rewriteIfLarge() throws IOException {
-        if (file.bytes() > 2 * log.head().bytes() + SPARE_BYTES) {
+        LogHead head = log.head();
+        if (file.bytes() > 2 * (head.bytes() + head.mark().bytes().length) + SPARE_BYTES) {
             rewrite();
         }
     }
