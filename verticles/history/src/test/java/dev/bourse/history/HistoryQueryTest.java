@@ -18,6 +18,7 @@ import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.TickSql;
 import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarPrice;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
@@ -170,6 +171,25 @@ class HistoryQueryTest {
         files.convert(TODAY.plusDays(1));
         assertEquals(expected, query(bars));
         assertEquals("price\n0.9\n1\n5\n-0.00000259156993297133\n", query("SELECT price FROM ticks ORDER BY time"));
+    }
+
+    @Test
+    void aFeedBarIsOneRowOfTheBarsAtItsStartAndNoTrade() throws IOException, SQLException {
+        for (long minutes : List.of(1L, 5L)) {
+            long last = minutes == 1 ? 59 : 599;
+            add(last, 100, BarPrice.sizeOfOpen(minutes * 60_000), BarPrice.OPEN.flags());
+            add(last, 90, 0, BarPrice.LOW.flags());
+            add(last, 120, 0, BarPrice.HIGH.flags());
+            add(last, 110, 7, BarPrice.CLOSE.flags());
+        }
+        convertAdded();
+
+        assertEquals("""
+            time,open,high,low,close,volume,trades
+            2026-12-22 12:00,1,1.2,0.9,1.1,7,0
+            2026-12-22 12:05,1,1.2,0.9,1.1,7,0
+            """, query("SELECT time, open, high, low, close, volume, trades FROM bars ORDER BY time"));
+        assertEquals("price\n", query("SELECT price FROM ticks"));
     }
 
     @Test
