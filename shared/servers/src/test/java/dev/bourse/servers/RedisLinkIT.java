@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.process.Processes;
 import dev.bourse.platform.redis.RedisAddress;
 import dev.bourse.platform.redis.RedisLink;
 import io.vertx.core.Future;
@@ -14,6 +15,8 @@ import io.vertx.junit5.VertxExtension;
 import io.vertx.redis.client.Command;
 import io.vertx.redis.client.Request;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -107,6 +110,38 @@ class RedisLinkIT {
                     .await();
 
             assertThat(messages.poll(10, TimeUnit.SECONDS)).isEqualTo("after the crash");
+        }
+    }
+
+    @Test
+    void aSubscriberDetectsAServerThatStopsResponding() {
+        try (EmbeddedRedis server = EmbeddedRedis.at(folder, FreePorts.tcp()).start()) {
+            RedisLink subscriber = RedisLink.subscriber(
+                    vertx,
+                    RedisAddress.parse(server.url()),
+                    Duration.ofSeconds(1),
+                    connection -> connection.handler(push -> {}).send(Request.cmd(Command.SUBSCRIBE, "news", "chat")));
+            awaitConnection(subscriber, 1);
+            assertThat(subscriber.send(Request.cmd(Command.PING)).await()).hasToString("PONG");
+
+            assertThat(Processes.signal(server.pid(), "STOP")).isTrue();
+            await().until(() -> !subscriber.isConnected());
+            assertThat(Processes.signal(server.pid(), "CONT")).isTrue();
+
+            awaitConnection(subscriber, 2);
+        }
+    }
+
+    @Test
+    void findsTheMasterIfTheFirstSentinelDoesNotRespond() throws IOException {
+        try (EmbeddedSentinels servers = EmbeddedSentinels.start(folder);
+                ServerSocket silent = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
+            String url = servers.url().replace("@", "@127.0.0.1:" + silent.getLocalPort() + ",");
+
+            awaitConnection(
+                    RedisLink.open(
+                            vertx, RedisAddress.parse(url), Duration.ofSeconds(5), opened -> Future.succeededFuture()),
+                    1);
         }
     }
 

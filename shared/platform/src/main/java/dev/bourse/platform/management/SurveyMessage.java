@@ -28,7 +28,7 @@ record SurveyMessage(String client, long number, String type, JsonObject body) {
 
     /** Subscribes to a channel, also after each new connection. */
     static RedisLink subscribe(Vertx vertx, RedisAddress address, String channel, Consumer<SurveyMessage> receiver) {
-        return RedisLink.open(
+        return RedisLink.subscriber(
                 vertx,
                 address,
                 REDIS_TIMEOUT,

@@ -11,7 +11,9 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Matcher;
@@ -34,6 +36,8 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
 
     /** Most commands that wait for an answer. Each partition of the analysis can have two. */
     private static final int MAX_COMMANDS = 1 << 14;
+
+    private static final int SENTINEL_CONNECT_MILLIS = 500;
 
     private static final String KEY = "redis.url";
     private static final String SYNTAX =
@@ -95,9 +99,18 @@ public record RedisAddress(List<HostPort> servers, String master, String user, S
         return part == null ? "" : URLDecoder.decode(part.replace("+", "%2B"), StandardCharsets.UTF_8);
     }
 
-    RedisOptions options() {
+    /**
+     * The client asks the Sentinels in order, so an unreachable Sentinel must not use up the time to connect. Each
+     * retry starts at the next Sentinel, in case one accepts connections but does not respond.
+     */
+    RedisOptions options(int failedAttempts) {
         RedisOptions options = new RedisOptions().setPoolRecycleTimeout(-1).setMaxWaitingHandlers(MAX_COMMANDS);
-        servers.forEach(server -> options.addConnectionString("redis://" + server));
+        List<HostPort> ordered = new ArrayList<>(servers);
+        if (!master.isEmpty()) {
+            Collections.rotate(ordered, -failedAttempts);
+            options.getNetClientOptions().setConnectTimeout(SENTINEL_CONNECT_MILLIS);
+        }
+        ordered.forEach(server -> options.addConnectionString("redis://" + server));
         if (!password.isEmpty()) {
             options.setPassword(password);
         }

@@ -16,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
@@ -44,6 +45,7 @@ public final class RedisLink {
     private final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, ThreadLocalRandom.current());
     private final AtomicReference<@Nullable Open> open = new AtomicReference<>();
     private final AtomicLong connections = new AtomicLong();
+    private final AtomicInteger failedAttempts = new AtomicInteger();
     private volatile boolean closed;
     /** Why the last attempt to connect has failed. */
     private volatile @Nullable Throwable problem;
@@ -73,6 +75,23 @@ public final class RedisLink {
             Vertx vertx, RedisAddress address, Duration timeout, Function<RedisConnection, Future<?>> onConnect) {
         RedisLink link = new RedisLink(vertx, address, timeout, onConnect);
         link.context.runOnContext(start -> link.connect());
+        return link;
+    }
+
+    /**
+     * Like {@link #open}, for a connection that only receives. It pings Redis, because a server that loses power or its
+     * network never closes the connection.
+     */
+    public static RedisLink subscriber(
+            Vertx vertx, RedisAddress address, Duration timeout, Function<RedisConnection, Future<?>> subscribe) {
+        RedisLink link = open(vertx, address, timeout, subscribe);
+        link.context.setPeriodic(timeout.toMillis(), timer -> {
+            if (link.isClosed()) {
+                vertx.cancelTimer(timer);
+            } else {
+                link.send(Request.cmd(Command.PING));
+            }
+        });
         return link;
     }
 
@@ -163,7 +182,7 @@ public final class RedisLink {
         if (isClosed()) {
             return;
         }
-        Redis client = Redis.createClient(vertx, address.options());
+        Redis client = Redis.createClient(vertx, address.options(failedAttempts.get()));
         client.connect()
                 .timeout(CONNECT_MILLIS, TimeUnit.MILLISECONDS)
                 .compose(opened -> {
@@ -199,6 +218,7 @@ public final class RedisLink {
             return;
         }
         problem = failure;
+        failedAttempts.incrementAndGet();
         if (!reported) {
             reported = true;
             LOG.warn("cannot connect to Redis at {}, trying again: {}", address, reason(failure));

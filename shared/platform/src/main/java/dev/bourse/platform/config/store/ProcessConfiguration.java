@@ -116,7 +116,7 @@ public final class ProcessConfiguration {
             follower.accept(newest);
             return true;
         });
-        messages = Optional.of(RedisLink.open(vertx, address, TIMEOUT, connection -> {
+        messages = Optional.of(RedisLink.subscriber(vertx, address, TIMEOUT, connection -> {
             connection.handler(message -> onMessage(message, live, process, check));
             return subscribe(connection).onSuccess(subscribed -> refresh());
         }));
