@@ -39,8 +39,9 @@ public record ClusterOptions(
      *     separated from the majority
      * @param size number of members with data if all are running, or 0 if it is not known. With a size, only a majority
      *     may work, or exactly half of the members with the oldest one
+     * @param configured whether the minimum or the size was set
      */
-    public record QuorumOptions(int minimum, int size) {}
+    public record QuorumOptions(int minimum, int size, boolean configured) {}
 
     /**
      * The copies of all data in the cluster.
@@ -110,13 +111,15 @@ public record ClusterOptions(
     private static QuorumOptions quorum(Settings settings, boolean joins) {
         int size = settings.integer("cluster.size", 0, 0, MAX_MEMBERS);
         int half = Math.max(1, (size + 1) / 2);
-        int minimum = settings.integer("cluster.minimum", half, 1, MAX_MEMBERS);
-        if (minimum < half) {
+        int minimum = settings.integer("cluster.minimum", 0, 0, MAX_MEMBERS);
+        if (minimum > 0 && minimum < half) {
             settings.fault(
                     "cluster.minimum",
                     "must be at least " + half + " with cluster.size=" + size + ", but is " + minimum);
         }
-        return joins ? new QuorumOptions(minimum, size) : new QuorumOptions(1, 0);
+        return joins
+                ? new QuorumOptions(Math.max(minimum, half), size, minimum > 0 || size > 0)
+                : new QuorumOptions(1, 0, false);
     }
 
     private static HazelcastOptions hazelcast(Settings settings) {

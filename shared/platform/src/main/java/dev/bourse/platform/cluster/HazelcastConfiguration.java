@@ -18,8 +18,8 @@ import dev.bourse.platform.cluster.ClusterOptions.HazelcastOptions;
 import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.member.PauseDetector;
 import dev.bourse.platform.cluster.member.ProcessIdentity;
-import dev.bourse.platform.cluster.member.Quorum;
 import dev.bourse.platform.cluster.member.QuorumCheck;
+import dev.bourse.platform.cluster.member.WriteQuorum;
 import dev.bourse.platform.cluster.ownership.HighestMergePolicy;
 import dev.bourse.platform.cluster.registry.DiskMap;
 import dev.bourse.platform.cluster.replay.HazelcastCheckpointStore;
@@ -40,23 +40,11 @@ final class HazelcastConfiguration {
     static Config of(
             ClusterOptions options, ProcessIdentity identity, QuorumCheck quorumCheck, PauseDetector pauseDetector) {
         HazelcastOptions hazelcast = options.hazelcast();
-        Config config = ClusterXml.load(hazelcast.config());
+        Config config = load(hazelcast);
+        MultiHostCheck.requireQuorum(options, config.getNetworkConfig());
         config.setInstanceName(identity.node()).setProperty("hazelcast.logging.type", "slf4j");
         hazelcast.name().ifPresent(config::setClusterName);
         LogSerializers.register(config.getSerializationConfig());
-        NetworkConfig network = config.getNetworkConfig();
-        hazelcast
-                .host()
-                .ifPresent(
-                        host -> network.getInterfaces().clear().setEnabled(true).addInterface(host));
-        hazelcast.port().ifPresent(network::setPort);
-        if (!hazelcast.members().isEmpty()) {
-            network.getJoin()
-                    .getTcpIpConfig()
-                    .setEnabled(true)
-                    .setMembers(hazelcast.members())
-                    .setRequiredMember(null);
-        }
         if (!options.join()) {
             standAlone(config, identity, hazelcast.managementCenter());
         }
@@ -86,6 +74,25 @@ final class HazelcastConfiguration {
                         ClusterNames.PROCESS,
                         String.valueOf(ProcessHandle.current().pid()))
                 .setAttribute(ClusterNames.STARTED, String.valueOf(Clock.SYSTEM.millis()));
+        return config;
+    }
+
+    /** Reads {@code cluster.xml}, and applies the settings that override its addresses. */
+    static Config load(HazelcastOptions hazelcast) {
+        Config config = ClusterXml.load(hazelcast.config());
+        NetworkConfig network = config.getNetworkConfig();
+        hazelcast
+                .host()
+                .ifPresent(
+                        host -> network.getInterfaces().clear().setEnabled(true).addInterface(host));
+        hazelcast.port().ifPresent(network::setPort);
+        if (!hazelcast.members().isEmpty()) {
+            network.getJoin()
+                    .getTcpIpConfig()
+                    .setEnabled(true)
+                    .setMembers(hazelcast.members())
+                    .setRequiredMember(null);
+        }
         return config;
     }
 
@@ -174,11 +181,11 @@ final class HazelcastConfiguration {
             pauseDetector.heartbeatTimeout(
                     new HazelcastProperties(config).getMillis(ClusterProperty.MAX_NO_HEARTBEAT_SECONDS));
             // Hazelcast requires a number of 2 or more, but ignores it if there is a function.
-            config.addSplitBrainProtectionConfig(new SplitBrainProtectionConfig(
-                            ClusterNames.QUORUM, true, Math.max(2, quorumCheck.minimum()))
-                    .setFunctionImplementation(members -> pauseDetector.isActive(Clock.SYSTEM.monotonicMillis())
-                            && quorumCheck.isMet(Quorum.countedMembers(members), Clock.SYSTEM.monotonicMillis()))
-                    .setProtectOn(SplitBrainProtectionOn.WRITE));
+            config.addSplitBrainProtectionConfig(
+                    new SplitBrainProtectionConfig(ClusterNames.QUORUM, true, Math.max(2, quorumCheck.minimum()))
+                            .setFunctionImplementation(
+                                    new WriteQuorum(quorumCheck, pauseDetector, Clock.SYSTEM::monotonicMillis))
+                            .setProtectOn(SplitBrainProtectionOn.WRITE));
             config.getMapConfigs().values().stream()
                     .filter(map -> map.getName().startsWith(PREFIX))
                     .forEach(map -> map.setSplitBrainProtectionName(ClusterNames.QUORUM));

@@ -119,6 +119,7 @@ public final class Membership {
             hazelcast.shutdown();
             throw refused;
         }
+        MultiHostCheck.warnOfBackupsOnOneHost(options, hazelcast.getCluster().getMembers());
         MigrationDelay.in(hazelcast);
         Quorum quorum = new Quorum(hazelcast, quorumCheck, pauseDetector, identity.node(), Clock.SYSTEM);
         Promise<Membership> joined = Promise.promise();

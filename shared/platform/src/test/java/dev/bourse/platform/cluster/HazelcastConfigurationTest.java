@@ -1,6 +1,8 @@
 package dev.bourse.platform.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.hazelcast.config.Config;
 import com.hazelcast.config.MapConfig;
@@ -12,10 +14,18 @@ import dev.bourse.platform.cluster.member.ProcessIdentity;
 import dev.bourse.platform.cluster.member.QuorumCheck;
 import dev.bourse.platform.cluster.ownership.HighestMergePolicy;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.config.StartFailure;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Combines the settings with {@code cluster.xml}. */
 class HazelcastConfigurationTest {
@@ -126,6 +136,44 @@ class HazelcastConfigurationTest {
         config(Map.of(), free);
         free.update(0);
         assertThat(free.isActive(60_000)).isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"10.0.0.2", "10.0.*.*", "0.0.0.0", "fd00::1", "127.example.com"})
+    void aMemberThatOtherHostsCanReachNeedsAQuorum(String host) {
+        assertThatThrownBy(() -> config(Map.of("cluster.host", host)))
+                .isInstanceOf(StartFailure.class)
+                .hasMessageContainingAll("cluster.size is not set", host, "cluster.minimum");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "<interfaces enabled='true'><interface>10.0.0.*</interface></interfaces>",
+                "<join><tcp-ip enabled='true'><member>127.0.0.1</member><member>other</member></tcp-ip></join>",
+                "<join><multicast enabled='true'/></join>",
+                "<public-address>10.0.0.2</public-address>"
+            })
+    void aClusterXmlForSeveralHostsNeedsAQuorum(String network, @TempDir Path folder) throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("cluster.xml"),
+                "<hazelcast xmlns='http://www.hazelcast.com/schema/config'><network>" + network
+                        + "</network></hazelcast>");
+
+        assertThatThrownBy(() -> config(Map.of("cluster.config", file.toString())))
+                .hasMessageContaining("cluster.size is not set");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "10.0.0.2, cluster.size, 3",
+        "10.0.0.2, cluster.minimum, 1",
+        "10.0.0.2, cluster.join, false",
+        "127.0.0.2, cluster.size, 0",
+        "::1, cluster.size, 0"
+    })
+    void aMemberStartsWithAnExplicitChoiceOrOnLoopback(String host, String key, String value) {
+        assertThatCode(() -> config(Map.of("cluster.host", host, key, value))).doesNotThrowAnyException();
     }
 
     private static Config config(Map<String, String> values) {

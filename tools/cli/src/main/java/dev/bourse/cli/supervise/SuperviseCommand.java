@@ -6,6 +6,8 @@ import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.cli.cluster.RunsGroups;
 import dev.bourse.cli.site.LastStart;
 import dev.bourse.cli.site.SiteLayout;
+import dev.bourse.platform.cluster.ClusterOptions;
+import dev.bourse.platform.cluster.MultiHostCheck;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.SecretMask;
 import dev.bourse.platform.config.SettingSources;
@@ -186,12 +188,13 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
      * @throws StartFailure with all faults
      */
     ClusterPlan plan(SettingSources sources, Settings settings, Map<String, String> environment) {
+        ClusterOptions cluster = ClusterOptions.from(settings, true);
         ClusterPlan plan = ClusterPlan.of(
                 counts(settings),
                 forwarded(sources, settings),
                 settings.integer("management.port", -1, -1, 65_000),
                 settings.integer("web.port", -1, -1, 65_000),
-                settings.integer("cluster.minimum", -1, -1, 10_000));
+                cluster.quorum().configured() ? cluster.quorum().minimum() : -1);
         // Keys that are unknown here may belong to a group, which checks them itself.
         Set<String> faults = new LinkedHashSet<>(settings.faults());
         faults.removeIf(fault -> fault.contains(" is not known"));
@@ -208,6 +211,8 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
             }
         }
         StartFailure.unlessEmpty(List.copyOf(faults));
+        // The default minimum counts only the processes on this host.
+        MultiHostCheck.requireQuorum(cluster);
         return plan;
     }
 

@@ -25,6 +25,11 @@ public final class PauseDetector {
         maxPauseMillis = Math.max(millis / 2, millis - MARGIN_MILLIS);
     }
 
+    /** The heartbeat timeout, less a margin of more than one heartbeat interval. */
+    long maxPauseMillis() {
+        return maxPauseMillis;
+    }
+
     /**
      * Call it several times per second after the start.
      *
