@@ -3,5 +3,5 @@ kind: HorizontalPodAutoscaler
 metadata:
   name: bourse-web
 spec:
-  minReplicas: 2
+  minReplicas: 3
   maxReplicas: 10

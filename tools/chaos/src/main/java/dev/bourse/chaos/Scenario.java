@@ -44,6 +44,7 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
     enum Needs {
         NOTHING,
         NETWORK,
+        ZONES,
         DISK,
         PYTHON,
         ONNX,
@@ -69,6 +70,7 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
         all.add(new Scenario("freeze-failover", Needs.NOTHING, 15, Scenario::freezeInFailover));
         all.add(new Scenario("freeze-twice", Needs.NOTHING, 35, Scenario::freezeTwice));
         all.add(new Scenario("cut", Needs.NETWORK, 35, Scenario::disconnect));
+        all.add(new Scenario("lost-zone", Needs.ZONES, 70, Scenario::loseZones));
         all.add(new Scenario("full-disk", Needs.DISK, 12, Scenario::fillDisk));
         all.add(new Scenario("rolling-restart", Needs.NOTHING, 48, Scenario::restartAll));
         all.add(new Scenario("grow-and-shrink", Needs.NOTHING, 75, Scenario::growAndShrink));
@@ -89,8 +91,9 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
 
     /** Runs the scenario in a new cluster. */
     ScenarioResult run(RunContext context) throws IOException, ExecutionException, InterruptedException {
-        try (TestEnvironment environment = environment(context.folder());
-                ScenarioRun run = new ScenarioRun(context, clusterXml(context.folder()), environment)) {
+        Path clusterXml = clusterXml(context.folder());
+        try (TestEnvironment environment = environment(context.folder(), clusterXml);
+                ScenarioRun run = new ScenarioRun(context, clusterXml, environment)) {
             start.accept(run);
             run.startFeed(seconds);
             script.accept(run);
@@ -106,7 +109,7 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
             case NOTHING, ONNX, VENUES -> Optional.empty();
             case PYTHON ->
                 Program.run("python3", "-V").code() == 0 ? Optional.empty() : Optional.of("python3 is missing");
-            case NETWORK ->
+            case NETWORK, ZONES ->
                 TwoMachines.possible() ? Optional.empty() : Optional.of("only root can create network namespaces");
             case DISK -> SmallDisk.possible() ? Optional.empty() : Optional.of("only root can mount a small disk");
         };
@@ -118,7 +121,7 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
      * miss heartbeats.
      */
     private Path clusterXml(Path folder) throws IOException {
-        int timeoutSeconds = name.startsWith("freeze") || needs == Needs.NETWORK ? 5 : 30;
+        int timeoutSeconds = name.startsWith("freeze") || needs == Needs.NETWORK || needs == Needs.ZONES ? 5 : 30;
         Matcher timeout = Pattern.compile("(<property name=\"hazelcast.max.no.heartbeat.seconds\">)\\d+<")
                 .matcher(Files.readString(Application.root().resolve("cluster.xml")));
         if (!timeout.find()) {
@@ -127,13 +130,14 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
         return Files.writeString(folder.resolve("cluster.xml"), timeout.replaceFirst("$1" + timeoutSeconds + "<"));
     }
 
-    private TestEnvironment environment(Path folder) throws IOException {
+    private TestEnvironment environment(Path folder, Path clusterXml) throws IOException {
         return switch (needs) {
             case NOTHING -> TestEnvironment.PLAIN;
             case PYTHON -> new StoredEngine(folder, PythonEngine.write(folder));
             case ONNX -> new StoredEngine(folder, StoredEngine.writeModel(folder));
             case VENUES -> new ReplayedVenues();
             case NETWORK -> new TwoMachines();
+            case ZONES -> new ProductionZones(folder, clusterXml);
             case DISK -> new SmallDisk(folder.resolve("disk"));
         };
     }
@@ -230,6 +234,44 @@ record Scenario(String name, Needs needs, int seconds, Consumer<ScenarioRun> sta
             run.injectFault("network reconnected", machines::reconnect);
             run.processes().names().forEach(run::awaitReady);
         }
+    }
+
+    /**
+     * Loses the zone with the oldest member twice. The first zone keeps running behind a network partition, and
+     * returns. The second zone loses power, so its connections are never closed, and it does not return.
+     */
+    private static void loseZones(ScenarioRun run) {
+        if (run.environment() instanceof ProductionZones zones) {
+            List<String> isolated = oldestZone(run);
+            run.injectFault("zone isolated", () -> zones.disconnect(isolated.getFirst()));
+            for (String name : run.processes().names()) {
+                if (!isolated.contains(name)) {
+                    run.awaitReady(name);
+                }
+            }
+            run.injectFault("zone reconnected", () -> {
+                zones.reconnect(isolated.getFirst());
+                run.await("the zone has rejoined", () -> run.members().containsAll(isolated));
+                run.awaitRecovery();
+            });
+            List<String> lost = oldestZone(run);
+            run.injectFault("zone lost", () -> {
+                zones.disconnect(lost.getFirst());
+                lost.forEach(run::kill);
+                lost.forEach(run::remove);
+            });
+        }
+    }
+
+    private static List<String> oldestZone(ScenarioRun run) {
+        String oldest = run.members().getFirst();
+        if (oldest.equals(ScenarioRun.OBSERVER)) {
+            throw new Verdict.Abort(Verdict.Kind.NONE, "the observer became the oldest member, but is in no zone");
+        }
+        run.report("the oldest member is " + oldest);
+        return run.processes().names().stream()
+                .filter(name -> ProductionZones.zoneOf(name) == ProductionZones.zoneOf(oldest))
+                .toList();
     }
 
     private static void fillDisk(ScenarioRun run) {

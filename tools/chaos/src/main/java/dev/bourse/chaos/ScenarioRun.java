@@ -4,6 +4,7 @@ import dev.bourse.cli.cluster.GroupName;
 import dev.bourse.cli.cluster.LocalCluster;
 import dev.bourse.platform.cluster.ClusterOptions;
 import dev.bourse.platform.cluster.Membership;
+import dev.bourse.platform.cluster.member.ClusterNames;
 import dev.bourse.platform.cluster.member.ProcessIdentity;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
@@ -24,14 +25,18 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.agrona.IoUtil;
 
 /**
- * Runs one scenario: a cluster with two processes of each group, an observer in it, and a file of ticks. One thread.
+ * Runs one scenario: a cluster with several processes of each group, an observer in it, and a file of ticks. One
+ * thread.
  */
 final class ScenarioRun implements AutoCloseable {
     static final List<String> GROUPS = List.of("state", "classification", "web", "data");
+
+    static final String OBSERVER = "observer";
 
     static final int PARTITIONS = 16;
     /** The time in which the first six processes start on two idle processors. */
@@ -78,15 +83,21 @@ final class ScenarioRun implements AutoCloseable {
 
         // Nine processes share this machine. More partitions would leave no processor free for a failover.
         cluster.put("cluster.partitions", String.valueOf(PARTITIONS));
-        cluster.put("cluster.backup-apart", environment.backupApart());
+        cluster.put("log.folder", context.folder().resolve("analysis").toString());
         // Large enough for the observer to read every signal, even if it was busy for half a minute.
         cluster.put("log.signals-megabytes", "4");
         cluster.put("cluster.minimum", String.valueOf((2 * GROUPS.size() + 1) / 2 + 1));
         processes = new ClusterUnderTest(context, environment, process -> settings(cluster, process));
         try {
+            if (!environment.observerIsOldest()) {
+                namesExceptData().forEach(this::start);
+                namesExceptData().forEach(this::awaitJoined);
+            }
             membership = join(cluster, environment.observer());
             observer = get(Observer.on(membership.node()));
-            namesExceptData().forEach(this::start);
+            if (environment.observerIsOldest()) {
+                namesExceptData().forEach(this::start);
+            }
         } catch (ExecutionException | InterruptedException | RuntimeException failed) {
             processes.close();
             throw failed;
@@ -94,7 +105,9 @@ final class ScenarioRun implements AutoCloseable {
     }
 
     private List<String> settings(Map<String, String> cluster, String process) {
-        List<String> settings = SettingSources.asArguments(cluster);
+        Map<String, String> own = new LinkedHashMap<>(cluster);
+        own.putAll(environment.clusterSettings(process));
+        List<String> settings = SettingSources.asArguments(own);
         if (GroupName.of(process) == GroupName.DATA) {
             settings.addAll(feedSettings);
             environment.disk().ifPresent(disk -> settings.add("--data.rejects.file=" + disk.resolve(process)));
@@ -119,20 +132,25 @@ final class ScenarioRun implements AutoCloseable {
     private Membership join(Map<String, String> cluster, ProcessLocation location)
             throws ExecutionException, InterruptedException {
         Map<String, String> settings = new LinkedHashMap<>(cluster);
+        settings.putAll(environment.clusterSettings(OBSERVER));
         settings.put("cluster.host", location.host());
         ClusterOptions options = ClusterOptions.from(Settings.of(settings), true);
         return get(Membership.join(
                 options,
-                ProcessIdentity.ofThisProcess(Optional.of("observer"), List.of("observer")),
+                ProcessIdentity.ofThisProcess(Optional.of(OBSERVER), List.of(OBSERVER)),
                 new PrometheusTelemetry(),
                 Clock.SYSTEM,
                 UnaryOperator.identity()));
     }
 
-    private static List<String> namesExceptData() {
+    private Stream<String> names(String group) {
+        return IntStream.rangeClosed(1, environment.replicas()).mapToObj(number -> group + "-" + number);
+    }
+
+    private List<String> namesExceptData() {
         return GROUPS.stream()
                 .filter(group -> !group.equals("data"))
-                .flatMap(group -> Stream.of(group + "-1", group + "-2"))
+                .flatMap(this::names)
                 .toList();
     }
 
@@ -148,8 +166,7 @@ final class ScenarioRun implements AutoCloseable {
         report("the cluster is waiting for " + seconds + " s of ticks");
         feedSettings =
                 environment.prepareFeed(new TickFile(size.symbols(), size.rate(), seconds, context.seed()), file);
-        start("data-1");
-        start("data-2");
+        names("data").forEach(this::start);
         await("all processes are ready", processes.cluster()::allReady);
         environment.startFeed(seconds);
         await("signals arrive", () -> observer.count().signals() > 0);
@@ -163,7 +180,8 @@ final class ScenarioRun implements AutoCloseable {
      * Restarts take about half of a scenario's time.
      */
     private int stretched(int idleSeconds) {
-        double slowness = Math.max(1, (System.nanoTime() - began) / 1e9 / IDLE_START_SECONDS);
+        double idleStart = IDLE_START_SECONDS * environment.replicas() / 2;
+        double slowness = Math.max(1, (System.nanoTime() - began) / 1e9 / idleStart);
         return (int) Math.ceil(idleSeconds * (1 + slowness) / 2);
     }
 
@@ -263,6 +281,13 @@ final class ScenarioRun implements AutoCloseable {
             Thread.currentThread().interrupt();
             return "";
         }
+    }
+
+    /** The names of the cluster members that the observer sees, the oldest first. */
+    List<String> members() {
+        return membership.node().hazelcast().getCluster().getMembers().stream()
+                .map(member -> member.getAttribute(ClusterNames.NAME))
+                .toList();
     }
 
     ClusterUnderTest processes() {

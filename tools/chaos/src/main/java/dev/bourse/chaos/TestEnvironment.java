@@ -3,6 +3,7 @@ package dev.bourse.chaos;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** The machines, the network and the disk of the processes in a run. */
@@ -45,9 +46,19 @@ interface TestEnvironment extends AutoCloseable {
         return Optional.empty();
     }
 
-    /** The value of {@code cluster.backup-apart}, which separates the copies of the data. */
-    default String backupApart() {
-        return "member";
+    /** The number of processes of each analysis group. */
+    default int replicas() {
+        return 2;
+    }
+
+    /** Settings that override the defaults of the suite for one cluster member, which may be the observer. */
+    default Map<String, String> clusterSettings(String name) {
+        return Map.of();
+    }
+
+    /** Whether the observer joins first. Otherwise it joins last, so that a fault can hit the oldest member. */
+    default boolean observerIsOldest() {
+        return true;
     }
 
     /** The class path of a process, which makes it one of a certain build. */

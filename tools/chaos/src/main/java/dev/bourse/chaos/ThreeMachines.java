@@ -5,7 +5,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * A network namespace for each of three exchange nodes. Each node has its own cable to a bridge, which can be
+ * A network namespace for each of three exchange nodes or zones. Each node has its own cable to a bridge, which can be
  * disconnected. Clients and readers run beside the bridge. Needs root.
  */
 final class ThreeMachines implements TestEnvironment {
@@ -65,7 +65,10 @@ final class ThreeMachines implements TestEnvironment {
 
     @Override
     public ProcessLocation locationOf(String name) {
-        int node = Integer.parseInt(name.substring(name.lastIndexOf('-') + 1));
+        return location(Integer.parseInt(name.substring(name.lastIndexOf('-') + 1)));
+    }
+
+    ProcessLocation location(int node) {
         return new ProcessLocation(host(node), List.of("ip", "netns", "exec", name(node)));
     }
 

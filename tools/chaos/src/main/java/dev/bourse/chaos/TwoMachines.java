@@ -2,6 +2,7 @@ package dev.bourse.chaos;
 
 import dev.bourse.platform.process.Program;
 import java.util.List;
+import java.util.Map;
 
 /**
  * Two network namespaces with a cable between them that can be disconnected. The first process of each group runs in
@@ -72,8 +73,8 @@ final class TwoMachines implements TestEnvironment {
 
     /** Otherwise the smaller half could contain both copies of some data, and its disconnection would lose them. */
     @Override
-    public String backupApart() {
-        return "host";
+    public Map<String, String> clusterSettings(String name) {
+        return Map.of("cluster.backup-apart", "host");
     }
 
     @Override

@@ -46,9 +46,9 @@ class ManifestIT {
     }
 
     @Test
-    void productionAndStagingRunTwoPodsOfMostGroupsAndProductionSpreadsThemOverZones() {
+    void productionAndStagingReplicateMostGroupsAndProductionSpreadsThemOverZones() {
         assertThat(Workloads.replicas(rendered("staging"))).isEqualTo(ofTheAnalysis(2));
-        assertThat(Workloads.replicas(rendered("production"))).isEqualTo(ofTheAnalysis(2));
+        assertThat(Workloads.replicas(rendered("production"))).isEqualTo(ofTheAnalysis(3));
         assertThat(Workloads.of(rendered("production")))
                 .allSatisfy(workload -> assertThat(YamlValues.maps(Workloads.pod(workload), "topologySpreadConstraints")
                                 .filter(spread -> spread.get("topologyKey").equals("topology.kubernetes.io/zone"))
@@ -64,25 +64,83 @@ class ManifestIT {
     @ValueSource(strings = {"staging", "production"})
     void aMinorityOfMembersStopsAndOnePodOfEachGroupCanBeReplaced(String overlay) {
         List<Map<String, Object>> documents = rendered(overlay);
-        Map<String, Integer> replicas = Workloads.replicas(documents);
-        // Lite members store no data and do not count. The exchange and its gateway are not members.
-        replicas.keySet().removeAll(List.of("web", "marketdata", "history", "reporting", "exchange", "gateway", "fix"));
+        Map<String, Integer> replicas = dataMembers(documents);
         int members = replicas.values().stream().mapToInt(Integer::intValue).sum();
         assertThat(Integer.parseInt(setting(documents, "BOURSE_CLUSTER_MINIMUM")))
                 .isBetween((members + 1) / 2, members - replicas.size());
     }
 
-    /** With two of three nodes in one zone, the loss of this zone would stop the exchange. */
+    @ParameterizedTest
+    @ValueSource(strings = {"development", "development-feeds", "staging", "production", "complete"})
+    void theQuorumAndTheColdStartCountEveryMemberWithData(String overlay) {
+        List<Map<String, Object>> documents = rendered(overlay);
+        int members = dataMembers(documents).values().stream()
+                .mapToInt(Integer::intValue)
+                .sum();
+        assertThat(List.of(setting(documents, "BOURSE_CLUSTER_SIZE"), setting(documents, "BOURSE_LOG_FOLDERS")))
+                .containsOnly(String.valueOf(members));
+    }
+
+    /** Assumes the worst placement that the scheduler allows, and that the oldest member is lost. */
     @Test
-    void theExchangeRunsInThreeZonesInProduction() {
-        assertThat(Workloads.of(rendered("production")))
-                .filteredOn(workload ->
-                        YamlValues.text(workload, "metadata", "name").equals("bourse-exchange"))
-                .flatExtracting(workload -> YamlValues.maps(Workloads.pod(workload), "topologySpreadConstraints")
-                        .filter(spread -> spread.get("topologyKey").equals("topology.kubernetes.io/zone"))
-                        .map(spread -> spread.get("minDomains"))
-                        .toList())
-                .containsExactly(3);
+    void productionSurvivesTheLossOfAnyZone() {
+        List<Map<String, Object>> documents = rendered("production");
+        Map<String, Integer> survivors = Workloads.replicas(documents);
+        for (Map<String, Object> workload : Workloads.of(documents)) {
+            survivors.computeIfPresent(group(workload), (group, pods) -> pods - mostInOneZone(workload, pods));
+        }
+        // The analysis does not depend on the single history pod.
+        survivors.remove("history");
+
+        assertThat(survivors)
+                .allSatisfy((group, pods) -> assertThat(pods).as(group).isPositive());
+        assertThat(survivors.get("exchange"))
+                .isGreaterThan(Integer.parseInt(setting(documents, "BOURSE_EXCHANGE_MEMBERS")) / 2);
+        survivors.keySet().retainAll(dataMembers(documents).keySet());
+        assertThat(survivors.values().stream().mapToInt(Integer::intValue).sum())
+                .isGreaterThan(Integer.parseInt(setting(documents, "BOURSE_CLUSTER_SIZE")) / 2)
+                .isGreaterThanOrEqualTo(Integer.parseInt(setting(documents, "BOURSE_CLUSTER_MINIMUM")));
+    }
+
+    @Test
+    void webCanScaleUpWhileAZoneIsDown() {
+        assertThat(zoneSpread(Manifests.named(rendered("production"), "Deployment", "bourse-web")))
+                .containsEntry("nodeTaintsPolicy", "Honor")
+                .containsEntry("minDomains", 2);
+    }
+
+    private static int mostInOneZone(Map<String, Object> workload, int pods) {
+        Map<String, Object> spread = zoneSpread(workload);
+        assertThat(spread).containsEntry("whenUnsatisfiable", "DoNotSchedule").containsEntry("maxSkew", 1);
+        assertThat(YamlValues.text(spread, "labelSelector", "matchLabels", COMPONENT))
+                .isEqualTo(group(workload));
+        return Math.ceilDiv(pods, (int) spread.getOrDefault("minDomains", 1));
+    }
+
+    private static Map<String, Object> zoneSpread(Map<String, Object> workload) {
+        return YamlValues.maps(Workloads.pod(workload), "topologySpreadConstraints")
+                .filter(spread -> YamlValues.text(spread, "topologyKey").equals("topology.kubernetes.io/zone"))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** The number of pods of each group that joins the cluster and is not a lite member. */
+    private static Map<String, Integer> dataMembers(List<Map<String, Object>> documents) {
+        Map<String, Integer> replicas = Workloads.replicas(documents);
+        for (Map<String, Object> workload : Workloads.of(documents)) {
+            List<String> variables = YamlValues.maps(
+                            Workloads.containers(workload).getFirst(), "env")
+                    .map(variable -> YamlValues.text(variable, "name"))
+                    .toList();
+            if (!variables.contains("BOURSE_CLUSTER_HOST") || variables.contains("HZ_LITEMEMBER_ENABLED")) {
+                replicas.remove(group(workload));
+            }
+        }
+        return replicas;
+    }
+
+    private static String group(Map<String, Object> workload) {
+        return YamlValues.text(Workloads.podLabels(workload), COMPONENT);
     }
 
     @ParameterizedTest
@@ -247,12 +305,12 @@ class ManifestIT {
                 Map.entry("state", replicas),
                 Map.entry("classification", replicas),
                 Map.entry("web", replicas),
-                Map.entry("marketdata", replicas),
+                Map.entry("marketdata", 2),
                 Map.entry("history", 1),
-                Map.entry("reporting", replicas),
+                Map.entry("reporting", 2),
                 Map.entry("exchange", 3),
-                Map.entry("fix", replicas),
-                Map.entry("gateway", replicas));
+                Map.entry("fix", 2),
+                Map.entry("gateway", 2));
     }
 
     private static void hasKnownFieldsOnly(Map<String, Object> document) {

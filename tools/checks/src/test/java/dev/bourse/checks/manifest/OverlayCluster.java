@@ -182,19 +182,19 @@ final class OverlayCluster implements AutoCloseable {
     }
 
     /**
-     * Creates what Hazelcast asks for: the members' pods, their machines in two zones, and their Service's endpoints.
+     * Creates what Hazelcast asks for: the members' pods, their machines in three zones, and their Service's endpoints.
      */
     private void tellTheApiServer() throws IOException {
         Map<String, Object> service = Manifests.named(documents, "Service", "bourse-cluster");
         List<Pod> members =
                 pods.stream().filter(pod -> pod.isSelectedBy(service)).toList();
-        Stream<String> machines = Stream.of(0, 1).map(zone -> """
+        Stream<String> machines = Stream.of(0, 1, 2).map(zone -> """
             {apiVersion: v1, kind: Node, metadata: {name: machine-%d, labels: {topology.kubernetes.io/zone: zone-%<d}}}
             """.formatted(zone));
         Stream<String> placed = members.stream().map(pod -> """
             {apiVersion: v1, kind: Pod, metadata: {name: %s},
              spec: {nodeName: machine-%d, serviceAccountName: bourse, containers: [{name: bourse, image: bourse}]}}
-            """.formatted(pod.name(), pod.index() % 2));
+            """.formatted(pod.name(), pod.index() % 3));
         String endpoints = """
             {apiVersion: discovery.k8s.io/v1, kind: EndpointSlice, addressType: IPv4,
              metadata: {name: bourse-cluster, labels: {kubernetes.io/service-name: bourse-cluster}},
