@@ -7414,6 +7414,12 @@ components:
       description: a symbol of 1 to 64 printable ASCII characters except comma and double quote and backslash
       type: string
       pattern: '^[ !#-+\--\[\]-~]{1,64}$'
+    ExtendedHours:
+      type: object
+      properties:
+        price: {$ref: '#/components/schemas/DecimalText', description: 'Latest price'}
+        volume: {$ref: '#/components/schemas/DecimalText', description: 'Traded quantity'}
+        changePercent: {$ref: '#/components/schemas/DecimalText', description: 'Change from the latest regular-session close before these hours'}
     State:
       type: object
       required: [symbol]
@@ -7428,11 +7434,15 @@ components:
             open: {$ref: '#/components/schemas/DecimalText'}
             high: {$ref: '#/components/schemas/DecimalText'}
             low: {$ref: '#/components/schemas/DecimalText'}
-            last: {$ref: '#/components/schemas/DecimalText'}
+            close: {$ref: '#/components/schemas/DecimalText', description: 'Latest price of the regular session. Like open, high and low, it is missing before the open'}
+            last: {$ref: '#/components/schemas/DecimalText', description: 'Latest price, which can be from extended hours'}
             change: {$ref: '#/components/schemas/DecimalText', description: 'last minus previousClose, or in the first session minus open'}
             volume: {$ref: '#/components/schemas/DecimalText', description: Traded quantity}
             vwap: {$ref: '#/components/schemas/DecimalText', description: 'Average price, weighted by volume'}
             trades: {type: integer, format: int64, description: Number of trades}
+            relativeVolume: {$ref: '#/components/schemas/DecimalText', description: 'The volume in percent of the usual volume by this time of day'}
+        premarket: {$ref: '#/components/schemas/ExtendedHours', description: Trading before the open. Missing if there was none}
+        postmarket: {$ref: '#/components/schemas/ExtendedHours', description: Trading after the close. Missing if there was none}
         quote:
           description: The best bid and ask. Missing without quotes
           type: object

@@ -4,6 +4,7 @@ import dev.bourse.files.BarSpacing.BarTime;
 import dev.bourse.files.layout.FileTick;
 import dev.bourse.files.layout.ReadHints;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.message.TickFlags;
 import java.io.IOException;
 import java.math.BigDecimal;
@@ -31,6 +32,7 @@ final class BarRows implements AutoCloseable {
 
     private final TickSorter sorter = TickSorter.ofWholeRows(TickSorter.RUN_TICKS);
     private final BarSpacing spacing;
+    private final RegularHours hours;
     private final FileTick head = new FileTick();
 
     /** The newest bar of each symbol. It ends at the latest when the next one begins. */
@@ -60,6 +62,7 @@ final class BarRows implements AutoCloseable {
 
     BarRows(ReadHints hints) {
         this.spacing = new BarSpacing(hints);
+        this.hours = new RegularHours(hints.calendar());
     }
 
     /** Keeps a tick that has a {@link FileTick#local} time. The ticks of a row come one after the other. */
@@ -191,7 +194,7 @@ final class BarRows implements AutoCloseable {
     }
 
     /** The ids order the ticks that have the same time. Returns the last id. */
-    private static long emit(TimedRow timed, long end, Consumer<FileTick> sink) {
+    private long emit(TimedRow timed, long end, Consumer<FileTick> sink) {
         StoredRow row = timed.row;
         long id = timed.lastId;
         for (FileTick tick : row.ticks) {
@@ -204,11 +207,12 @@ final class BarRows implements AutoCloseable {
         opening.nanos = row.hasOpen() ? timed.time.opening() : end - 1;
         opening.id = ++id;
         sink.accept(opening);
+        int span = hours.flagsOfBar(timed.time.start() / FileTick.MILLI, Math.ceilDiv(end, FileTick.MILLI));
         for (FileTick tick : row.ticks) {
             if (isPrice(tick)) {
                 tick.nanos = end - 1;
                 tick.id = ++id;
-                tick.flags |= TickFlags.isQuote(tick.flags) ? TickFlags.BAR_PART : 0;
+                tick.flags |= TickFlags.isQuote(tick.flags) ? TickFlags.BAR_PART : span;
                 sink.accept(tick);
             }
         }

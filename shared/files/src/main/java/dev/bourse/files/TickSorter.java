@@ -32,6 +32,10 @@ final class TickSorter implements AutoCloseable {
     private static final int PRICE = 3;
     private static final int SIZE = 4;
     private static final int REST = 5;
+
+    /** The flags above those of the decimals. They share the upper half of {@link #REST} with the symbol. */
+    private static final int UPPER_FLAGS = TickFlags.withoutDecimals(-1 << Character.SIZE);
+
     private static final int FIELDS = 6;
 
     private final int runTicks;
@@ -77,7 +81,8 @@ final class TickSorter implements AutoCloseable {
         ticks[at + REST] = (long) tick.symbol << 32
                 | (long) tick.priceDecimals << 24
                 | (long) tick.sizeDecimals << 16
-                | tick.flags;
+                | (long) (tick.flags & UPPER_FLAGS) << Integer.SIZE
+                | (char) tick.flags;
         inOrder = at == 0 || (inOrder && compare(ticks, at - FIELDS, ticks, at) <= 0);
     }
 
@@ -222,10 +227,10 @@ final class TickSorter implements AutoCloseable {
             tick.origin = fields[ORIGIN];
             tick.price = fields[PRICE];
             tick.size = fields[SIZE];
-            tick.symbol = (int) (fields[REST] >>> 32);
+            tick.symbol = (int) (fields[REST] >>> 32) & ~UPPER_FLAGS;
             tick.priceDecimals = (byte) (fields[REST] >>> 24);
             tick.sizeDecimals = (byte) (fields[REST] >>> 16);
-            tick.flags = (char) fields[REST];
+            tick.flags = (char) fields[REST] | ((int) (fields[REST] >>> Integer.SIZE) & UPPER_FLAGS);
             return true;
         }
     }

@@ -19,7 +19,7 @@ public final class SaleConditions {
         for (int index = from; index < to; index++) {
             flags |= ofLetter((char) bytes[index]);
         }
-        return flags;
+        return resolved(flags);
     }
 
     /** The {@link TickFlags} of a mask of AlgoSeek and LEAN. */
@@ -28,15 +28,27 @@ public final class SaleConditions {
         for (int rest = mask; rest != 0; rest &= rest - 1) {
             flags |= ofLetter(LETTER_OF_BIT.charAt(Integer.numberOfTrailingZeros(rest)));
         }
-        return flags;
+        return resolved(flags);
+    }
+
+    /** An extended-hours trade with a further restriction, such as an odd lot, sets no price at all. */
+    private static int resolved(int flags) {
+        if ((flags & TickFlags.FORM_T) == 0) {
+            return flags;
+        }
+        return TickFlags.VOLUME_ONLY | (TickFlags.setsLast(flags) ? flags : flags & ~TickFlags.FORM_T);
     }
 
     private static int ofLetter(char letter) {
         return switch (letter) {
             // Average price, price variation, odd lot, contingent
             case 'B', 'W', 'H', 'I', 'V', '7' -> TickFlags.VOLUME_ONLY;
-            // Cash, next day, seller's option, extended hours
-            case 'C', 'N', 'R', 'T', 'U' -> TickFlags.VOLUME_ONLY;
+            // Cash, next day, seller's option, extended hours out of sequence
+            case 'C', 'N', 'R', 'U' -> TickFlags.VOLUME_ONLY;
+            // Extended hours
+            case 'T' -> TickFlags.FORM_T;
+            // The closing auction, which is reported after the bell
+            case '6' -> TickFlags.REGULAR_HOURS;
             // Out of sequence, bunched sold, prior reference price, derivatively priced
             case 'Z', 'G', 'P', '4' -> TickFlags.NO_LAST;
             // Official close, official open, corrected close: these repeat a trade

@@ -111,6 +111,11 @@ public record BarSize(BigDecimal amount, Unit unit) implements Comparable<BarSiz
         return unit.millis > 0;
     }
 
+    /** Whether bars consist of whole dates. Such bars have only the trades of the {@link RegularHours}. */
+    public boolean isOfDates() {
+        return unit == Unit.DAYS || unit == Unit.WEEKS || unit == Unit.MONTHS;
+    }
+
     /** The greatest length of a bar without clock changes. It is 0 unless {@link #isTime}. */
     public long nominalMillis() {
         return amount.longValue() * unit.millis;
@@ -148,7 +153,7 @@ public record BarSize(BigDecimal amount, Unit unit) implements Comparable<BarSiz
         return new Interval(start, end.isBefore(frame.end()) ? end : frame.end());
     }
 
-    private static Interval regularHours(TradingDay day) {
+    static Interval regularHours(TradingDay day) {
         return day.transitions().stream()
                 .filter(transition -> transition.phase() == DayPhase.CONTINUOUS)
                 .findFirst()

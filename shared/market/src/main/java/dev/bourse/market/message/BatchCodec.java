@@ -8,6 +8,7 @@ import java.nio.ByteOrder;
 import java.nio.LongBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -26,7 +27,7 @@ public final class BatchCodec {
     public static byte[] encode(Batch batch) {
         int version = DataVersion.ofCluster();
         return switch (batch) {
-            case TickBatch ticks -> encodeTicks(ticks, version);
+            case TickBatch ticks -> encodeTicks(ticks, ticks.version());
             case StateBatch states -> encodeStates(states, version);
             case SignalBatch signals -> encodeSignals(signals, version);
         };
@@ -55,8 +56,8 @@ public final class BatchCodec {
         }
         try {
             return switch (kind) {
-                case TICKS -> decodeTicks(in, header, size);
-                case STATES -> decodeStates(in, header, size);
+                case TICKS -> decodeTicks(in, header, size, version);
+                case STATES -> decodeStates(in, header, size, version);
                 case SIGNALS -> decodeSignals(in, header, size, version);
                 default -> throw new IllegalArgumentException("the batch kind must be 1, 2 or 3, but is " + kind);
             };
@@ -94,7 +95,7 @@ public final class BatchCodec {
         return out.array();
     }
 
-    private static TickBatch decodeTicks(ByteBuffer in, BatchHeader header, int size) {
+    private static TickBatch decodeTicks(ByteBuffer in, BatchHeader header, int size, int version) {
         int[] instruments = new int[size];
         long[] sequences = new long[size];
         long[] times = new long[size];
@@ -109,13 +110,13 @@ public final class BatchCodec {
             sizes[i] = in.getLong();
             flags[i] = in.getInt();
         }
-        return new TickBatch(header, instruments, sequences, times, prices, sizes, flags);
+        return new TickBatch(version, header, instruments, sequences, times, prices, sizes, flags);
     }
 
     private static byte[] encodeStates(StateBatch batch, int version) {
         int size = batch.size();
         List<Integer> lookbacks = batch.layout().lookbacks();
-        long[] records = batch.records();
+        long[] records = withFields(batch.records(), size, StateField.COUNT, fields(version));
         List<byte[]> indicators = batch.layout().indicators().stream()
                 .map(indicator -> indicator.toString().getBytes(StandardCharsets.US_ASCII))
                 .toList();
@@ -137,7 +138,7 @@ public final class BatchCodec {
         return out.put(out.capacity() - bars.length, bars).array();
     }
 
-    private static StateBatch decodeStates(ByteBuffer in, BatchHeader header, int size) {
+    private static StateBatch decodeStates(ByteBuffer in, BatchHeader header, int size, int version) {
         int count = in.get();
         List<Integer> lookbacks = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
@@ -154,7 +155,7 @@ public final class BatchCodec {
         for (int i = 0; i < size; i++) {
             instruments[i] = in.getInt();
         }
-        int stride = layout.stride();
+        int stride = layout.stride() - StateField.COUNT + fields(version);
         if (in.remaining() < (long) size * stride * Long.BYTES) {
             throw new IllegalArgumentException(
                     in.remaining() + " bytes are not " + size + " state records of " + stride + " longs");
@@ -162,7 +163,32 @@ public final class BatchCodec {
         long[] records = new long[size * stride];
         in.asLongBuffer().get(records);
         in.position(in.position() + records.length * Long.BYTES);
-        return new StateBatch(header, layout, instruments, records, BarValues.decode(in, size));
+        return new StateBatch(
+                header,
+                layout,
+                instruments,
+                withFields(records, size, fields(version), StateField.COUNT),
+                BarValues.decode(in, size));
+    }
+
+    /** The number of {@link StateField}s in a version's records. */
+    private static int fields(int version) {
+        return version < 4 ? StateField.SESSION_CLOSE.ordinal() : StateField.COUNT;
+    }
+
+    /** Converts records between two numbers of fields. Added fields have no value. */
+    private static long[] withFields(long[] records, int rows, int from, int to) {
+        if (from == to || rows == 0) {
+            return records;
+        }
+        int rest = records.length / rows - from;
+        long[] converted = new long[rows * (to + rest)];
+        Arrays.fill(converted, StateField.ABSENT);
+        for (int row = 0; row < rows; row++) {
+            System.arraycopy(records, row * (from + rest), converted, row * (to + rest), Math.min(from, to));
+            System.arraycopy(records, row * (from + rest) + from, converted, row * (to + rest) + to, rest);
+        }
+        return converted;
     }
 
     private static byte[] encodeSignals(SignalBatch batch, int version) {

@@ -107,10 +107,21 @@ public final class StateColumns {
         return switch (field) {
             case SEQUENCE, SESSION_TRADES, LAST_SIDE, BREAKOUT_MINUTES, DECIMALS -> Unit.NUMBER;
             case TIME -> Unit.TIME;
-            case LAST, SESSION_OPEN, SESSION_HIGH, SESSION_LOW, BID, ASK, SPREAD, LAST_BID, LAST_ASK, PREVIOUS_CLOSE ->
-                Unit.PRICE;
+            case LAST,
+                    SESSION_OPEN,
+                    SESSION_HIGH,
+                    SESSION_LOW,
+                    BID,
+                    ASK,
+                    SPREAD,
+                    LAST_BID,
+                    LAST_ASK,
+                    PREVIOUS_CLOSE,
+                    SESSION_CLOSE,
+                    PREMARKET_PRICE,
+                    POSTMARKET_PRICE -> Unit.PRICE;
             case RELATIVE_VOLUME, SESSION_RELATIVE_VOLUME, CHANGE_5M -> Unit.PERCENT;
-            case SIZE, BID_SIZE, ASK_SIZE -> Unit.SIZE;
+            case SIZE, BID_SIZE, ASK_SIZE, PREMARKET_VOLUME, POSTMARKET_VOLUME -> Unit.SIZE;
             case SESSION_VOLUME -> Unit.VOLUME;
             case SESSION_VWAP,
                     MID,

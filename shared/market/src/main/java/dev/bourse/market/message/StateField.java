@@ -3,7 +3,7 @@ package dev.bourse.market.message;
 /**
  * The columns of a state record, in their order. {@link #DECIMALS} defines the units of prices and sizes. Columns
  * marked <em>fine</em> are averages in price units with up to {@link #FINE_DECIMALS} more decimals, rounded half even.
- * A column without a value has {@link #ABSENT}.
+ * A column without a value has {@link #ABSENT}. The session is the regular session, without extended hours.
  */
 public enum StateField {
     /** The instrument's sequence of the tick that made this state. */
@@ -65,14 +65,24 @@ public enum StateField {
      * they were above.
      */
     BREAKOUT_MINUTES,
-    /** The volume per minute since the previous minute began, in percent of that of the session's earlier minutes. */
+    /** The volume of the last five minutes, in percent of the same minutes in earlier sessions. */
     RELATIVE_VOLUME,
     /** The volume of the session, in percent of what earlier sessions had by this time of the day. */
     SESSION_RELATIVE_VOLUME,
-    /** The change of {@link #LAST} in percent, since the minute five minutes ago began. */
+    /** The change of {@link #LAST} in percent, since the close of the minute five minutes ago. */
     CHANGE_5M,
     /** The decimals of the other columns, see {@link StateDecimals}. Not shown to people. */
-    DECIMALS;
+    DECIMALS,
+    /** Latest price of the regular session. Unlike {@link #LAST}, it does not move after the close. */
+    SESSION_CLOSE,
+    /** Latest price before the open. */
+    PREMARKET_PRICE,
+    /** Volume before the open. */
+    PREMARKET_VOLUME,
+    /** Latest price after the close. */
+    POSTMARKET_PRICE,
+    /** Volume after the close. */
+    POSTMARKET_VOLUME;
 
     /** The most decimals that a fine column has in addition to those of the price. */
     public static final int FINE_DECIMALS = 4;

@@ -1,5 +1,6 @@
 package dev.bourse.market.message;
 
+import dev.bourse.market.snapshot.DataVersion;
 import java.util.Arrays;
 
 /**
@@ -8,6 +9,7 @@ import java.util.Arrays;
  * milliseconds since 1970. Price and size are in the instrument's units. {@link TickFlags} tell what the tick is.
  */
 public final class TickBatch implements Batch {
+    private final int version;
     private final BatchHeader header;
     private final int[] instruments;
     private final long[] sequences;
@@ -31,6 +33,18 @@ public final class TickBatch implements Batch {
             long[] prices,
             long[] sizes,
             int[] flags) {
+        this(DataVersion.ofCluster(), header, instruments, sequences, times, prices, sizes, flags);
+    }
+
+    TickBatch(
+            int version,
+            BatchHeader header,
+            int[] instruments,
+            long[] sequences,
+            long[] times,
+            long[] prices,
+            long[] sizes,
+            int[] flags) {
         int size = instruments.length;
         if (sequences.length != size
                 || times.length != size
@@ -39,6 +53,7 @@ public final class TickBatch implements Batch {
                 || flags.length != size) {
             throw new IllegalArgumentException("columns of different length in a batch of " + size + " ticks");
         }
+        this.version = version;
         this.header = header;
         this.instruments = instruments;
         this.sequences = sequences;
@@ -46,6 +61,11 @@ public final class TickBatch implements Batch {
         this.prices = prices;
         this.sizes = sizes;
         this.flags = flags;
+    }
+
+    /** The data version in which the batch was logged. It selects the state rules, so a replay uses the same ones. */
+    public int version() {
+        return version;
     }
 
     @Override

@@ -77,6 +77,18 @@ public final class TickFlags {
      */
     public static final int INVENTED = 1 << 14;
 
+    /** Part of an intraday bar that is longer than a minute. */
+    public static final int LONG_BAR = 1 << 26;
+
+    /** Part of a bar of one or more whole dates. Intraday bars do not include it. */
+    public static final int DAILY_BAR = 1 << 27;
+
+    /** The trade belongs to the regular session whatever its time, as a closing print after the bell does. */
+    public static final int REGULAR_HOURS = 1 << 28;
+
+    /** The trade is {@link #VOLUME_ONLY} just because it was in extended hours, so it sets the price of those hours. */
+    public static final int FORM_T = 1 << 29;
+
     private static final int KIND_MASK = 7;
     private static final int PRICE_SHIFT = 16;
     private static final int SIZE_SHIFT = 21;
@@ -182,6 +194,6 @@ public final class TickFlags {
 
     /** The flags without the extra decimals. */
     public static int withoutDecimals(int flags) {
-        return flags & ((1 << PRICE_SHIFT) - 1);
+        return flags & ~extraDecimals(DECIMALS_MASK, DECIMALS_MASK);
     }
 }

@@ -208,7 +208,7 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
                     (closes ? bar.end() - 1 : bar.start()) / MICROS,
                     course.get(part).movePointRight(instrument.priceDecimals()).longValue(),
                     closes ? volume : 0,
-                    flags | TickFlags.INVENTED));
+                    flags | TickFlags.LONG_BAR | TickFlags.INVENTED));
         }
     }
 

@@ -11,8 +11,11 @@ import dev.bourse.exchange.state.Timelines;
 import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.RegularHours;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import io.vertx.core.Future;
 import java.time.Duration;
@@ -54,6 +57,7 @@ public final class ExchangeFeed implements Feed {
         throw new IllegalStateException("the exchange feed is not configured");
     };
     private long historyMillis;
+    private RegularHours hours = new RegularHours(TradingCalendar.of(TradingCalendar.CONTINUOUS));
     private boolean skipsOldTrades = true;
     private @Nullable FeedContext context;
     private volatile @Nullable ExchangeOutputReader reading;
@@ -116,6 +120,7 @@ public final class ExchangeFeed implements Feed {
     @Override
     public void configure(Settings settings) {
         source = sources.apply(settings);
+        hours = new RegularHours(CalendarOptions.from(settings).calendar());
         historyMillis = settings.duration(
                         "data.exchange.history", Duration.ofHours(1), Duration.ZERO, Duration.ofDays(3_650))
                 .toMillis();
@@ -325,8 +330,10 @@ public final class ExchangeFeed implements Feed {
         if (progress != null
                 && tick.output() > Math.max(number, progress.output())
                 && (tick.time() >= progress.since() || TickFlags.isInvented(tick.flags()))) {
-            Result result =
-                    active.intake().offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size(), tick.flags());
+            // The exchange has no extended hours. It trades after the bell in its closing auction, or on an extended
+            // day.
+            int flags = tick.flags() | (hours.contains(tick.time(), 0) ? 0 : TickFlags.REGULAR_HOURS);
+            Result result = active.intake().offer(tick.instrument(), 1, tick.time(), tick.price(), tick.size(), flags);
             if (result == Result.FULL) {
                 return false;
             }

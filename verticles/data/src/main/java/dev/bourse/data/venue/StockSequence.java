@@ -288,6 +288,8 @@ public final class StockSequence {
         boolean inSession = Stream.of(bar.start(), bar.start() - MINUTE)
                 .map(time -> HOURS.at(Instant.EPOCH.plusNanos(time)).phase())
                 .anyMatch(phase -> phase == DayPhase.CONTINUOUS || phase == DayPhase.CLOSING_AUCTION);
+        int auction =
+                HOURS.at(Instant.EPOCH.plusNanos(bar.start())).phase() == DayPhase.CLOSED ? TickFlags.REGULAR_HOURS : 0;
         BigDecimal close = bar.closeAndVolume().price();
         RecordVerdict verdict = VendorFields.checkBar(bar.open(), bar.high(), bar.low(), close);
         boolean valid = verdict == RecordVerdict.ACCEPTED;
@@ -299,13 +301,15 @@ public final class StockSequence {
             for (BarPrice part : BarPrice.inOrder(close.compareTo(bar.open()) >= 0)) {
                 BigDecimal price = parts.get(part);
                 if (price != null) {
-                    queue(ticks.tick(last, new Level(price, BigDecimal.ZERO), part.flags()));
+                    queue(ticks.tick(last, new Level(price, BigDecimal.ZERO), part.flags() | auction));
                 }
             }
         }
         translated = new Place(bar.start() + MINUTE, 0);
         floor = translated;
-        int flags = inSession ? BarPrice.CLOSE.flags() : TickFlags.NO_COUNT | TickFlags.VOLUME_ONLY;
+        int flags = inSession
+                ? BarPrice.CLOSE.flags() | auction
+                : TickFlags.NO_COUNT | TickFlags.VOLUME_ONLY | TickFlags.FORM_T;
         queue(valid ? ticks.tick(last, bar.closeAndVolume(), flags) : null);
     }
 

@@ -11,6 +11,7 @@ import java.util.Optional;
  * computed again from the kept trades, or else from shorter bars. Bars of activity keep their bounds.
  */
 public final class BarCorrection implements KnownPrices {
+    private final InstrumentBars owner;
     private final List<BarSeries> all;
     private final List<BarSeries> requested;
     private final KnownPrices keptTrades;
@@ -24,7 +25,13 @@ public final class BarCorrection implements KnownPrices {
      * @param all in the order of their sizes
      * @param requested series that are corrected afterwards, and have no effect on the results
      */
-    BarCorrection(List<BarSeries> all, List<BarSeries> requested, ScaledTrade trade, KnownPrices keptTrades) {
+    BarCorrection(
+            InstrumentBars owner,
+            List<BarSeries> all,
+            List<BarSeries> requested,
+            ScaledTrade trade,
+            KnownPrices keptTrades) {
+        this.owner = owner;
         this.all = all;
         this.requested = requested;
         this.trade = trade;
@@ -52,7 +59,7 @@ public final class BarCorrection implements KnownPrices {
             }
             allExact &= exact;
         }
-        requested.forEach(series -> new BarCorrection(List.of(series), List.of(), trade, this).apply());
+        requested.forEach(series -> new BarCorrection(owner, List.of(series), List.of(), trade, this).apply());
         return allExact;
     }
 
@@ -76,7 +83,7 @@ public final class BarCorrection implements KnownPrices {
             bar.clear();
             return true;
         }
-        return bar.cancel(trade, this, bar.start, until(series, bar));
+        return bar.cancel(trade, series.size().isOfDates() ? this::addRegularTo : this, bar.start, until(series, bar));
     }
 
     @Override
@@ -90,6 +97,14 @@ public final class BarCorrection implements KnownPrices {
             }
         }
         return keptTrades.addTo(range, from, until);
+    }
+
+    /** Like {@link #addTo} for whole dates, but without their extended hours. */
+    public boolean addRegularTo(Ohlc range, long from, long until) {
+        List<BarSeries> ofDates =
+                corrected.stream().filter(series -> series.size().isOfDates()).toList();
+        return (owner.hasExtendedHoursSince(from) && addBars(ofDates, range, from, until))
+                || owner.regular(this).addTo(range, from, until);
     }
 
     /** Adds the bars of a series that fill the interval exactly. Returns false if there is no such series. */

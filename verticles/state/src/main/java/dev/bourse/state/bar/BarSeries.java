@@ -4,6 +4,7 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.IndicatorCalculator;
 import dev.bourse.market.message.Scale;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +52,12 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
                 .findFirst()
                 .ifPresent(bar -> bar.insert(trade, keptTrades, bar.end + 1));
         replace(bars, scale);
+    }
+
+    /** Whether a trade counts in this series. Daily bars omit extended hours, and intraday bars omit daily ones. */
+    final boolean includes(boolean regular, int flags) {
+        boolean intraday = size.isTime() && size.nominalMillis() < BarSize.DAY.nominalMillis();
+        return size.isOfDates() ? regular : !(intraday && (flags & TickFlags.DAILY_BAR) != 0);
     }
 
     /** Called after the bars or their scale were replaced. */

@@ -4,6 +4,7 @@ import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarJoin;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.RegularHours.Day;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
@@ -14,6 +15,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** The bars of all sizes of one instrument, and their indicators. Used by one thread. */
@@ -42,6 +44,12 @@ public final class InstrumentBars {
 
     /** Time bars that end at or before this millisecond are complete. */
     private long closedUntil;
+
+    /** The time of the latest extended-hours trade. */
+    private long latestExtended = -1;
+
+    /** The time of the latest trade with {@link TickFlags#REGULAR_HOURS}. */
+    private long latestMarked = -1;
 
     /** @param latenessMillis how much older than the newest tick a tick may be */
     public InstrumentBars(Instrument instrument, BarRules rules, MarketCalendar calendar, long latenessMillis) {
@@ -93,7 +101,7 @@ public final class InstrumentBars {
         BarSeries series = series(input.size(), RequestedSeries.rules(input), scale);
         if (series instanceof TimeBars empty) {
             List<TimeBars> sources = Arrays.stream(ofTime)
-                    .filter(ofRules::contains)
+                    .filter(source -> ofRules.contains(source) && hasSameTrades(source.size(), input.size()))
                     .sorted(Comparator.comparingLong(TimeBars::keptFrom))
                     .toList();
             for (TimeBars source : sources) {
@@ -119,7 +127,15 @@ public final class InstrumentBars {
         if ((flags & COUNTS_FOR_NOTHING) == COUNTS_FOR_NOTHING) {
             return;
         }
-        if (time >= pending.start && time < pending.end) {
+        boolean regular = note(time, flags);
+        if (!regular || (flags & TickFlags.DAILY_BAR) != 0) {
+            flush();
+            for (TimeBars series : ofTime) {
+                if (series.includes(regular, flags)) {
+                    series.add(time, price, size, flags);
+                }
+            }
+        } else if (time >= pending.start && time < pending.end) {
             pending.add(time, price, size, flags);
         } else {
             addToEachSeriesOfTime(time, price, size, flags);
@@ -131,6 +147,47 @@ public final class InstrumentBars {
             flush();
             Arrays.stream(ofEngines).forEach(BarSeries::completedBarsChanged);
         }
+    }
+
+    /** Returns whether a new trade belongs to the regular session. */
+    private boolean note(long time, int flags) {
+        boolean regular = calendar.hours().contains(time, flags);
+        if (!regular) {
+            latestExtended = Math.max(latestExtended, time);
+        } else if ((flags & TickFlags.REGULAR_HOURS) != 0) {
+            latestMarked = Math.max(latestMarked, time);
+        }
+        return regular;
+    }
+
+    /** See {@link BarSeries#includes}. */
+    private static boolean hasSameTrades(BarSize one, BarSize other) {
+        return one.isOfDates() == other.isOfDates();
+    }
+
+    boolean hasExtendedHoursSince(long time) {
+        return latestExtended >= Math.max(0, time);
+    }
+
+    /**
+     * Restricts the prices of whole dates to their regular sessions. A feed that marks its closing prints also marks
+     * its extended-hours trades, which then have no prices to exclude.
+     */
+    KnownPrices regular(KnownPrices prices) {
+        return (range, from, until) -> {
+            if (!hasExtendedHoursSince(from)) {
+                return prices.addTo(range, from, until);
+            }
+            boolean exact = true;
+            for (Day day = calendar.hours().at(from);
+                    day.start() < until;
+                    day = calendar.hours().at(day.end())) {
+                exact &= latestMarked >= day.start()
+                        ? prices.addTo(range, day.start(), day.end())
+                        : prices.addTo(range, day.open(), day.close());
+            }
+            return exact;
+        };
     }
 
     /** The next time at which one of the engines' bars ends, or {@code Long.MAX_VALUE} if there is none. */
@@ -155,8 +212,11 @@ public final class InstrumentBars {
 
     /** Adds a trade that is beyond the lateness to the kept bars. The kept trades must have it already. */
     public void insert(ScaledTrade trade, KnownPrices keptTrades) {
+        boolean regular = note(trade.time(), trade.flags());
         for (BarSeries series : all()) {
-            series.insert(trade, keptTrades);
+            if (series.includes(regular, trade.flags())) {
+                series.insert(trade, series.size().isOfDates() ? regular(keptTrades) : keptTrades);
+            }
         }
     }
 
@@ -217,8 +277,14 @@ public final class InstrumentBars {
 
     /** Prepares the removal of a cancelled trade. */
     public BarCorrection cancel(ScaledTrade trade, KnownPrices keptTrades) {
+        boolean regular = calendar.hours().contains(trade.time(), trade.flags());
+        Predicate<BarSeries> affected = series -> series.includes(regular, trade.flags());
         return new BarCorrection(
-                ofRules(), requested.stream().map(RequestedSeries::series).toList(), trade, keptTrades);
+                this,
+                ofRules().stream().filter(affected).toList(),
+                requested.stream().map(RequestedSeries::series).filter(affected).toList(),
+                trade,
+                keptTrades);
     }
 
     /**
@@ -254,7 +320,7 @@ public final class InstrumentBars {
 
     private Optional<List<Bar>> joined(BarSize size, int limit) {
         for (BarSeries parts : ofRules().reversed()) {
-            if (size.isMultipleOf(parts.size())) {
+            if (size.isMultipleOf(parts.size()) && hasSameTrades(size, parts.size())) {
                 BarJoin join = new BarJoin(calendar.trading(), size);
                 parts.newest(Integer.MAX_VALUE).forEach(join::add);
                 if (join.isExact()) {
@@ -302,5 +368,9 @@ public final class InstrumentBars {
             series.transfer(snapshot, scale);
         }
         closedUntil = snapshot.number("closed until", closedUntil);
+        if (snapshot.since(4)) {
+            latestExtended = snapshot.number("latest extended-hours trade", latestExtended);
+            latestMarked = snapshot.number("latest marked trade", latestMarked);
+        }
     }
 }

@@ -1,6 +1,7 @@
 package dev.bourse.state.bar;
 
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.calendar.Interval;
 import dev.bourse.market.calendar.TradingCalendar;
 import java.time.Instant;
@@ -13,11 +14,13 @@ import java.util.Map;
  */
 public final class MarketCalendar {
     private final TradingCalendar calendar;
+    private final RegularHours hours;
     private final Map<BarSize, Intervals> cache = new HashMap<>();
 
     /** The intervals of a market with this calendar. */
     public MarketCalendar(TradingCalendar calendar) {
         this.calendar = calendar;
+        this.hours = new RegularHours(calendar);
     }
 
     /** The intervals of one size. */
@@ -28,6 +31,10 @@ public final class MarketCalendar {
             cache.put(size, intervals);
         }
         return intervals;
+    }
+
+    public RegularHours hours() {
+        return hours;
     }
 
     TradingCalendar trading() {

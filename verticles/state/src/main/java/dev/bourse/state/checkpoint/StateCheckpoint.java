@@ -3,7 +3,6 @@ package dev.bourse.state.checkpoint;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.snapshot.ByteSnapshot;
-import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.state.partition.StatePartition;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
@@ -37,7 +36,7 @@ public final class StateCheckpoint {
         this.partition = partition;
         this.snapshot = snapshot;
         snapshot.expect("the magic number of a checkpoint of states", MAGIC);
-        int version = snapshot.version("the checkpoint", DataVersion.ofCluster());
+        int version = snapshot.version("the checkpoint", partition.version());
         this.watermark = snapshot.number("watermark", watermark);
         partition.closes().transfer(snapshot);
         snapshot.expect("the magic number of the states", MAGIC_OF_STATES);

@@ -7,6 +7,7 @@ import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.BarCorrection;
 import dev.bourse.state.bar.InstrumentBars;
@@ -49,6 +50,7 @@ public final class InstrumentState {
     private long missing;
     private long delay;
     private boolean barsOnly;
+    private int version = DataVersion.NEWEST;
 
     /** The origin of the last price. */
     private enum Source {
@@ -94,6 +96,23 @@ public final class InstrumentState {
      */
     public void computeBarsOnly() {
         barsOnly = true;
+    }
+
+    /** Applies the rules of a data version from now on. Once there are ticks, the version can only rise. */
+    public void useVersion(int next) {
+        version = next;
+        trades.session().useVersion(next, newestTrade);
+    }
+
+    /**
+     * The flags with which a trade counts. Version 3 has no extended hours. A derived topic's value at the very end of
+     * a date comes from daily bars.
+     */
+    private int effective(long time, int flags) {
+        if (version < 4) {
+            return (flags & ~(TickFlags.DAILY_BAR | TickFlags.FORM_T)) | TickFlags.REGULAR_HOURS;
+        }
+        return derived && time + 1 == calendar.hours().at(time).end() ? flags | TickFlags.REGULAR_HOURS : flags;
     }
 
     /** Updates the instrument after its symbol has changed. */
@@ -245,7 +264,8 @@ public final class InstrumentState {
             return TickOutcome.INVALID;
         }
         TickOutcome outcome = switch (kind) {
-            case TickFlags.TRADE -> trade(time, units.price(), units.size(), TickFlags.withoutDecimals(flags));
+            case TickFlags.TRADE ->
+                trade(time, units.price(), units.size(), effective(time, TickFlags.withoutDecimals(flags)));
             case TickFlags.BID, TickFlags.ASK -> quote(time, units.price(), units.size(), flags);
             case TickFlags.CANCEL -> cancel(new ScaledTrade(time, units.price(), units.size(), flags));
             case TickFlags.DIVIDEND -> dividend(units.price());
@@ -266,6 +286,7 @@ public final class InstrumentState {
     private TickOutcome trade(long time, long price, long size, int flags) {
         if (source == Source.MIDS) {
             trades = new TradeStatistics(rules, calendar);
+            useVersion(version);
             bars.clear();
         }
         boolean held = TickFlags.isBarPart(flags) || TickFlags.isInvented(flags);
@@ -302,8 +323,8 @@ public final class InstrumentState {
             }
             source = Source.MIDS;
             long mid = best.mid(1);
-            bars.add(time, mid, 0, TickFlags.NO_VOLUME);
-            trades.add(time, mid, 0, TickFlags.NO_VOLUME);
+            bars.add(time, mid, 0, effective(time, TickFlags.NO_VOLUME));
+            trades.add(time, mid, 0, effective(time, TickFlags.NO_VOLUME));
         }
         return TickFlags.isBarPart(flags) ? TickOutcome.HELD : TickOutcome.APPLIED;
     }
@@ -330,7 +351,8 @@ public final class InstrumentState {
     private TickOutcome cancel(ScaledTrade described) {
         assert !barsOnly : "a cancel needs the kept trades";
         Optional<ScaledTrade> kept = trades.find(described);
-        ScaledTrade trade = kept.orElse(described);
+        int flags = effective(described.time(), kept.orElse(described).flags());
+        ScaledTrade trade = new ScaledTrade(described.time(), described.price(), described.size(), flags);
         BarCorrection correction = bars.cancel(trade, trades);
         if (newestTrade < 0 || (kept.isEmpty() && !(trades.hasDropped(described) && correction.isPossible()))) {
             return TickOutcome.UNMATCHED;
@@ -392,6 +414,9 @@ public final class InstrumentState {
 
     /** Saves the state, or loads it into a new object. */
     public void transfer(Snapshot snapshot) {
+        if (snapshot.isLoading()) {
+            useVersion(snapshot.versionInUse());
+        }
         sequence = snapshot.number("sequence", sequence);
         epoch = snapshot.number("epoch", epoch);
         appliedSequence = snapshot.number("applied sequence", appliedSequence);

@@ -3,6 +3,8 @@ package dev.bourse.state.instrument;
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.state.bar.KnownPrices;
+import dev.bourse.state.bar.Ohlc;
 import java.util.Arrays;
 
 /** The prices at which the newest minutes began, for {@link StateField#CHANGE_5M}. Used by one thread. */
@@ -10,6 +12,9 @@ final class RecentPrices {
 
     private static final long MINUTE = 60_000;
     private static final int MINUTES = 5;
+
+    /** A replacement for a cancelled price is searched in this span first, because the kept minute bars cover it. */
+    private static final long SEARCH_MILLIS = 240 * MINUTE;
 
     /** A ring by minute. A minute that began before the session's first price has none. */
     private final long[] prices = new long[MINUTES + 1];
@@ -36,13 +41,34 @@ final class RecentPrices {
         }
     }
 
-    /** The change in the units of the column. In the first minutes of a session, it counts from the open. */
-    long change(long last, long open) {
-        long base = StateField.changeBase(prices[(int) ((minute + 1) % prices.length)], open);
+    /** Looks up the prices again that a late or cancelled trade at this time may have changed. */
+    void correct(long time, KnownPrices known, long sessionStart) {
+        for (long begun = Math.max(time / MINUTE + 1, minute - MINUTES); begun <= minute; begun++) {
+            Ohlc before = new Ohlc();
+            long from = Math.max(sessionStart, begun * MINUTE - SEARCH_MILLIS);
+            known.addTo(before, from, begun * MINUTE);
+            if (before.close() != StateField.ABSENT || known.addTo(before, sessionStart, begun * MINUTE)) {
+                prices[(int) (begun % prices.length)] = before.close();
+            }
+        }
+    }
+
+    /** Whether a time is before the latest minute. */
+    boolean hasPassed(long time) {
+        return time < minute * MINUTE;
+    }
+
+    /**
+     * The change in the units of the column. In the first minutes of a session, it counts from the open.
+     *
+     * @param minutes how many minutes it covers, including the latest one, up to 6
+     */
+    long change(int minutes, long last, long open) {
+        long base = StateField.changeBase(prices[Math.floorMod(minute + 1 - minutes, prices.length)], open);
         if (last == StateField.ABSENT || base == StateField.ABSENT || base == 0) {
             return StateField.ABSENT;
         }
-        return (long) (SessionMinutes.WHOLE * (last - base) / Math.abs(base));
+        return (long) (RelativeVolume.WHOLE * (last - base) / Math.abs(base));
     }
 
     /** Multiplies all prices. */

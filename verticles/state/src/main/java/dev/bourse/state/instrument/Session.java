@@ -2,20 +2,22 @@ package dev.bourse.state.instrument;
 
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.arithmetic.WideSum;
-import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.RegularHours;
+import dev.bourse.market.bar.RegularHours.Day;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.state.bar.BarCorrection;
 import dev.bourse.state.bar.KnownPrices;
-import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.bar.Ohlc;
 import dev.bourse.state.bar.ScaledTrade;
 import java.math.BigInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The session of the newest trade: open, high, low, volume, trades and averages. A late trade of an earlier session
- * counts for the previous close only. Used by one thread.
+ * The date of the latest trade: the regular session's prices, volume and averages, and the extended hours around it. A
+ * late trade of an earlier date counts for the previous close only. Used by one thread.
  */
 final class Session {
     private final Ohlc range = new Ohlc();
@@ -25,41 +27,150 @@ final class Session {
     private final PreviousClose previous = new PreviousClose();
     private final SessionMinutes minutes = new SessionMinutes();
     private final RecentPrices recent = new RecentPrices();
-    private final UsualVolume usual = new UsualVolume();
-    private long start = Long.MAX_VALUE;
-    private long end = Long.MIN_VALUE;
+    private final RelativeVolume relative = new RelativeVolume();
+    private final RegularHours hours;
+    private final TradeStatistics keptTrades;
+    private @Nullable ExtendedHours premarket;
+    private @Nullable ExtendedHours postmarket;
+
+    /** Present while the rules of data version 3 apply. */
+    private @Nullable UsualVolume version3;
+
+    private Day day = Day.NONE;
     private long priceCount;
     private long trades;
 
-    /** Adds one trade, late or not. */
-    void add(MarketCalendar calendar, long time, long price, long size, int flags) {
-        if (time >= end) {
-            begin(calendar.of(BarSize.DAY), time);
-        } else if (time < start) {
-            previous.add(time, price, flags);
+    Session(RegularHours hours, TradeStatistics keptTrades) {
+        this.hours = hours;
+        this.keptTrades = keptTrades;
+    }
+
+    /** Applies the rules of a data version from now on. The usual daily volume survives the switch to version 4. */
+    void useVersion(int version, long latestTrade) {
+        if (version < 4 && version3 == null) {
+            version3 = new UsualVolume();
+        } else if (version >= 4 && version3 != null) {
+            relative.begin(day);
+            relative.remember(VolumeProfile.ofTotal(version3.total()));
+            if (boundedVolume() > 0) {
+                relative.add(latestTrade, boundedVolume(), TickFlags.LONG_BAR);
+            }
+            version3 = null;
+        }
+    }
+
+    /** Adds one trade, late or not. The kept trades must have it already. */
+    void add(long time, long price, long size, int flags) {
+        if (time >= day.end()) {
+            begin(time);
+        } else if (time < day.start()) {
+            if (hours.contains(time, flags)) {
+                previous.add(time, price, flags);
+            }
             return;
         }
-        if (TickFlags.setsLast(flags)) {
+        if (TickFlags.setsLast(flags) || (flags & TickFlags.FORM_T) != 0) {
             previous.priced();
         }
-        minutes.add(time, price, size, flags);
-        recent.advance(time, range.close());
-        usual.advance(time - start, boundedVolume(), TickFlags.closesBar(flags) ? size : 0);
+        if (day.isRegular(time, flags)) {
+            addRegular(time, price, size, flags);
+            return;
+        }
+        if (time >= day.open() || !hasOpened()) {
+            addToMinutes(time, price, size, flags);
+        }
+        extendedHoursAt(time).add(time, price, size, flags);
+        relative.observe(time);
+    }
+
+    private void addRegular(long time, long price, long size, int flags) {
+        if (premarket != null && !hasOpened()) {
+            minutes.clear();
+            recent.advance(time, StateField.ABSENT);
+            recent.clear();
+        }
+        addToMinutes(time, price, size, flags);
+        if (version3 != null) {
+            version3.advance(time - day.start(), boundedVolume(), TickFlags.closesBar(flags) ? size : 0);
+        } else if (TickFlags.countsVolume(flags)) {
+            relative.add(time, size, flags);
+        }
         range.add(time, price, flags);
         if (!TickFlags.isBarPart(flags)) {
             count(1, price, size, flags);
         }
     }
 
+    private void addToMinutes(long time, long price, long size, int flags) {
+        if (version3 == null && TickFlags.isBarPart(flags)) {
+            minutes.addAfterClose(price);
+        } else {
+            minutes.add(time, price, size, flags);
+        }
+        recent.advance(time, last());
+        correctRecent(time, flags, keptTrades);
+    }
+
+    private void correctRecent(long time, int flags, KnownPrices known) {
+        if (recent.hasPassed(time) && TickFlags.setsLast(flags) && version3 == null) {
+            recent.correct(time, known, premarket != null && hasOpened() ? day.open() : day.start());
+        } else if (recent.hasPassed(time) && (flags & TickFlags.FORM_T) != 0 && !day.isRegular(time, flags)) {
+            recent.correct(time, keptTrades::addExtendedTo, hasOpened() ? day.open() : day.start());
+        }
+    }
+
+    private ExtendedHours extendedHoursAt(long time) {
+        if (time < day.open()) {
+            premarket = premarket == null ? new ExtendedHours() : premarket;
+            return premarket;
+        }
+        postmarket = postmarket == null ? new ExtendedHours() : postmarket;
+        return postmarket;
+    }
+
+    private boolean hasOpened() {
+        return range.close() != StateField.ABSENT;
+    }
+
+    /** The latest price of the date, in any hours. */
+    private long last() {
+        if (price(postmarket) != StateField.ABSENT) {
+            return price(postmarket);
+        }
+        return hasOpened() ? range.close() : price(premarket);
+    }
+
+    private static long price(@Nullable ExtendedHours extended) {
+        return extended == null ? StateField.ABSENT : extended.prices().close();
+    }
+
     /** Removes a trade. Returns false if the prices are an estimate then. */
-    boolean cancel(ScaledTrade trade, KnownPrices known) {
-        if (trade.time() < start) {
-            previous.cancel(trade, known, start);
+    boolean cancel(ScaledTrade trade, BarCorrection known) {
+        long time = trade.time();
+        boolean regular = hours.contains(time, trade.flags());
+        if (time < day.start()) {
+            if (regular) {
+                previous.cancel(trade, known::addRegularTo, day.start());
+            }
             return true;
         }
         minutes.cancel(trade);
+        correctRecent(time, trade.flags(), known);
+        if (!regular) {
+            boolean early = time < day.open();
+            extendedHoursAt(time)
+                    .cancel(
+                            trade,
+                            keptTrades::addExtendedTo,
+                            early ? day.start() : day.close(),
+                            early ? day.open() : day.end());
+            return true;
+        }
+        if (version3 == null && TickFlags.countsVolume(trade.flags())) {
+            relative.cancel(time, trade.size());
+        }
         count(-1, trade.price(), trade.size(), trade.flags());
-        return range.cancel(trade, known, start, end);
+        return range.cancel(trade, known::addRegularTo, day.start(), day.end());
     }
 
     private void count(int sign, long price, long size, int flags) {
@@ -74,13 +185,17 @@ final class Session {
         }
     }
 
-    private void begin(MarketCalendar.Intervals days, long time) {
-        previous.follow(range, start);
+    private void begin(long time) {
+        previous.follow(range, day.start());
         minutes.clear();
         recent.clear();
-        usual.begin(boundedVolume());
-        start = days.start(time);
-        end = days.end();
+        day = hours.at(time);
+        if (version3 != null) {
+            version3.begin(boundedVolume());
+        }
+        relative.begin(day);
+        premarket = null;
+        postmarket = null;
         priceCount = 0;
         trades = 0;
         range.clear();
@@ -95,7 +210,16 @@ final class Session {
         previous.adjust(ofPrices);
         minutes.adjust(ofPrices, ofSizes);
         recent.adjust(ofPrices);
-        usual.adjust(ofSizes);
+        relative.adjust(ofSizes);
+        if (version3 != null) {
+            version3.adjust(ofSizes);
+        }
+        if (premarket != null) {
+            premarket.adjust(ofPrices, ofSizes);
+        }
+        if (postmarket != null) {
+            postmarket.adjust(ofPrices, ofSizes);
+        }
         prices.multiply(ofPrices);
         BigInteger before = volume.value();
         volume.multiply(ofSizes);
@@ -107,7 +231,7 @@ final class Session {
 
     /** Start of the session, milliseconds since 1970. Only valid after the first trade. */
     long start() {
-        return start;
+        return day.start();
     }
 
     PreviousClose previous() {
@@ -127,9 +251,22 @@ final class Session {
         record[at + StateField.SESSION_TRADES.ordinal()] = trades;
         record[at + StateField.PREVIOUS_CLOSE.ordinal()] = previous.price();
         record[at + StateField.BREAKOUT_MINUTES.ordinal()] = minutes.breakoutMinutes();
-        record[at + StateField.RELATIVE_VOLUME.ordinal()] = minutes.relativeVolume();
-        record[at + StateField.SESSION_RELATIVE_VOLUME.ordinal()] = usual.relative(boundedVolume());
-        record[at + StateField.CHANGE_5M.ordinal()] = recent.change(range.close(), range.open());
+        record[at + StateField.SESSION_CLOSE.ordinal()] = range.close();
+        record[at + StateField.PREMARKET_PRICE.ordinal()] = price(premarket);
+        record[at + StateField.PREMARKET_VOLUME.ordinal()] = premarket == null ? StateField.ABSENT : premarket.volume();
+        record[at + StateField.POSTMARKET_PRICE.ordinal()] = price(postmarket);
+        record[at + StateField.POSTMARKET_VOLUME.ordinal()] =
+                postmarket == null ? StateField.ABSENT : postmarket.volume();
+        long open = premarket == null || hasOpened()
+                ? range.open()
+                : premarket.prices().open();
+        record[at + StateField.CHANGE_5M.ordinal()] = recent.change(version3 == null ? 5 : 6, last(), open);
+        if (version3 == null) {
+            relative.write(record, at);
+        } else {
+            record[at + StateField.RELATIVE_VOLUME.ordinal()] = minutes.relativeVolume();
+            record[at + StateField.SESSION_RELATIVE_VOLUME.ordinal()] = version3.relative(boundedVolume());
+        }
     }
 
     private long boundedVolume() {
@@ -145,8 +282,11 @@ final class Session {
     }
 
     void transfer(Snapshot snapshot) {
-        start = snapshot.number("start", start);
-        end = snapshot.number("end", end);
+        long start = snapshot.number("start", day.start());
+        long end = snapshot.number("end", day.end());
+        if (snapshot.isLoading() && start < end) {
+            day = hours.at(start);
+        }
         priceCount = snapshot.number("price count", priceCount);
         trades = snapshot.number("trades", trades);
         range.transfer(snapshot);
@@ -156,6 +296,16 @@ final class Session {
         previous.transfer(snapshot);
         minutes.transfer(snapshot);
         recent.transfer(snapshot);
-        usual.transfer(snapshot);
+        if (version3 != null) {
+            version3.transfer(snapshot);
+            return;
+        }
+        relative.transfer(snapshot, day);
+        if (snapshot.flag("whether there is a pre-market", premarket != null)) {
+            extendedHoursAt(day.start()).transfer(snapshot);
+        }
+        if (snapshot.flag("whether there is a post-market", postmarket != null)) {
+            extendedHoursAt(day.close()).transfer(snapshot);
+        }
     }
 }

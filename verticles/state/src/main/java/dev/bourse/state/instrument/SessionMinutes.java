@@ -1,5 +1,8 @@
 package dev.bourse.state.instrument;
 
+import static dev.bourse.state.instrument.VolumeProfile.sum;
+import static dev.bourse.state.instrument.VolumeProfile.times;
+
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
@@ -7,15 +10,13 @@ import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.ScaledTrade;
 
 /**
- * Compares the newest trade with the earlier minutes of its session, for {@link StateField#BREAKOUT_MINUTES} and
- * {@link StateField#RELATIVE_VOLUME}. Used by one thread.
+ * Compares the newest trade with the earlier minutes of its session, for {@link StateField#BREAKOUT_MINUTES} and for
+ * the {@link StateField#RELATIVE_VOLUME} of data version 3. Used by one thread.
  */
 final class SessionMinutes {
     private static final long MINUTE = 60_000;
     /** The relative volume needs at least this many earlier minutes to compare with. */
     private static final int USUAL_MINUTES = 3;
-    /** 100 % in the units of the column. */
-    static final double WHOLE = 1e6;
 
     private static final long NONE = -2;
 
@@ -24,6 +25,11 @@ final class SessionMinutes {
     private long minute = NONE;
     private long newestTime;
     private long breakout;
+
+    /** The range of a bar whose close has not arrived yet. */
+    private long barHigh = Long.MIN_VALUE;
+
+    private long barLow = Long.MAX_VALUE;
     private long volume;
     private long previousVolume;
     private long earlierVolume;
@@ -31,6 +37,7 @@ final class SessionMinutes {
 
     /** The next trade begins a session. */
     void clear() {
+        breakout = 0;
         minute = NONE;
     }
 
@@ -48,8 +55,20 @@ final class SessionMinutes {
                 breakout = time >= newestTime ? minutes : 0;
             }
         }
+        if (barLow <= barHigh) {
+            highs.add(minute, barHigh);
+            lows.add(minute, -barLow);
+            barHigh = Long.MIN_VALUE;
+            barLow = Long.MAX_VALUE;
+        }
         newestTime = Math.max(newestTime, time);
         count(time, size, flags);
+    }
+
+    /** Holds back a bar's open, high or low, so that its close is compared with the earlier bars only. */
+    void addAfterClose(long price) {
+        barHigh = Math.max(barHigh, price);
+        barLow = Math.min(barLow, price);
     }
 
     /** Removes the volume of a trade. Its price stays, which can only shorten a breakout. */
@@ -90,22 +109,17 @@ final class SessionMinutes {
         }
     }
 
-    /** Saturates at {@code Long.MAX_VALUE}. A saturated sum gives no relative volume. */
-    private static long sum(long total, long size) {
-        return total == Long.MAX_VALUE || size > Long.MAX_VALUE - total ? Long.MAX_VALUE : Math.max(0, total + size);
-    }
-
     /** Multiplies all prices and sizes. */
     void adjust(Ratio prices, Ratio sizes) {
         highs.adjust(prices);
         lows.adjust(prices);
+        if (barLow <= barHigh) {
+            barHigh = prices.times(barHigh);
+            barLow = prices.times(barLow);
+        }
         volume = times(volume, sizes);
         previousVolume = times(previousVolume, sizes);
         earlierVolume = times(earlierVolume, sizes);
-    }
-
-    private static long times(long total, Ratio sizes) {
-        return total != Long.MAX_VALUE && sizes.fits(total) ? sizes.times(total) : Long.MAX_VALUE;
     }
 
     long breakoutMinutes() {
@@ -119,7 +133,7 @@ final class SessionMinutes {
         }
         long millis = newestTime + 1 - (minute - 1) * MINUTE;
         // The products can exceed a long. Every machine computes the same double.
-        return (long) (WHOLE * MINUTE * earlierMinutes * recent / ((double) earlierVolume * millis));
+        return (long) (RelativeVolume.WHOLE * MINUTE * earlierMinutes * recent / ((double) earlierVolume * millis));
     }
 
     void transfer(Snapshot snapshot) {
@@ -132,5 +146,9 @@ final class SessionMinutes {
         previousVolume = snapshot.number("previous volume", previousVolume);
         earlierVolume = snapshot.number("earlier volume", earlierVolume);
         earlierMinutes = snapshot.number("earlier minutes", earlierMinutes);
+        if (snapshot.since(4)) {
+            barHigh = snapshot.number("bar high", barHigh);
+            barLow = snapshot.number("bar low", barLow);
+        }
     }
 }

@@ -16,7 +16,6 @@ import org.jspecify.annotations.Nullable;
 /** The newest trades of one instrument, their averages and their session. Used by one thread. */
 final class TradeStatistics implements KnownPrices {
     private final int capacity;
-    private final MarketCalendar calendar;
     /** The trades that set the last price. */
     private final TickRing ticks;
     /** The other trades, kept for cancels. Null until there is one. */
@@ -26,16 +25,16 @@ final class TradeStatistics implements KnownPrices {
     private final ExponentialAverage shortAverage;
     private final ExponentialAverage longAverage;
     private final Lookback[] lookbacks;
-    private final Session session = new Session();
+    private final Session session;
 
     TradeStatistics(StateRules rules, MarketCalendar calendar) {
         this.capacity = rules.ticks();
-        this.calendar = calendar;
         this.ticks = new TickRing(capacity);
         this.windows = new WindowAverages(rules.windowBuckets());
         this.shortAverage = new ExponentialAverage(rules.shortTicks());
         this.longAverage = new ExponentialAverage(rules.longTicks());
         this.lookbacks = rules.lookbacks().stream().map(Lookback::new).toArray(Lookback[]::new);
+        this.session = new Session(calendar.hours(), this);
     }
 
     TickRing ticks() {
@@ -51,7 +50,12 @@ final class TradeStatistics implements KnownPrices {
      * trade.
      */
     boolean add(long time, long price, long size, int flags) {
-        session.add(calendar, time, price, size, flags);
+        boolean isLast = keep(time, price, size, flags);
+        session.add(time, price, size, flags);
+        return isLast;
+    }
+
+    private boolean keep(long time, long price, long size, int flags) {
         if (TickFlags.isBarPart(flags)) {
             return false;
         }
@@ -142,6 +146,20 @@ final class TradeStatistics implements KnownPrices {
     public boolean addTo(Ohlc range, long from, long until) {
         boolean exact = ticks.addTo(range, from, until);
         return (conditional == null || conditional.addTo(range, from, until)) && exact;
+    }
+
+    /** Like {@link #addTo}, with the trades that {@linkplain ExtendedHours#setsPrice set an extended-hours price}. */
+    boolean addExtendedTo(Ohlc range, long from, long until) {
+        boolean exact = true;
+        for (TickRing ring : conditional == null ? List.of(ticks) : List.of(ticks, conditional)) {
+            exact &= !ring.hasDropped(from);
+            for (int at = ring.first(); at != ring.next() && ring.time(at) < until; at++) {
+                if (ring.time(at) >= from && ExtendedHours.setsPrice(ring.flags(at))) {
+                    range.add(ring.time(at), ring.price(at), TickFlags.TRADE);
+                }
+            }
+        }
+        return exact;
     }
 
     /** Multiplies all prices and sizes. */

@@ -6,9 +6,9 @@ import dev.bourse.market.snapshot.Snapshot;
 import java.util.Arrays;
 
 /**
- * Learns how much an instrument has usually traded by each time of the day, for
- * {@link StateField#SESSION_RELATIVE_VOLUME}. The first session does not count, because its beginning may have been
- * missed. Times are milliseconds since the start of the session. Used by one thread.
+ * The rule of data version 3, which {@link RelativeVolume} replaces. Learns how much an instrument has usually traded
+ * by each time of the day, for {@link StateField#SESSION_RELATIVE_VOLUME}. The first session does not count, because
+ * its beginning may have been missed. Times are milliseconds since the start of the session. Used by one thread.
  */
 final class UsualVolume {
 
@@ -66,7 +66,12 @@ final class UsualVolume {
         }
         double passed = Math.min(1, (double) (newestTime + 1 - halfHour * HALF_HOUR) / HALF_HOUR);
         double expected = atStart + passed * (usual[halfHour] - atStart);
-        return expected < 1 ? StateField.ABSENT : Math.round(SessionMinutes.WHOLE * volume / expected);
+        return expected < 1 ? StateField.ABSENT : Math.round(RelativeVolume.WHOLE * volume / expected);
+    }
+
+    /** The usual volume of a whole session, or 0. */
+    long total() {
+        return usual.length == 0 ? 0 : usual[HALF_HOURS - 1];
     }
 
     /** Multiplies all sizes. If they leave the range of sizes, the usual volume is learnt again. */

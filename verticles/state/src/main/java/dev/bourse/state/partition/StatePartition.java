@@ -10,6 +10,7 @@ import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.bar.MarketCalendar;
@@ -54,6 +55,9 @@ public final class StatePartition {
     /** None of the engines' bars closes before this watermark, unless the watermark has stopped. */
     private long nextClose;
 
+    /** The data version of the rules, which follows that of the batches. 0 before the first batch or checkpoint. */
+    private int version;
+
     private int size;
     private long removals;
     private long missing;
@@ -76,6 +80,18 @@ public final class StatePartition {
 
     public StateLayout layout() {
         return layout;
+    }
+
+    /** The data version of the rules in force, in which checkpoints are written. */
+    public int version() {
+        return version == 0 ? DataVersion.ofCluster() : version;
+    }
+
+    private void raiseVersion(int next) {
+        if (next > version) {
+            version = Math.max(next, DataVersion.OLDEST);
+            forEach(state -> state.useVersion(version));
+        }
     }
 
     /** The input of the derived topics. */
@@ -123,6 +139,7 @@ public final class StatePartition {
         }
         if (slots[slot] == null) {
             slots[slot] = new InstrumentState(instrument, rules, calendar);
+            slots[slot].useVersion(version());
             slots[slot].bars().request(requested, slots[slot].scale());
             changedBy[slot] = 0;
             size++;
@@ -194,6 +211,7 @@ public final class StatePartition {
 
     /** Applies a batch of ticks whose batch of states has the given number. */
     public Applied apply(TickBatch ticks, long number) {
+        raiseVersion(ticks.version());
         Records records = new Records(ticks.size(), number);
         long epoch = ticks.header().epoch();
         boolean closesByTime = !requested.isEmpty() || stride > layout.firstIndicatorColumn();
@@ -244,6 +262,7 @@ public final class StatePartition {
 
     /** Saves or loads the partition's own fields, without its instruments. */
     public void transfer(Snapshot snapshot) {
+        raiseVersion(snapshot.versionInUse());
         watermark = snapshot.number("watermark of the bars", watermark);
         idleBatches = snapshot.integer("idle batches", idleBatches, 0, TOPIC_HEARTBEATS);
     }

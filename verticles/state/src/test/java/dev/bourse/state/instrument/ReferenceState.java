@@ -53,6 +53,8 @@ final class ReferenceState {
     long[] record() {
         long[] record = new long[rules.layout().stride()];
         Arrays.fill(record, StateField.BID.ordinal(), StateField.DECIMALS.ordinal(), StateField.ABSENT);
+        Arrays.fill(record, StateField.PREMARKET_PRICE.ordinal(), StateField.COUNT, StateField.ABSENT);
+        put(record, StateField.SESSION_CLOSE, newest().price());
         List<Tick> session = ticks.stream().filter(t -> day(t) == day(newest())).toList();
         put(record, StateField.SEQUENCE, applied.sequence());
         put(record, StateField.TIME, applied.time());

@@ -16,6 +16,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.MathContext;
+import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -49,10 +50,15 @@ final class StateDocument {
     }
 
     private Api.State write(List<Signal> signals, @Nullable BigDecimal index) {
+        BigDecimal previous = value(StateField.PREVIOUS_CLOSE);
+        BigDecimal close = value(StateField.SESSION_CLOSE);
         return new Api.State()
                 .symbol(instrument.symbol())
                 .time(micros(fields.getLong(StateField.TIME.name())))
                 .session(session())
+                .premarket(extended(StateField.PREMARKET_PRICE, StateField.PREMARKET_VOLUME, previous))
+                .postmarket(extended(
+                        StateField.POSTMARKET_PRICE, StateField.POSTMARKET_VOLUME, close == null ? previous : close))
                 .quote(unlessBlank(quote()))
                 .lastTrade(unlessBlank(lastTrade()))
                 .averages(averages())
@@ -86,11 +92,22 @@ final class StateDocument {
                 .open(value(StateField.SESSION_OPEN))
                 .high(value(StateField.SESSION_HIGH))
                 .low(value(StateField.SESSION_LOW))
+                .close(value(StateField.SESSION_CLOSE))
                 .last(last)
                 .change(base == null || last == null ? null : last.subtract(base))
                 .volume(value(StateField.SESSION_VOLUME))
+                .relativeVolume(value(StateField.SESSION_RELATIVE_VOLUME))
                 .vwap(value(StateField.SESSION_VWAP))
                 .trades(fields.getLong(StateField.SESSION_TRADES.name()));
+    }
+
+    private Api.@Nullable ExtendedHours extended(StateField priceField, StateField volume, @Nullable BigDecimal close) {
+        BigDecimal price = value(priceField);
+        Api.ExtendedHours hours = new Api.ExtendedHours().price(price).volume(value(volume));
+        if (price != null && close != null && close.signum() != 0) {
+            hours.changePercent(price.subtract(close).movePointRight(2).divide(close.abs(), 4, RoundingMode.HALF_EVEN));
+        }
+        return unlessBlank(hours);
     }
 
     private @Nullable BigDecimal changeBase() {

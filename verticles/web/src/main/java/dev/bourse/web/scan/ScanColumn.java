@@ -33,12 +33,14 @@ public record ScanColumn(String name, Unit unit, Reader reader) {
             long base = StateField.changeBase(close, record[StateField.SESSION_OPEN.ordinal()]);
             return percent(base, record[StateField.LAST.ordinal()]);
         });
-        add(
-                columns,
-                "gap",
-                Unit.PERCENT,
-                (instrument, record, newest) -> percent(
-                        record[StateField.PREVIOUS_CLOSE.ordinal()], record[StateField.SESSION_OPEN.ordinal()]));
+        addChange(columns, "gap", StateField.PREVIOUS_CLOSE, StateField.SESSION_OPEN);
+        addChange(columns, "session_change", StateField.PREVIOUS_CLOSE, StateField.SESSION_CLOSE);
+        addChange(columns, "premarket_change", StateField.PREVIOUS_CLOSE, StateField.PREMARKET_PRICE);
+        add(columns, "postmarket_change", Unit.PERCENT, (instrument, record, newest) -> {
+            long close = record[StateField.SESSION_CLOSE.ordinal()];
+            long base = close == StateField.ABSENT ? record[StateField.PREVIOUS_CLOSE.ordinal()] : close;
+            return percent(base, record[StateField.POSTMARKET_PRICE.ordinal()]);
+        });
         add(
                 columns,
                 "turnover",
@@ -56,6 +58,14 @@ public record ScanColumn(String name, Unit unit, Reader reader) {
                     (instrument, record, newest) -> value(instrument, record, column.unit(), column.index()));
         }
         return columns;
+    }
+
+    private static void addChange(Map<String, ScanColumn> columns, String name, StateField from, StateField to) {
+        add(
+                columns,
+                name,
+                Unit.PERCENT,
+                (instrument, record, newest) -> percent(record[from.ordinal()], record[to.ordinal()]));
     }
 
     private static void add(Map<String, ScanColumn> columns, String name, Unit unit, Reader reader) {

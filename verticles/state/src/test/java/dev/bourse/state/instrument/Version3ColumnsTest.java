@@ -12,8 +12,10 @@ import dev.bourse.state.bar.MarketCalendar;
 import java.nio.ByteOrder;
 import org.junit.jupiter.api.Test;
 
-/** The change of five minutes and the usual volume. The state is saved and loaded after each tick. */
-class ScanColumnsTest {
+/**
+ * The change of five minutes and the usual volume under data version 3. The state is saved and loaded after each tick.
+ */
+class Version3ColumnsTest {
     private static final long MINUTE = 60_000;
     private static final long HOUR = 60 * MINUTE;
     private static final long DAY = 24 * HOUR;
@@ -86,6 +88,7 @@ class ScanColumnsTest {
     }
 
     private void tick(long time, long price, long size, int flags) {
+        state.useVersion(3);
         state.apply(1, state.sequence() + 1, time, price, size, flags);
         ByteSnapshot out = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
         out.version("the state", 3);

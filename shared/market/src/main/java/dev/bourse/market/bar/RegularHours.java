@@ -1,0 +1,79 @@
+package dev.bourse.market.bar;
+
+import dev.bourse.market.calendar.Interval;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.calendar.TradingDay;
+import dev.bourse.market.message.TickFlags;
+import java.time.Instant;
+
+/**
+ * Separates a calendar's regular session from its extended hours. Times are milliseconds since 1970. It caches the
+ * latest date, so it is used by one thread.
+ */
+public final class RegularHours {
+    private static final long MINUTE = 60_000;
+
+    private final TradingCalendar calendar;
+    private Day cached = Day.NONE;
+
+    /**
+     * One date: the pre-market lasts from {@code start} to {@code open}, and the post-market from {@code close} to
+     * {@code end}. A weekend day or a holiday is all pre-market.
+     *
+     * @param isFull whether the market opens, and does not close early
+     */
+    public record Day(long start, long open, long close, long end, boolean isFull) {
+        /** Contains no time, and ends before all times. */
+        public static final Day NONE = new Day(Long.MAX_VALUE, 0, 0, Long.MIN_VALUE, false);
+
+        /** Whether a trade of this date, with these {@link TickFlags}, belongs to the regular session. */
+        public boolean isRegular(long time, int flags) {
+            return (time >= open && time < close) || (flags & TickFlags.REGULAR_HOURS) != 0;
+        }
+
+        /** The length of the regular session, including any midday break. */
+        public int minutes() {
+            return (int) ((close - open) / MINUTE);
+        }
+    }
+
+    public RegularHours(TradingCalendar calendar) {
+        this.calendar = calendar;
+    }
+
+    /** The date that contains a time. */
+    public Day at(long time) {
+        if (time < cached.start || time >= cached.end) {
+            TradingDay day = calendar.day(calendar.dateOf(Instant.ofEpochMilli(time)));
+            Interval session = BarSize.regularHours(day);
+            long end = day.bounds().end().toEpochMilli();
+            cached = new Day(
+                    day.bounds().start().toEpochMilli(),
+                    day.isOpen() ? session.start().toEpochMilli() : end,
+                    day.isOpen() ? session.end().toEpochMilli() : end,
+                    end,
+                    day.isOpen() && day.special().isEmpty());
+        }
+        return cached;
+    }
+
+    /** See {@link Day#isRegular}. */
+    public boolean contains(long time, int flags) {
+        return at(time).isRegular(time, flags);
+    }
+
+    /**
+     * The {@link TickFlags} for all ticks of a bar over {@code [start, end)}, which carry only its last millisecond. A
+     * bar that overlaps the regular session belongs to it.
+     */
+    public int flagsOfBar(long start, long end) {
+        if (end - start <= MINUTE) {
+            return 0;
+        }
+        Day day = at(end - 1);
+        if (start <= day.start && end == day.end) {
+            return TickFlags.DAILY_BAR | TickFlags.REGULAR_HOURS;
+        }
+        return TickFlags.LONG_BAR | (start < day.close && end > day.close ? TickFlags.REGULAR_HOURS : 0);
+    }
+}
