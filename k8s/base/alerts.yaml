@@ -65,6 +65,24 @@ spec:
           annotations:
             summary: "batches of {{ $labels.stage }} keep arriving with gaps"
             description: Receivers request the missing batches again, which takes time. Check the network between the pods.
+        - alert: BourseEngineFailing
+          expr: |-
+            sum by (namespace, engine) (increase(bourse_classification_engine_failures_total[15m])) > 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: "engine {{ $labels.engine }} fails on some states"
+            description: Those states get no signal from this engine. The log and './bourse engine list' show the symbols and the stack trace.
+        - alert: BourseEngineSuspended
+          expr: |-
+            max by (namespace, engine) (bourse_classification_engine_suspended) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "engine {{ $labels.engine }} is suspended and produces no signals"
+            description: Run './bourse engine list' for the cause and the gap. Then store a fixed version, or run './bourse engine resume ID'.
         - alert: BourseFeedRejects
           expr: |-
             sum by (namespace, feed) (rate(bourse_feed_records_total{verdict!~"accepted|header|blank|book|quote|reference|not_printable|empty_cross|broken_trade|repeated|no_price"}[5m]))

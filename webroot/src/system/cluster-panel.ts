@@ -1,6 +1,13 @@
 import { html, nothing, render, type TemplateResult } from 'lit';
 import { repeat } from 'lit/directives/repeat.js';
-import type { Check, Kill, PartitionOwner, SystemMap, SystemProcess } from '../../../clients/typescript/src/bourse.ts';
+import type {
+  Check,
+  Kill,
+  PartitionOwner,
+  RunningEngine,
+  SystemMap,
+  SystemProcess,
+} from '../../../clients/typescript/src/bourse.ts';
 import { ifOperator, showTo, STAFF } from '../console/access.ts';
 import { section } from '../console/parts.ts';
 import { timeText } from '../console/values.ts';
@@ -15,6 +22,12 @@ import { stagesOf, type Member, type Stage } from './stages.ts';
 const COLOURS = 5;
 /** A partition with this many batches to process is marked. */
 const BEHIND = 10;
+const ENGINE_STATES: Record<RunningEngine['state'], readonly [label: string, style: string]> = {
+  running: ['Running', 'up'],
+  'warming-up': ['Warming up', 'warn'],
+  failing: ['Failing', 'down'],
+  suspended: ['Suspended', 'down'],
+};
 
 export function mount(panel: Panel): void {
   showTo(panel, STAFF, (view) => {
@@ -35,15 +48,17 @@ async function read(): Promise<[SystemMap, readonly Kill[]]> {
   return [map, hasRedis && map.processes.some((process) => process.killable) ? await system.kills() : []];
 }
 
-function summary({ processes, exchange, servers, safe }: SystemMap): unknown {
+function summary({ processes, exchange, servers, engines, safe }: SystemMap): unknown {
   const ready = processes.filter((process) => process.state === 'ready').length;
   const leader = exchange.find((node) => node.leader);
+  const faulty = engines.filter(({ state }) => state === 'failing' || state === 'suspended');
   const badge = (isGood: boolean, text: string): unknown =>
     html`<span class="badge ${isGood ? 'up' : 'down'}">${text}</span>`;
   return [
     badge(ready === processes.length, `${ready} of ${processes.length} ready`),
     badge(leader !== undefined, leader === undefined ? 'No leader answers' : `Leader: ${leader.process}`),
     servers.map(({ name, up }) => badge(up, `${name} ${up ? 'up' : 'down'}`)),
+    [...new Set(faulty.map(({ engine, state }) => `Engine ${engine} ${state}`))].map((text) => badge(false, text)),
     processes.length > 1 ? badge(safe, safe ? 'All data has copies' : 'Copies incomplete') : nothing,
   ];
 }
@@ -54,10 +69,11 @@ function content(map: SystemMap, kills: readonly Kill[]): TemplateResult {
     ? 'Kill a process to see its failover, and what is lost.'
     : html`No process may be killed here. To try a failover, run <code>./bourse start demo</code>.`;
   return html`<div class="system-map">${stages.map((stage) => column(stage, map))}</div>
+    ${section('Engines', map.engines.length > 0 ? map.engines.map(engineStatus) : note('No engine is running.'))}
     ${section('Partitions by owner', map.partitions.length > 0 ? stages.map((stage) => strip(stage, map)) : note('The analysis does not answer.'))}
     ${section('Kills', kills.length > 0 ? repeat(kills, (kill) => kill.number, killReport) : note(hint))}
     ${section('Last failovers', map.failovers.length > 0 ? map.failovers.map(failoverLine) : note('None.'))}
-    ${section('Engines', engines(map))} ${section('Servers', checks(map.servers))}`;
+    ${section('Servers', checks(map.servers))}`;
 }
 
 function note(text: unknown): TemplateResult {
@@ -117,13 +133,16 @@ function colour(index: number): string {
   return `--owner: var(--line-${index % COLOURS})`;
 }
 
-function engines(map: SystemMap): TemplateResult {
-  const processes: Record<string, string> = {};
-  for (const { engine, version, process } of map.engines) {
-    const name = `${engine}, version ${version}`;
-    processes[name] = name in processes ? `${processes[name]}, ${process}` : process;
-  }
-  return map.engines.length > 0 ? facts(processes) : note('None runs.');
+function engineStatus({ engine, version, process, state, details }: RunningEngine): TemplateResult {
+  const [label, style] = ENGINE_STATES[state];
+  return html`<div class="system-engine">
+    <span class="badge ${style}">${label}</span>
+    <div>
+      <p>${engine} <span class="quiet">version ${version} in ${process}</span></p>
+      ${details.map(note)}
+      ${state === 'suspended' ? note(html`to restart it, run <code>./bourse engine resume ${engine}</code>`) : nothing}
+    </div>
+  </div>`;
 }
 
 function checks(all: readonly Check[]): TemplateResult {

@@ -9,7 +9,12 @@ describe('the running system', () => {
     const { page } = await open({ path: '?panels=cluster,queues', user: await operator() });
     const [cluster, queues] = [page.locator('[data-panel=cluster]'), page.locator('[data-panel=queues]')];
 
-    await expect(cluster.locator('.badge')).toHaveText(['1 of 1 ready', /^Leader: /, 'Redis up', 'PostgreSQL up']);
+    await expect(cluster.locator('.toolbar .badge')).toHaveText([
+      '1 of 1 ready',
+      /^Leader: /,
+      'Redis up',
+      'PostgreSQL up',
+    ]);
     await expect(cluster.getByRole('img', { name: /^(\d+) of \1 partitions/ })).toHaveCount(3);
     await expect(cluster.getByRole('group', { name: 'Engines' })).toContainText('crossover');
     await expect(cluster.getByRole('group', { name: 'Kills' })).toContainText('./bourse start demo');

@@ -6193,11 +6193,13 @@ components:
         sequence: {type: integer, format: int64, description: Number of its last output}
     RunningEngine:
       type: object
-      required: [engine, version, process]
+      required: [engine, version, process, state, details]
       properties:
         engine: {type: string}
         version: {type: string}
         process: {type: string}
+        state: {type: string, enum: [running, warming-up, failing, suspended]}
+        details: {type: array, items: {type: string}, description: 'Errors, skipped states, and the inputs that the engine is waiting for'}
     PartitionOwner:
       type: object
       required: [group, partition, owner, epoch, applied, lag]

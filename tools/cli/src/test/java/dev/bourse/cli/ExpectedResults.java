@@ -1,6 +1,7 @@
 package dev.bourse.cli;
 
 import dev.bourse.classification.engine.Engine;
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.classification.partition.StateClassifier;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Instrument;
@@ -31,6 +32,7 @@ final class ExpectedResults {
         StateClassifier classifier = new StateClassifier(
                 partitions,
                 engines,
+                engine -> new EngineStatus(),
                 id -> Optional.of(states.find(id).orElseThrow().instrument()),
                 null);
         for (TickBatch batch : ticks) {

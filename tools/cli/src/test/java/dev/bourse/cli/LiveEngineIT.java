@@ -53,8 +53,6 @@ class LiveEngineIT {
 
             put(redis, "[]", "def side(state): raise SystemExit(7)");
             sendUntil(data, () -> engine(redis, "list").contains("File \"rules.py\", line 1, in side"));
-            // More than the broken version lets through, so the next one gets its inputs only if the states flow again.
-            data.send(100);
 
             put(redis, "['sma_2_1m', 'bars_2_1m']", """
                 def side(state):

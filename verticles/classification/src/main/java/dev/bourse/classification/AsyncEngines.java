@@ -1,6 +1,7 @@
 package dev.bourse.classification;
 
 import dev.bourse.classification.evaluation.EvaluationRequest;
+import dev.bourse.classification.partition.EngineGap;
 import dev.bourse.classification.partition.EngineOffer;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.classification.partition.OrderedResults;
@@ -23,12 +24,16 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The engines of a partition whose results come later: heavy ones on a worker, and those of the registry in their own
  * processes. The results are handled in the order of the batches. Used on the partition's context.
  */
 final class AsyncEngines {
+    private static final Logger LOG = LoggerFactory.getLogger(AsyncEngines.class);
+
     /** For this many offers after a bar closes, the offered states of other instruments may still predate the close. */
     private static final int STALE_OFFERS = 4;
 
@@ -78,12 +83,14 @@ final class AsyncEngines {
     /**
      * Uses the engines that the registry offers. They change between two batches: the partition stops until a
      * checkpoint has the new engines, so that every owner evaluates each batch with the same ones.
+     *
+     * @param replaying whether a previous owner has published the next batch's signals. The change then waits
      */
-    void offer(EngineRollout.View view, ClassificationCheckpointer checkpointer, Runnable changed) {
+    void offer(EngineRollout.View view, boolean replaying, ClassificationCheckpointer checkpointer, Runnable changed) {
         offers = view.offers();
         offered = true;
         staleOffers = Math.max(0, staleOffers - 1);
-        if (!changing) {
+        if (!changing && !replaying) {
             Map<String, long[]> market = new HashMap<>(view.market());
             if (staleOffers > 0) {
                 registry.market().forEach((symbol, used) -> market.merge(symbol, used, AsyncEngines::later));
@@ -155,10 +162,24 @@ final class AsyncEngines {
             registry.restore(stored);
             registry.versions().stream()
                     .filter(version -> !before.contains(version))
-                    .forEach(engines.metrics()::changed);
+                    .forEach(this::started);
             changing = false;
             changed.run();
         });
+    }
+
+    private void started(EngineVersion version) {
+        engines.metrics().changed(version);
+        if (registry.gap(version).states() > 0) {
+            LOG.warn("classification: {} resumed on a partition, where it {}", version, registry.gap(version));
+        }
+    }
+
+    /** Sends the partition's gaps to the engines' processes, which may have restarted since the suspension. */
+    void reportGaps(int partition) {
+        registry.versions().stream()
+                .filter(version -> !registry.gap(version).equals(EngineGap.NONE))
+                .forEach(version -> calls.report(version, partition, registry.gap(version)));
     }
 
     /** Leaves out the signals of engines that the registry replaces. */
@@ -172,37 +193,72 @@ final class AsyncEngines {
     }
 
     /** Evaluates a batch. The action gets the signals after those of all earlier batches. */
-    void classify(StateBatch states, Consumer<List<Signal>> action) {
+    void classify(StateBatch states, ClassificationCheckpointer checkpointer, Consumer<List<Signal>> action) {
         OrderedResults.Result result = results.next();
-        List<EngineVersion> versions = registry.versions();
-        List<Future<List<Signal>>> futures = new ArrayList<>();
+        List<EngineVersion> versions = registry.active();
+        List<Future<?>> futures = new ArrayList<>();
         futures.add(
                 engines.hasHeavy()
                         ? engines.workers().executeBlocking(() -> heavy.classify(states))
                         : Future.succeededFuture(List.of()));
         versions.forEach(version -> futures.add(evaluate(version, states)));
-        for (int i = 0; i < versions.size(); i++) {
-            compare(versions.get(i), states, futures.get(i + 1));
-        }
         Future.all(futures)
                 .onComplete(
-                        all -> result.done(() -> {
-                            List<Signal> signals = new ArrayList<>(withoutReplaced(all.resultAt(0)));
+                        all -> {
+                            Map<EngineVersion, EngineCalls.Outcome> outcomes = new HashMap<>();
                             for (int i = 0; i < versions.size(); i++) {
-                                signals.addAll(registry.changes(versions.get(i).engine(), all.resultAt(i + 1)));
+                                outcomes.put(versions.get(i), all.resultAt(i + 1));
                             }
-                            action.accept(signals);
-                        }),
+                            Runnable publish = () -> action.accept(signals(states, all.resultAt(0), outcomes));
+                            result.done(() -> afterSuspending(states, outcomes, checkpointer, publish));
+                        },
                         result::failed);
     }
 
-    private Future<List<Signal>> evaluate(EngineVersion version, StateBatch states) {
-        return calls.evaluate(version, () -> request(version, states), isBroken -> repeats(version, isBroken))
-                .map(answer -> {
-                    answer.ifPresent(
-                            signals -> engines.metrics().evaluated(version).add(states.size()));
-                    return answer.orElse(List.of());
-                });
+    /** A batch is skipped only after a checkpoint has the suspension, so that a replay skips it too. */
+    private void afterSuspending(
+            StateBatch states,
+            Map<EngineVersion, EngineCalls.Outcome> outcomes,
+            ClassificationCheckpointer checkpointer,
+            Runnable action) {
+        boolean suspends = false;
+        for (EngineVersion version : registry.active()) {
+            if (outcomes.get(version) instanceof EngineCalls.Suspended(String reason)) {
+                registry.setGap(
+                        version, EngineGap.opened(reason, states.header().sequence()));
+                suspends = true;
+            }
+        }
+        if (suspends) {
+            OrderedResults.Result stored = results.first();
+            checkpointer.suspend(registry.checkpoint(), () -> stored.done(action));
+        } else {
+            action.run();
+        }
+    }
+
+    private List<Signal> signals(
+            StateBatch states, List<Signal> ofHeavy, Map<EngineVersion, EngineCalls.Outcome> outcomes) {
+        List<Signal> signals = new ArrayList<>(withoutReplaced(ofHeavy));
+        for (EngineVersion version : registry.versions()) {
+            if (registry.gap(version).isOpen()) {
+                registry.setGap(version, registry.gap(version).plus(states));
+            } else if (outcomes.get(version) instanceof EngineCalls.Evaluated(List<Signal> found)) {
+                engines.metrics().evaluated(version).add(states.size());
+                signals.addAll(registry.changes(version.engine(), found));
+            }
+        }
+        return signals;
+    }
+
+    private Future<EngineCalls.Outcome> evaluate(EngineVersion version, StateBatch states) {
+        Future<EngineCalls.Outcome> outcome =
+                calls.evaluate(version, () -> request(version, states), isBroken -> repeats(version, isBroken));
+        compare(
+                version,
+                states,
+                outcome.map(own -> own instanceof EngineCalls.Evaluated(List<Signal> found) ? found : List.of()));
+        return outcome;
     }
 
     private EvaluationRequest request(EngineVersion version, StateBatch states) {

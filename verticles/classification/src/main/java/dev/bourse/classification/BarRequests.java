@@ -2,6 +2,7 @@ package dev.bourse.classification;
 
 import dev.bourse.classification.partition.EngineOffer;
 import dev.bourse.classification.partition.EngineVersion;
+import dev.bourse.classification.partition.RegistryClasses;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.platform.bus.Stage;
@@ -47,12 +48,12 @@ final class BarRequests {
      *     unknown then
      * @return the offers as they apply to this partition
      */
-    List<EngineOffer> request(List<EngineOffer> offers, List<EngineVersion> running) {
+    List<EngineOffer> request(List<EngineOffer> offers, RegistryClasses running) {
         List<EngineVersion> known = offers.stream()
                 .filter(EngineOffer::ready)
                 .map(EngineOffer::version)
                 .toList();
-        Set<BarInput> wanted = new LinkedHashSet<>(known.containsAll(running) ? List.of() : present);
+        Set<BarInput> wanted = new LinkedHashSet<>(known.containsAll(running.versions()) ? List.of() : present);
         offers.forEach(offer -> wanted.addAll(offer.barInputs()));
         if (hasStates && (!wanted.isEmpty() || !present.isEmpty())) {
             JsonArray names =
@@ -60,7 +61,9 @@ final class BarRequests {
             bus.request(Stage.STATES.query(partition), JsonObject.of("op", "request", "inputs", names))
                     .onComplete(accepted -> refusal = "", this::failed);
         }
-        return offers.stream().map(offer -> offer.given(present, running)).toList();
+        return offers.stream()
+                .map(offer -> offer.given(present, running.active()))
+                .toList();
     }
 
     private void failed(Throwable failure) {

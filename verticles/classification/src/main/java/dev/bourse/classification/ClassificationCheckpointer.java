@@ -36,6 +36,8 @@ final class ClassificationCheckpointer {
     private final ClassificationMetrics metrics;
     private final Runnable fenced;
     private long classified;
+    private long latestSequence;
+    private ClassificationCheckpoint latest;
     private boolean inProgress;
     private boolean changing;
     private boolean stopped;
@@ -48,7 +50,7 @@ final class ClassificationCheckpointer {
     }
 
     /**
-     * @param confirmed the last batch of states that the stored checkpoint includes
+     * @param restored has the stored checkpoint
      * @param classes requests the current classes
      * @param store stores a checkpoint in the cluster
      * @param fenced called if the partition belongs to another process now
@@ -56,7 +58,7 @@ final class ClassificationCheckpointer {
     ClassificationCheckpointer(
             Vertx vertx,
             int partition,
-            long confirmed,
+            ClassificationHistory.Restored restored,
             Consumer<ClassesConsumer> classes,
             BiFunction<Long, ClassificationCheckpoint, Future<Void>> store,
             SignalPublisher signalPublisher,
@@ -69,8 +71,10 @@ final class ClassificationCheckpointer {
         this.signalPublisher = signalPublisher;
         this.metrics = metrics;
         this.fenced = fenced;
-        this.classified = confirmed;
-        this.requests = new CheckpointRequests(vertx, partition, confirmed, this::storeIfRequested);
+        this.classified = restored.sequence();
+        this.latestSequence = restored.sequence();
+        this.latest = restored.classes();
+        this.requests = new CheckpointRequests(vertx, partition, restored.sequence(), this::storeIfRequested);
     }
 
     Future<Void> registered() {
@@ -91,23 +95,38 @@ final class ClassificationCheckpointer {
     Future<RegistryClasses.Checkpoint> change(Supplier<RegistryClasses.Checkpoint> change) {
         changing = true;
         Promise<RegistryClasses.Checkpoint> result = Promise.promise();
-        classes.accept((sequence, checkpoint) ->
-                signalPublisher.after(() -> storeChange(sequence, checkpoint.with(change.get()), result)));
+        classes.accept((sequence, checkpoint) -> signalPublisher.after(() -> {
+            RegistryClasses.Checkpoint next = change.get();
+            storeChange(sequence, checkpoint.with(next), () -> {
+                changing = false;
+                result.complete(next);
+            });
+        }));
         return result.future();
     }
 
-    private void storeChange(
-            long sequence, ClassificationCheckpoint checkpoint, Promise<RegistryClasses.Checkpoint> result) {
+    /**
+     * Adds new suspensions to the latest checkpoint, once all earlier signals are published. A new checkpoint is not
+     * possible here, because the cheap engines are ahead of the batch on which the engine hangs. The partition must not
+     * handle further results until {@code stored} runs.
+     */
+    void suspend(RegistryClasses.Checkpoint current, Runnable stored) {
+        signalPublisher.after(
+                () -> storeChange(latestSequence, latest.with(latest.registry().withSuspensionsOf(current)), stored));
+    }
+
+    private void storeChange(long sequence, ClassificationCheckpoint checkpoint, Runnable action) {
         if (stopped) {
             return;
         }
+        latestSequence = sequence;
+        latest = checkpoint;
         storing = storing.transform(before -> store.apply(sequence, checkpoint));
         storing.onComplete(
                 stored -> {
-                    changing = false;
                     pauses.reset();
                     requests.stored(sequence);
-                    result.complete(checkpoint.registry());
+                    action.run();
                     storeIfRequested();
                 },
                 failure -> {
@@ -115,7 +134,7 @@ final class ClassificationCheckpointer {
                         fenced.run();
                     } else {
                         LOG.warn("classification: partition {}: change of engines not stored, retrying", partition);
-                        vertx.setTimer(pauses.nextMillis(), due -> storeChange(sequence, checkpoint, result));
+                        vertx.setTimer(pauses.nextMillis(), due -> storeChange(sequence, checkpoint, action));
                     }
                 });
     }
@@ -145,6 +164,8 @@ final class ClassificationCheckpointer {
     }
 
     private void store(long sequence, ClassificationCheckpoint checkpoint) {
+        latestSequence = sequence;
+        latest = checkpoint;
         storing = store.apply(sequence, checkpoint);
         storing.onComplete(
                 stored -> {

@@ -63,7 +63,7 @@ public final class ClassificationGroup implements Group {
         ClassificationOptions options = ClassificationOptions.from(settings);
         RedisCache.open(node, CacheOptions.from(settings));
         return node.vertx()
-                .executeBlocking(() -> Engines.load(node.vertx(), node.telemetry(), options, loader))
+                .executeBlocking(() -> Engines.load(node, options, loader))
                 .compose(loaded -> {
                     engines = loaded;
                     Partitions owned = new Partitions(node, options, loaded);
@@ -100,7 +100,13 @@ public final class ClassificationGroup implements Group {
                             node,
                             registry,
                             folder,
-                            new EngineServer(node, owned.engines().workers(), registry, folder, payloads),
+                            new EngineServer(
+                                    node,
+                                    owned.engines().monitor(),
+                                    registryOptions.timeout(),
+                                    registry,
+                                    folder,
+                                    payloads),
                             options.layout(),
                             registryOptions.shadow(),
                             owned::offer)

@@ -114,7 +114,7 @@ final class ClassificationVerticle extends VerticleBase {
         checkpointer = new ClassificationCheckpointer(
                 vertx,
                 number,
-                restored.sequence(),
+                restored,
                 this::passClasses,
                 (sequence, classes) -> history.store(epoch, sequence, classes),
                 signalPublisher,
@@ -192,6 +192,7 @@ final class ClassificationVerticle extends VerticleBase {
         stopped = true;
         waiting.clear();
         later.end();
+        engines.forget(instrument -> node.partitions().of(instrument) == number);
         signalPublisher.end();
         publisher.observers().close();
         gate.stop();
@@ -218,6 +219,7 @@ final class ClassificationVerticle extends VerticleBase {
             drain();
             classifiers.cheap().remove(instrument);
             later.remove(instrument);
+            engines.forget(id -> id == instrument);
         });
     }
 
@@ -265,7 +267,7 @@ final class ClassificationVerticle extends VerticleBase {
         } else {
             publish(states, further, signals, () -> {});
             // An empty batch waits, too, because its acknowledgement includes the batches before it.
-            later.classify(states, results -> {
+            later.classify(states, checkpointer, results -> {
                 List<Signal> more = deduplicator.heavy(sequence, results);
                 publish(states, more, results, () -> acknowledge(states, began));
             });
@@ -326,9 +328,13 @@ final class ClassificationVerticle extends VerticleBase {
     void offer(EngineRollout.View view) {
         context.runOnContext(ignored -> {
             if (!releasing && !stopped) {
-                List<EngineOffer> offers =
-                        barRequests.request(view.offers(), later.registry().versions());
-                later.offer(new EngineRollout.View(offers, view.market()), checkpointer, this::drain);
+                List<EngineOffer> offers = barRequests.request(view.offers(), later.registry());
+                later.offer(
+                        new EngineRollout.View(offers, view.market()),
+                        deduplicator.isRepeated(classified + 1),
+                        checkpointer,
+                        this::drain);
+                later.reportGaps(number);
             }
         });
     }
@@ -344,8 +350,8 @@ final class ClassificationVerticle extends VerticleBase {
     }
 
     /**
-     * Stops the partition after a failure of an engine. The batch stays unacknowledged, so the state group stops, too,
-     * and the fault is visible. To continue would lose signals silently.
+     * Stops the partition if its states lack columns that a configured engine needs. The batch stays unacknowledged, so
+     * the state group stops, too, and the fault is visible. To continue would lose signals silently.
      */
     private void failed(Throwable failure) {
         if (!stopped) {

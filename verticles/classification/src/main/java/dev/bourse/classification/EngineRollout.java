@@ -104,7 +104,9 @@ final class EngineRollout {
                 }
             });
         }
-        server.tick();
+        server.tick(entries.orElse(Map.of()).values().stream()
+                .map(RegistryEntry::current)
+                .toList());
         entries.ifPresent(known -> {
             serve(known);
             known.values().forEach(entry -> probe(entry.current()));

@@ -3,20 +3,24 @@ package dev.bourse.classification;
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint.EngineIdentity;
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.log.ResultLog;
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.classification.payload.EngineLoader;
-import dev.bourse.classification.serving.EngineServer;
+import dev.bourse.classification.serving.EngineMonitor;
 import dev.bourse.market.message.Signal;
+import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.RotatingLog;
 import dev.bourse.platform.telemetry.Telemetry;
-import io.vertx.core.Vertx;
 import io.vertx.core.WorkerExecutor;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -30,20 +34,28 @@ final class Engines implements AutoCloseable {
 
     private final List<EngineLoader.Loaded> engines;
     private final ClassificationMetrics metrics;
+    private final EngineMonitor monitor;
+    private final Map<String, EngineStatus> statuses = new HashMap<>();
     private final WorkerExecutor workers;
     private final @Nullable RotatingLog file;
     private final @Nullable ResultLog log;
     private final Map<Integer, String> failures = new ConcurrentHashMap<>();
 
-    private Engines(Vertx vertx, Telemetry telemetry, List<EngineLoader.Loaded> engines, @Nullable RotatingLog file) {
+    private Engines(Node node, List<EngineLoader.Loaded> engines, @Nullable RotatingLog file) {
+        Telemetry telemetry = node.telemetry();
         this.engines = engines;
         this.metrics = new ClassificationMetrics(telemetry);
-        this.workers = vertx.createSharedWorkerExecutor("classification-heavy", Math.max(2, CPUS));
+        this.workers = node.vertx().createSharedWorkerExecutor("classification-heavy", Math.max(2, CPUS));
         this.file = file;
         this.log = file == null ? null : new ResultLog(file);
         telemetry.health().ready("classification.engines", this::health);
-        engines.forEach(loaded -> EngineServer.measure(
-                telemetry, loaded.engine().id(), loaded.engine().version(), () -> true));
+        this.monitor = new EngineMonitor(node);
+        for (EngineLoader.Loaded loaded : engines) {
+            Engine engine = loaded.engine();
+            statuses.put(
+                    engine.id(),
+                    monitor.watch(engine.id(), engine.version()).show().status());
+        }
         if (file != null) {
             telemetry.gauge("classification.log.dropped", "Results that were not logged", file::dropped);
         }
@@ -66,8 +78,7 @@ final class Engines implements AutoCloseable {
      * @throws StartFailure if an engine cannot be loaded, if it needs values that the states do not have, or if the log
      *     cannot be opened
      */
-    static Engines load(
-            Vertx vertx, Telemetry telemetry, ClassificationOptions options, Supplier<EngineLoader> loader) {
+    static Engines load(Node node, ClassificationOptions options, Supplier<EngineLoader> loader) {
         try {
             List<EngineLoader.Loaded> loaded = loader.get().load(options.engines(), options.payloads());
             for (EngineLoader.Loaded one : loaded) {
@@ -78,7 +89,7 @@ final class Engines implements AutoCloseable {
                         one.engine().version(),
                         one.checksum());
             }
-            return new Engines(vertx, telemetry, loaded, open(options.log()));
+            return new Engines(node, loaded, open(options.log()));
         } catch (IllegalArgumentException invalid) {
             throw new StartFailure(String.valueOf(invalid.getMessage()), invalid);
         }
@@ -118,6 +129,19 @@ final class Engines implements AutoCloseable {
                 .map(EngineLoader.Loaded::engine)
                 .filter(engine -> source.equals(new Signal.Source(engine.id(), engine.version())))
                 .findFirst();
+    }
+
+    EngineMonitor monitor() {
+        return monitor;
+    }
+
+    EngineStatus status(Engine engine) {
+        return Objects.requireNonNull(statuses.get(engine.id()));
+    }
+
+    /** Removes instruments from the engines' warm-up status. */
+    void forget(IntPredicate instruments) {
+        statuses.values().forEach(status -> status.forget(instruments));
     }
 
     boolean hasHeavy() {

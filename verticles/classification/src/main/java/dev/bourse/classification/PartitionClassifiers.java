@@ -39,6 +39,7 @@ final class PartitionClassifiers {
         return new StateClassifier(
                 node.partitions(),
                 engines.of(cost),
+                engines::status,
                 id -> node.instruments().universe().byId(id),
                 results);
     }

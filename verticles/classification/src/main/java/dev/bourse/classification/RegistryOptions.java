@@ -15,16 +15,23 @@ import java.util.Optional;
  * @param redis the Redis with the registry. Without one, there are only the configured engines
  * @param folder the payloads on this machine
  * @param shadow how long a new version runs beside the earlier one before it replaces it
+ * @param timeout how long an engine may hold up a batch before it is suspended
  * @param calendar the trading hours, for engines that need the phase of the day
  * @param python the options of engines in Python
  */
 record RegistryOptions(
-        Optional<RedisAddress> redis, Path folder, Duration shadow, TradingCalendar calendar, PythonOptions python) {
+        Optional<RedisAddress> redis,
+        Path folder,
+        Duration shadow,
+        Duration timeout,
+        TradingCalendar calendar,
+        PythonOptions python) {
     static RegistryOptions from(Settings settings) {
         return new RegistryOptions(
                 RedisAddress.from(settings),
                 settings.path("classification.payload-folder", Path.of("data", "engines")),
                 settings.duration("classification.shadow-time", "10s", "0s", "1d"),
+                settings.duration("classification.engine-timeout", "1m", "1s", "1h"),
                 CalendarOptions.from(settings).calendar(),
                 PythonOptions.from(settings));
     }

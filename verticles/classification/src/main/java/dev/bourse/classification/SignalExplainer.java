@@ -2,6 +2,7 @@ package dev.bourse.classification;
 
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.evaluation.EvaluationRequest;
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.classification.partition.SignalStates;
 import dev.bourse.classification.partition.StateClassifier;
@@ -69,7 +70,11 @@ final class SignalExplainer {
     private Future<List<Signal>> evaluateHere(Engine engine, StateBatch state) {
         List<Signal> results = new ArrayList<>();
         StateClassifier classifier = new StateClassifier(
-                node.partitions(), List.of(engine), node.instruments().universe()::byId, results::add);
+                node.partitions(),
+                List.of(engine),
+                any -> new EngineStatus(),
+                node.instruments().universe()::byId,
+                results::add);
         return engines.workers()
                 .executeBlocking(() -> classifier.classify(state), false)
                 .map(results);

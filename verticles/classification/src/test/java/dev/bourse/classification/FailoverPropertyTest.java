@@ -9,6 +9,7 @@ import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.Rule;
 import dev.bourse.classification.engine.RuleResult;
 import dev.bourse.classification.engine.StateView;
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.classification.partition.StateClassifier;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BatchCodec;
@@ -265,7 +266,11 @@ class FailoverPropertyTest {
 
     private static StateClassifier classifier(Engine engine) {
         return new StateClassifier(
-                ONE, List.of(engine), id -> Optional.of(new Instrument(id, "S" + id, 0, 0, 1, 1, 0)), null);
+                ONE,
+                List.of(engine),
+                any -> new EngineStatus(),
+                id -> Optional.of(new Instrument(id, "S" + id, 0, 0, 1, 1, 0)),
+                null);
     }
 
     private static List<StateBatch> states(Random random) {

@@ -64,7 +64,7 @@ final class TestRegistry implements AutoCloseable {
             out.setLength(bytes);
         }
         EngineVersion version =
-                new EngineVersion(engine, text, PayloadFolder.sha256(file), bytes, List.of(), "", market);
+                new EngineVersion(engine, text, PayloadFolder.sha256(file), bytes, List.of(), "", market, 0);
         registry.put(version, offset -> Future.succeededFuture(chunk(start, offset, bytes)), 0, stored -> {})
                 .await();
     }
@@ -72,6 +72,10 @@ final class TestRegistry implements AutoCloseable {
     private static Buffer chunk(byte[] start, long offset, long bytes) {
         int length = (int) Math.min(EngineRegistry.CHUNK_BYTES, bytes - offset);
         return Buffer.buffer(offset == 0 ? Arrays.copyOf(start, length) : new byte[length]);
+    }
+
+    void resume(String engine) {
+        registry.resume(engine, 1).await();
     }
 
     void remove(String engine) {

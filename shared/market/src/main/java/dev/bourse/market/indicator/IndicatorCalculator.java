@@ -45,6 +45,19 @@ public final class IndicatorCalculator {
         this.memory = new FormulaMemory(cells);
     }
 
+    /** The number of bars after which a line of an indicator has its first value. */
+    public static int barsNeeded(Indicator indicator, int line) {
+        BigDecimal one = BigDecimal.ONE;
+        Bar flat =
+                new Bar(0, 1, Optional.of(new Bar.Prices(one, one, one, one)), new Bar.Totals(one, one, one, one, 1));
+        IndicatorCalculator calculator = new IndicatorCalculator(List.of(indicator));
+        int bars = 0;
+        for (; Double.isNaN(calculator.values[line]); bars++) {
+            calculator.add(flat);
+        }
+        return bars;
+    }
+
     /** The number of lines of all indicators. */
     public int lines() {
         return values.length;

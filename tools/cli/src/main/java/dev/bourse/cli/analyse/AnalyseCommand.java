@@ -29,7 +29,7 @@ import picocli.CommandLine.Spec;
         description = {
             "Writes bars, states and signals for files of trades, quotes or bars.",
             "Rows that cannot be used go to rejects.csv. The exit code is 1 for an invalid file or setting, 2 for an"
-                    + " invalid command line, and 3 if rows were dropped."
+                    + " invalid command line, and 3 if rows were dropped or an engine failed."
         })
 public final class AnalyseCommand implements Callable<Integer> {
 
@@ -104,8 +104,10 @@ public final class AnalyseCommand implements Callable<Integer> {
             double seconds = secondsSince(began);
             int code = report.conclude(recording.report());
             results.publish();
+            loaded.missingInputs().forEach(input -> out.println("warning   " + input));
+            loaded.errors().forEach(error -> out.println("error     " + error.replace("\n", "\n          ")));
             print(recording.report(), result, seconds, readSeconds, out);
-            return code;
+            return loaded.errors().isEmpty() ? code : InputReport.ROWS_DROPPED;
         }
     }
 

@@ -64,7 +64,9 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
         this.barsTable = tables.has(Table.BARS) ? new BarsTable(directory, format, rules.bars()) : null;
         this.statesTable = tables.has(Table.STATES) ? new StatesTable(directory, format, rules.layout()) : null;
         this.signalsTable = tables.has(Table.SIGNALS) ? new SignalsTable(directory, format, engines) : null;
-        this.classifier = signalsTable == null ? null : new ClassifierThread(engines, rules.layout(), signalsTable);
+        this.classifier = signalsTable == null
+                ? null
+                : new ClassifierThread(engines, named::status, rules.layout(), signalsTable);
     }
 
     /** Applies all ticks of the recording. */

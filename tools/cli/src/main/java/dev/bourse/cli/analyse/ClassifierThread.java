@@ -4,11 +4,13 @@ import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.partition.ClassListener;
 import dev.bourse.classification.partition.ClassificationPartition;
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.partition.Partitions;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
+import java.util.function.Function;
 
 /** Classifies states in their order on a second thread, while the calling thread computes the next ones. */
 final class ClassifierThread implements AutoCloseable {
@@ -27,8 +29,9 @@ final class ClassifierThread implements AutoCloseable {
     }
 
     /** @param listener is called on the second thread */
-    ClassifierThread(List<Engine> engines, StateLayout layout, ClassListener listener) {
-        this.classes = new ClassificationPartition(new Partitions(1), engines, layout);
+    ClassifierThread(
+            List<Engine> engines, Function<Engine, EngineStatus> statuses, StateLayout layout, ClassListener listener) {
+        this.classes = new ClassificationPartition(new Partitions(1), engines, statuses, layout);
         this.listener = listener;
         this.stride = layout.stride();
         this.filling = new States();

@@ -6,6 +6,7 @@ import dev.bourse.classification.engine.MarketEngine;
 import dev.bourse.classification.evaluation.BatchEngine;
 import dev.bourse.classification.evaluation.ReplayedEngines;
 import dev.bourse.classification.evaluation.RuleEvaluator;
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.classification.payload.PayloadSource;
 import dev.bourse.classification.python.PythonOptions;
@@ -22,12 +23,16 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** The engines that a command line names: Java classes by id, and programs and models by file. */
 public final class NamedEngines implements AutoCloseable {
     private final EngineLoader loader = EngineLoader.fromClassPath();
     private final List<Engine> classes = new ArrayList<>();
     private final List<BatchEngine> all = new ArrayList<>();
+    private final List<String> ids = new ArrayList<>();
+    private final List<EngineStatus> statuses = new ArrayList<>();
     private Universe instruments = Universe.EMPTY;
 
     private NamedEngines() {}
@@ -88,7 +93,7 @@ public final class NamedEngines implements AutoCloseable {
     private void addClass(String id, PayloadSource payloads, TradingCalendar calendar) {
         Engine engine = loader.load(List.of(id), payloads).getFirst().engine();
         classes.add(engine);
-        all.add(new RuleEvaluator(engine, () -> instruments, calendar));
+        add(id, new RuleEvaluator(engine, () -> instruments, calendar));
     }
 
     private void addFile(Path file, PythonOptions python, TradingCalendar calendar) {
@@ -97,7 +102,36 @@ public final class NamedEngines implements AutoCloseable {
         }
         String id = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
 
-        all.add(new PayloadLoader(loader, () -> instruments, calendar, python, () -> {}).load(id, file));
+        add(id, new PayloadLoader(loader, () -> instruments, calendar, python, () -> {}).load(id, file));
+    }
+
+    private void add(String id, BatchEngine engine) {
+        all.add(engine);
+        ids.add(id);
+        statuses.add(new EngineStatus());
+    }
+
+    /** The status of one of the {@link #direct} engines. */
+    EngineStatus status(Engine engine) {
+        return statuses.get(classes.indexOf(engine));
+    }
+
+    /** Describes the results that were lost to failures and suspensions. */
+    public List<String> errors() {
+        return describe("", EngineStatus::errors);
+    }
+
+    /** Describes the inputs that engines were still waiting for when the data ended. */
+    public List<String> missingInputs() {
+        return describe("never got ", EngineStatus::missingInputs);
+    }
+
+    private List<String> describe(String verb, Function<EngineStatus, List<String>> details) {
+        return IntStream.range(0, ids.size())
+                .boxed()
+                .flatMap(i -> details.apply(statuses.get(i)).stream()
+                        .map(detail -> "engine " + ids.get(i) + " " + verb + detail))
+                .toList();
     }
 
     /** The engines, if all of them can evaluate single states. That is faster than {@link #replay}. */
@@ -136,7 +170,7 @@ public final class NamedEngines implements AutoCloseable {
             }
         }
         states.request(ReplayedEngines.barInputs(all, states.layout()));
-        return new ReplayedEngines(all, states.layout(), states::writeRequested, listener);
+        return new ReplayedEngines(all, statuses, states.layout(), states::writeRequested, listener);
     }
 
     @Override

@@ -62,7 +62,9 @@ final class BacktestRun implements BacktestListener {
         if (result.months().isEmpty() && (period().from() != 0 || period().to() != Long.MAX_VALUE)) {
             throw new IllegalArgumentException("the market has no prices between --from and --to");
         }
-        return Optional.of(result.withWarnings(trader().warnings())
+        return Optional.of(result.withWarnings(engines.errors())
+                .withWarnings(engines.missingInputs())
+                .withWarnings(trader().warnings())
                 .withWarnings(setup.warnings())
                 .withWarnings(setup.market().warnings()));
     }

@@ -20,6 +20,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeAll;
@@ -223,6 +224,58 @@ class BacktestCommandIT {
         execute(new AnalyseCommand(), file + " --out " + folder.resolve("burst"), text);
 
         assertThat(text.toString()).contains("0 rejected", "estimated prices in a bar: 1");
+    }
+
+    @Test
+    void aDivisionByZeroForOneOf800SymbolsLosesOnlyThatResultAndIsReported() throws IOException {
+        String rows = IntStream.range(0, 800)
+                .mapToObj(number -> "1741100400,S" + number + "," + (number + 1) + ",1\n")
+                .collect(Collectors.joining());
+        Path file = Files.writeString(folder.resolve("wide.csv"), "time,symbol,price,size\n" + rows);
+        Path engine = program("def classify(state): return 'UP', 1 / int(state.last - 8)");
+        Path out = folder.resolve("wide");
+        StringWriter analysis = new StringWriter();
+        StringWriter backtest = new StringWriter();
+
+        int code = execute(new AnalyseCommand(), file + " --out " + out + " --engines " + engine, analysis);
+        execute(new BacktestCommand(), file + " --format csv --out " + out + "-test --engine " + engine, backtest);
+
+        assertThat(code).isEqualTo(3);
+        assertThat(columns(out, "signals", 1)).hasSize(799).doesNotContain("S7");
+        assertThat(List.of(analysis, backtest))
+                .allSatisfy(text ->
+                        assertThat(text.toString()).contains("failed on 1 state of S7", "line 2: ZeroDivisionError"));
+    }
+
+    @Test
+    void aHangingEngineIsSuspendedAndTheOthersFinish() throws IOException {
+        Path engine = program("import signal\ndef classify(state): signal.pause()");
+        Path out = folder.resolve("hanging");
+        StringWriter text = new StringWriter();
+
+        execute(
+                new AnalyseCommand(),
+                ticks + " --set classification.python-timeout=20ms --out " + out + " --engines range," + engine,
+                text);
+
+        assertThat(text.toString()).contains("it hangs on ", "while suspended");
+        assertThat(out.resolve("signals.csv"))
+                .hasSameTextualContentAs(
+                        run(new AnalyseCommand(), ticks, "--engines range").resolve("signals.csv"));
+    }
+
+    @Test
+    void anEngineThatNeverGotItsInputsIsReported() throws IOException {
+        Path file = Files.writeString(folder.resolve("short.csv"), "time,price,size\n1741100400,10,1\n");
+        Path engine = program("INPUTS = ['sma_20_1d']\nOPTIONAL_INPUTS = ['rsi_14_1d']\ndef classify(state): pass");
+        StringWriter text = new StringWriter();
+
+        execute(new AnalyseCommand(), file + " --out " + folder.resolve("short") + " --engines range," + engine, text);
+
+        assertThat(text.toString())
+                .contains("never got sma_20_1d (needs 20 completed 1d bars) for 1 of 1 instrument")
+                .contains("engine range never got maximum_20")
+                .doesNotContain("rsi");
     }
 
     private static Path program(String source) throws IOException {

@@ -60,6 +60,11 @@ abstract class ConfiguredEngine<S> implements Engine {
 
     abstract Rule rule(S setting, Instrument instrument, StateLayout layout);
 
+    /** Describes a lookback column for the warm-up status. */
+    static String lookbackInput(String field, int lookback) {
+        return field + "_" + lookback + " (needs " + lookback + " earlier prices)";
+    }
+
     /** Checks that states with this layout have a lookback. */
     final void requireLookback(int lookback, StateLayout layout) {
         if (layout.column(lookback, LookbackField.MAXIMUM) < 0) {

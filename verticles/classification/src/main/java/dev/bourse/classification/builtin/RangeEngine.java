@@ -74,17 +74,19 @@ public final class RangeEngine extends ConfiguredEngine<RangeEngine.Setting> {
                 layout.column(setting.lookback(), LookbackField.MAXIMUM),
                 layout.column(setting.lookback(), LookbackField.MINIMUM),
                 setting.margin(),
+                lookbackInput("maximum", setting.lookback()),
                 instrument);
     }
 
-    private record RangeRule(int maximumColumn, int minimumColumn, int margin, Instrument instrument) implements Rule {
+    private record RangeRule(int maximumColumn, int minimumColumn, int margin, String input, Instrument instrument)
+            implements Rule {
         @Override
         public void evaluate(StateView state, RuleResult ruleResult) {
             long last = state.value(StateField.LAST);
             long maximum = state.value(maximumColumn);
             long minimum = state.value(minimumColumn);
             if (maximum == StateField.ABSENT) {
-                ruleResult.unknown();
+                ruleResult.waitsFor(input);
             } else if (isBeyond(last, maximum, maximum)) {
                 ruleResult.is(NEW_HIGH, Parameters.ratio(last, maximum, Math.abs(maximum), 0));
             } else if (isBeyond(minimum, last, minimum)) {

@@ -77,17 +77,18 @@ public final class ReversionEngine extends ConfiguredEngine<ReversionEngine.Sett
                 layout.column(setting.lookback(), LookbackField.MEAN),
                 layout.column(setting.lookback(), LookbackField.DEVIATION),
                 setting.threshold(),
+                lookbackInput("mean", setting.lookback()),
                 instrument);
     }
 
-    private record ReversionRule(int meanColumn, int deviationColumn, long threshold, Instrument instrument)
-            implements Rule {
+    private record ReversionRule(
+            int meanColumn, int deviationColumn, long threshold, String input, Instrument instrument) implements Rule {
 
         @Override
         public void evaluate(StateView state, RuleResult ruleResult) {
             long mean = state.value(meanColumn);
             if (mean == StateField.ABSENT) {
-                ruleResult.unknown();
+                ruleResult.waitsFor(input);
                 return;
             }
             long fine = Decimals.power(StateDecimals.fineDigits(state.value(StateField.DECIMALS)));

@@ -7,6 +7,7 @@ public final class RuleResult {
 
     private int signalClass = NONE;
     private long strength;
+    private String missingInput = "";
 
     /** Sets the class as an index into {@link Engine#classes}, and the strength in 1/10,000. */
     public void is(int ofClass, long ofStrength) {
@@ -16,7 +17,18 @@ public final class RuleResult {
 
     /** The rule has no result, so the instrument stays in its class. */
     public void unknown() {
+        waitsFor("");
+    }
+
+    /** The rule has no result, because this input is not available yet. The engine's status shows the description. */
+    public void waitsFor(String input) {
         is(NONE, 0);
+        missingInput = input;
+    }
+
+    /** The input that the rule is waiting for, or an empty string. */
+    public String missingInput() {
+        return missingInput;
     }
 
     /** The class, or {@link #NONE}. */

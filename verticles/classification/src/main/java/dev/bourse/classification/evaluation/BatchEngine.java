@@ -1,5 +1,6 @@
 package dev.bourse.classification.evaluation;
 
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateLayout;
@@ -34,11 +35,18 @@ public interface BatchEngine extends AutoCloseable {
 
     /**
      * Evaluates the states and returns the class of each in the form of a signal. Leaves out a state without a class,
-     * and one with the same class as the instrument's previous state in the request.
+     * and one with the same class as the instrument's previous state in the request. A state on which the engine fails
+     * has no class, and is recorded in the status, which must be the same for all requests.
      *
+     * @throws dev.bourse.classification.model.UnresponsiveException if the engine must be suspended
      * @throws IllegalArgumentException if the states lack values that the engine needs
      */
-    List<Signal> evaluate(EvaluationRequest request);
+    List<Signal> evaluate(EvaluationRequest request, EngineStatus status);
+
+    /** Whether more threads make the engine faster. */
+    default boolean isParallel() {
+        return true;
+    }
 
     /** Frees the memory of the engine. */
     @Override

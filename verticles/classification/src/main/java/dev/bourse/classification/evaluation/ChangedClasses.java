@@ -7,6 +7,11 @@ import java.util.Map;
 final class ChangedClasses {
     private final Map<Integer, Integer> last = new HashMap<>();
 
+    /** The instrument's previous class, or -1. */
+    int last(int instrument) {
+        return last.getOrDefault(instrument, -1);
+    }
+
     boolean isChange(int instrument, int signalClass) {
         Integer before = last.put(instrument, signalClass);
         return before == null || before != signalClass;

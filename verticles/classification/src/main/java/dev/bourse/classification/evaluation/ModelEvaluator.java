@@ -3,6 +3,8 @@ package dev.bourse.classification.evaluation;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.model.Model;
 import dev.bourse.classification.model.ModelRows;
+import dev.bourse.classification.model.UnresponsiveException;
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
@@ -13,7 +15,9 @@ import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -32,6 +36,7 @@ public final class ModelEvaluator implements BatchEngine {
     private final Supplier<Universe> instruments;
     private final TradingCalendar calendar;
     private final List<ModelInput> inputs;
+    private final List<String> descriptions;
     private final List<String> market;
     private final List<String> reasons;
 
@@ -46,6 +51,7 @@ public final class ModelEvaluator implements BatchEngine {
         this.instruments = instruments;
         this.calendar = calendar;
         this.inputs = model.inputs().stream().map(ModelInput::of).toList();
+        this.descriptions = inputs.stream().map(ModelInput::describe).toList();
         this.market = inputs.stream()
                 .map(ModelInput::symbol)
                 .flatMap(Optional::stream)
@@ -142,7 +148,7 @@ public final class ModelEvaluator implements BatchEngine {
     }
 
     @Override
-    public List<Signal> evaluate(EvaluationRequest request) {
+    public List<Signal> evaluate(EvaluationRequest request, EngineStatus status) {
         StateBatch states = request.batch();
         int rows = states.size() - request.market();
         if (rows == 0) {
@@ -150,19 +156,25 @@ public final class ModelEvaluator implements BatchEngine {
             return List.of();
         }
         List<ModelInput.Bound> bound = bind(states.layout(), states.bars().inputs());
-        Rows read = new Rows(request, bound, instruments.get(), new MarketPhase(calendar));
-        int[] classes = new int[rows];
-        long[] strengths = new long[rows];
-        model.classify(read, classes, strengths);
+        Universe universe = instruments.get();
+        MarketPhase phase = new MarketPhase(calendar);
+        List<Rows> parts = List.of(new Rows(request, request.market(), rows, bound, universe, phase));
+        if (!parts.getFirst().classify() && rows > 1) {
+            // Finds the states that the model fails on, so that the results do not depend on batching.
+            parts = IntStream.range(request.market(), states.size())
+                    .mapToObj(row -> new Rows(request, row, 1, bound, universe, phase))
+                    .toList();
+            parts.forEach(Rows::classify);
+        }
         ChangedClasses changes = new ChangedClasses();
         List<Signal> signals = new ArrayList<>();
-        for (int row = 0; row < rows; row++) {
-            if (classes[row] != Model.NO_CLASS
-                    && changes.isChange(states.instrument(request.market() + row), classes[row])) {
-                signals.add(read.signal(row, classes[row], strengths[row]));
-            }
-        }
+        parts.forEach(part -> part.collect(changes, signals, status));
         return signals;
+    }
+
+    @Override
+    public boolean isParallel() {
+        return model.isParallel();
     }
 
     @Override
@@ -170,7 +182,7 @@ public final class ModelEvaluator implements BatchEngine {
         model.close();
     }
 
-    /** Reads the inputs of each row. */
+    /** Consecutive states of a request, with their inputs and results. */
     private final class Rows implements ModelRows {
         private final StateBatch states;
         private final int first;
@@ -180,22 +192,79 @@ public final class ModelEvaluator implements BatchEngine {
         private final StateView[] others;
         private final StateView view = new StateView();
         private final long[] buffer;
+        private final int[] found;
+        private final long[] strengths;
+        private final @Nullable String[] errors;
         private int shownRow;
         private @Nullable Instrument shown;
 
-        Rows(EvaluationRequest request, List<ModelInput.Bound> bound, Universe universe, MarketPhase phase) {
+        Rows(
+                EvaluationRequest request,
+                int first,
+                int size,
+                List<ModelInput.Bound> bound,
+                Universe universe,
+                MarketPhase phase) {
             this.states = request.batch();
-            this.first = request.market();
+            this.first = first;
             this.bound = bound;
             this.universe = universe;
             this.phase = phase;
             this.others = request.views();
             this.buffer = new long[states.layout().stride()];
+            this.found = new int[size];
+            this.strengths = new long[size];
+            this.errors = new String[size];
+        }
+
+        /** Returns false if the model failed without naming a row. */
+        boolean classify() {
+            try {
+                model.classify(this, found, strengths);
+                return true;
+            } catch (UnknownInstrumentException | UnresponsiveException ofRequest) {
+                throw ofRequest;
+            } catch (RuntimeException failure) {
+                Arrays.fill(errors, Objects.requireNonNullElse(failure.getMessage(), failure.toString()));
+                return false;
+            }
+        }
+
+        /** A state without a result counts as warm-up if a required input is missing, even if the model failed. */
+        void collect(ChangedClasses changes, List<Signal> signals, EngineStatus status) {
+            for (int row = 0; row < size(); row++) {
+                int instrument = states.instrument(first + row);
+                String error = errors[row];
+                boolean hasResult = error == null && found[row] != Model.NO_CLASS;
+                if (hasResult && changes.isChange(instrument, found[row])) {
+                    signals.add(signal(row, found[row], strengths[row]));
+                }
+                if (!status.isWarm(instrument)) {
+                    status.missing(instrument, hasResult ? List.of() : missing(row));
+                }
+                if (error != null && missing(row).isEmpty()) {
+                    status.failed(show(row), states.value(first + row, StateField.TIME), error);
+                }
+            }
+        }
+
+        private List<String> missing(int row) {
+            return IntStream.range(0, bound.size())
+                    .filter(input -> value(row, input) == StateField.ABSENT
+                            && bars(row, input).length == 0
+                            && !model.isOptional(bound.get(input).name()))
+                    .mapToObj(descriptions::get)
+                    .toList();
+        }
+
+        @Override
+        public void fail(int row, String error) {
+            errors[row] = error;
         }
 
         @Override
         public int size() {
-            return states.size() - first;
+            return found.length;
         }
 
         @Override

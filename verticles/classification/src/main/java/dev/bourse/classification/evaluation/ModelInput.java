@@ -4,6 +4,7 @@ import dev.bourse.classification.engine.StateView;
 import dev.bourse.market.indicator.BarIndicator;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.indicator.BarWindow;
+import dev.bourse.market.indicator.IndicatorCalculator;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.BarValues;
@@ -43,6 +44,21 @@ record ModelInput(String name, Optional<String> symbol, String column, Optional<
         return bars.filter(input -> symbol.isEmpty()
                 && !(input instanceof BarIndicator indicator
                         && layout.indicators().contains(indicator)));
+    }
+
+    /** The name, with the number of bars that the input needs. */
+    String describe() {
+        return bars.map(input -> {
+                    int needed = switch (input) {
+                        case BarWindow window -> window.count();
+                        case BarIndicator lines ->
+                            IndicatorCalculator.barsNeeded(
+                                    lines.indicator(), lines.columns().indexOf(column));
+                    };
+                    return name + " (needs " + needed + " completed " + input.size()
+                            + (needed == 1 ? " bar)" : " bars)");
+                })
+                .orElse(name);
     }
 
     boolean isPhase() {

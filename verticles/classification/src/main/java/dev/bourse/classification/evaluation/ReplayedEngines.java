@@ -1,6 +1,8 @@
 package dev.bourse.classification.evaluation;
 
 import dev.bourse.classification.engine.StateView;
+import dev.bourse.classification.model.UnresponsiveException;
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BarValues;
@@ -33,6 +35,7 @@ public final class ReplayedEngines {
     private static final BatchHeader HEADER = new BatchHeader(0, 0, 0, 0, 0, 0);
 
     private final List<BatchEngine> engines;
+    private final List<EngineStatus> statuses;
     private final StateLayout layout;
     private final Listener listener;
     private final List<Map<Integer, String>> classes = new ArrayList<>();
@@ -67,8 +70,14 @@ public final class ReplayedEngines {
     }
 
     /** @throws IllegalArgumentException if states with this layout lack values that an engine needs */
-    public ReplayedEngines(List<BatchEngine> engines, StateLayout layout, BarSource source, Listener listener) {
+    public ReplayedEngines(
+            List<BatchEngine> engines,
+            List<EngineStatus> statuses,
+            StateLayout layout,
+            BarSource source,
+            Listener listener) {
         this.engines = List.copyOf(engines);
+        this.statuses = List.copyOf(statuses);
         this.layout = layout;
         this.listener = listener;
         this.records = new long[BATCH * layout.stride()];
@@ -146,8 +155,7 @@ public final class ReplayedEngines {
         size = 0;
         List<Deque<Signal>> results = new ArrayList<>();
         for (BatchEngine engine : engines) {
-            results.add(new ArrayDeque<>(
-                    engine.evaluate(EvaluationRequest.of(engine.market(), market, states, id -> true))));
+            results.add(new ArrayDeque<>(evaluate(engine, states)));
         }
         for (int row = 0; row < states.size(); row++) {
             for (int engine = 0; engine < results.size(); engine++) {
@@ -160,6 +168,20 @@ public final class ReplayedEngines {
                 }
             }
         }
+    }
+
+    /** An engine that hangs is suspended for the rest of the replay. */
+    private List<Signal> evaluate(BatchEngine engine, StateBatch states) {
+        EngineStatus status = statuses.get(engines.indexOf(engine));
+        if (status.suspension().isEmpty()) {
+            try {
+                return engine.evaluate(EvaluationRequest.of(engine.market(), market, states, id -> true), status);
+            } catch (UnresponsiveException hung) {
+                status.suspend(String.valueOf(hung.getMessage()));
+            }
+        }
+        status.skipped(0, status.gap().plus(states));
+        return List.of();
     }
 
     private void passIfChanged(int engine, Signal result, int row) {

@@ -3,9 +3,10 @@ package dev.bourse.classification.evaluation;
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.MarketContext;
 import dev.bourse.classification.engine.MarketEngine;
-import dev.bourse.classification.engine.Rule;
 import dev.bourse.classification.engine.RuleResult;
 import dev.bourse.classification.engine.StateView;
+import dev.bourse.classification.partition.EngineStatus;
+import dev.bourse.classification.partition.GuardedRule;
 import dev.bourse.classification.partition.SignalCollector;
 import dev.bourse.market.calendar.DayPhase;
 import dev.bourse.market.calendar.TradingCalendar;
@@ -57,12 +58,12 @@ public final class RuleEvaluator implements BatchEngine {
     }
 
     @Override
-    public List<Signal> evaluate(EvaluationRequest request) {
+    public List<Signal> evaluate(EvaluationRequest request, EngineStatus status) {
         Partition partition;
         synchronized (partitions) {
             partition = partitions.computeIfAbsent(request.batch().header().partition(), absent -> new Partition());
         }
-        return partition.evaluate(request);
+        return partition.evaluate(request, status);
     }
 
     @Override
@@ -72,7 +73,7 @@ public final class RuleEvaluator implements BatchEngine {
 
     /** The rules of one partition's instruments. */
     private final class Partition implements MarketContext {
-        private final Map<Integer, Rule> rules = new HashMap<>();
+        private final Map<Integer, GuardedRule> rules = new HashMap<>();
         private final StateView view = new StateView().with(this);
         private final RuleResult result = new RuleResult();
         private final MarketPhase phase = new MarketPhase(calendar);
@@ -80,7 +81,7 @@ public final class RuleEvaluator implements BatchEngine {
         private @Nullable StateLayout layout;
         private long[] buffer = new long[0];
 
-        synchronized List<Signal> evaluate(EvaluationRequest request) {
+        synchronized List<Signal> evaluate(EvaluationRequest request, EngineStatus status) {
             StateBatch states = request.batch();
             if (!states.layout().equals(layout)) {
                 engine.require(states.layout());
@@ -94,11 +95,13 @@ public final class RuleEvaluator implements BatchEngine {
             Universe universe = instruments.get();
             for (int row = request.market(); row < states.size(); row++) {
                 Instrument instrument = instrument(universe, states.instrument(row));
-                Rule rule = rules.computeIfAbsent(instrument.id(), absent -> engine.rule(instrument, states.layout()));
-                rule.evaluate(view.show(states, row, buffer), result);
+                GuardedRule rule = rules.computeIfAbsent(
+                        instrument.id(), absent -> new GuardedRule(engine, instrument, states.layout(), status));
+                rule.evaluate(view.show(states, row, buffer), result, changes.last(instrument.id()));
                 int signalClass = result.signalClass();
                 if (signalClass != RuleResult.NONE && changes.isChange(instrument.id(), signalClass)) {
-                    signals.add(SignalCollector.signal(engine, instrument, signalClass, result.strength(), view, rule));
+                    signals.add(SignalCollector.signal(
+                            engine, instrument, signalClass, result.strength(), view, rule.rule()));
                 }
             }
             return signals;

@@ -11,6 +11,16 @@ public interface Model extends AutoCloseable {
     /** The names of the inputs, in the order of the columns of a row. */
     List<String> inputs();
 
+    /** Whether the model is declared to work without an input. */
+    default boolean isOptional(String input) {
+        return false;
+    }
+
+    /** Whether more threads make the model faster. */
+    default boolean isParallel() {
+        return true;
+    }
+
     /** Whether an input may be a window of bars. */
     default boolean readsBars() {
         return false;
@@ -27,7 +37,8 @@ public interface Model extends AutoCloseable {
      *
      * @param classes receives the class of each row, as an index into {@link #classes}, or {@link #NO_CLASS}
      * @param strengths receives the strength of each result in 1/10,000, such as its probability
-     * @throws IllegalStateException if the model fails
+     * @throws IllegalStateException if the model fails and cannot {@linkplain ModelRows#fail name the row}
+     * @throws UnresponsiveException if the model hangs or cannot run at all
      */
     void classify(ModelRows rows, int[] classes, long[] strengths);
 

@@ -24,6 +24,9 @@ public interface ModelRows {
         return new long[0];
     }
 
+    /** Reports that the model failed on a row. The row then has no result. */
+    void fail(int row, String error);
+
     /** A value as the nearest float, or {@link Float#NaN} if it is absent. */
     default float asFloat(int row, int input) {
         long value = value(row, input);

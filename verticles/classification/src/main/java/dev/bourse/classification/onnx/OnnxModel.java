@@ -9,6 +9,7 @@ import ai.onnxruntime.OrtSession;
 import ai.onnxruntime.TensorInfo;
 import dev.bourse.classification.model.Model;
 import dev.bourse.classification.model.ModelRows;
+import dev.bourse.market.snapshot.DataVersion;
 import java.nio.FloatBuffer;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -111,6 +112,9 @@ final class OnnxModel implements Model {
                     readHighest(all, found);
                 }
                 readScores(all, found, strengths);
+                if (DataVersion.ofCluster() >= 4) {
+                    checkScores(all, found, rows);
+                }
             }
         } catch (OrtException failed) {
             throw new IllegalStateException("the model failed: " + failed.getMessage(), failed);
@@ -178,6 +182,19 @@ final class OnnxModel implements Model {
                 strengths[row] = Math.round(FULL_STRENGTH * all[row * columns + found[row]]);
             } else {
                 strengths[row] = columns == 1 ? Math.round(FULL_STRENGTH * all[row]) : 0;
+            }
+        }
+    }
+
+    /** Only the chosen class needs a finite score, because log probabilities can be negative infinity. */
+    private static void checkScores(float[] all, int[] found, ModelRows rows) {
+        int columns = found.length == 0 ? 0 : all.length / found.length;
+        for (int row = 0; row < found.length; row++) {
+            for (int column = 0; column < columns; column++) {
+                float score = all[row * columns + column];
+                if (Float.isNaN(score) || (Float.isInfinite(score) && (columns == 1 || column == found[row]))) {
+                    rows.fail(row, "the model's score must be a finite number, but is " + score);
+                }
             }
         }
     }

@@ -9,7 +9,12 @@ public interface ClassListener {
     /** The engine with that index has put the instrument into another class. */
     void changed(Instrument instrument, int engine, int signalClass, long strength, StateView state, Rule rule);
 
-    /** The engine has evaluated a state. Called before {@link #changed}. Only needed to log all results. */
+    /** Whether the listener needs {@link #evaluated}. */
+    default boolean readsAllResults() {
+        return false;
+    }
+
+    /** The engine has a result for a state. Called before {@link #changed}. */
     default void evaluated(
             Instrument instrument, int engine, int signalClass, long strength, StateView state, Rule rule) {}
 }

@@ -1,7 +1,6 @@
 package dev.bourse.classification.partition;
 
 import dev.bourse.classification.engine.Engine;
-import dev.bourse.classification.engine.Rule;
 import dev.bourse.classification.engine.RuleResult;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.market.instrument.Instrument;
@@ -9,6 +8,7 @@ import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.partition.Partitions;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -22,22 +22,23 @@ public final class ClassificationPartition {
 
     private final Partitions partitions;
     private final Engine[] engines;
+    private final List<EngineStatus> statuses;
     private final StateLayout layout;
     private final RuleResult ruleResult = new RuleResult();
     private @Nullable Entry[] entries = new Entry[16];
 
     /** An instrument with its rule and class for each engine. */
-    private static final class Entry {
+    private final class Entry {
         private final Instrument instrument;
-        private final Rule[] rules;
+        private final GuardedRule[] rules;
         private final int[] classes;
 
-        Entry(Instrument instrument, Engine[] engines, StateLayout layout, int @Nullable [] earlier) {
+        Entry(Instrument instrument, int @Nullable [] earlier) {
             this.instrument = instrument;
-            this.rules = new Rule[engines.length];
+            this.rules = new GuardedRule[engines.length];
             this.classes = new int[engines.length];
             for (int i = 0; i < engines.length; i++) {
-                rules[i] = engines[i].rule(instrument, layout);
+                rules[i] = new GuardedRule(engines[i], instrument, layout, statuses.get(i));
                 classes[i] = earlier == null || earlier[i] == NOT_EVALUATED ? engines[i].restingClass() : earlier[i];
             }
         }
@@ -48,9 +49,11 @@ public final class ClassificationPartition {
      *
      * @throws IllegalArgumentException if such states lack values that an engine needs
      */
-    public ClassificationPartition(Partitions partitions, List<Engine> engines, StateLayout layout) {
+    public ClassificationPartition(
+            Partitions partitions, List<Engine> engines, Function<Engine, EngineStatus> statuses, StateLayout layout) {
         this.partitions = partitions;
         this.engines = engines.toArray(Engine[]::new);
+        this.statuses = engines.stream().map(statuses).toList();
         this.layout = layout;
         engines.forEach(engine -> engine.require(layout));
     }
@@ -80,7 +83,7 @@ public final class ClassificationPartition {
             entries = Arrays.copyOf(entries, Math.max(slot + 1, entries.length * 2));
         }
         if (entries[slot] == null) {
-            entries[slot] = new Entry(instrument, engines, layout, earlier);
+            entries[slot] = new Entry(instrument, earlier);
         }
     }
 
@@ -97,7 +100,7 @@ public final class ClassificationPartition {
     void rename(Instrument instrument) {
         Entry entry = entry(instrument.id());
         if (entry != null) {
-            entries[partitions.slot(instrument.id())] = new Entry(instrument, engines, layout, entry.classes);
+            entries[partitions.slot(instrument.id())] = new Entry(instrument, entry.classes);
         }
     }
 
@@ -115,14 +118,17 @@ public final class ClassificationPartition {
         if (entry == null) {
             return false;
         }
+        boolean readsAll = listener.readsAllResults();
         for (int i = 0; i < engines.length; i++) {
-            Rule rule = entry.rules[i];
-            rule.evaluate(state, ruleResult);
+            GuardedRule guarded = entry.rules[i];
+            guarded.evaluate(state, ruleResult, readsAll ? RuleResult.NONE : entry.classes[i]);
             int signalClass = ruleResult.signalClass();
-            listener.evaluated(entry.instrument, i, signalClass, ruleResult.strength(), state, rule);
+            if (signalClass != RuleResult.NONE && readsAll) {
+                listener.evaluated(entry.instrument, i, signalClass, ruleResult.strength(), state, guarded.rule());
+            }
             if (signalClass != RuleResult.NONE && signalClass != entry.classes[i]) {
                 entry.classes[i] = signalClass;
-                listener.changed(entry.instrument, i, signalClass, ruleResult.strength(), state, rule);
+                listener.changed(entry.instrument, i, signalClass, ruleResult.strength(), state, guarded.rule());
             }
         }
         return true;

@@ -49,6 +49,15 @@ public final class OrderedResults {
         return result;
     }
 
+    /** Registers a result ahead of all pending ones, so that the running action can finish asynchronously. */
+    public Result first() {
+        Result result = new Result();
+        if (!ended) {
+            pending.addFirst(result);
+        }
+        return result;
+    }
+
     /** Handles no further results. */
     public void end() {
         ended = true;

@@ -1,6 +1,7 @@
 package dev.bourse.classification.partition;
 
 import dev.bourse.market.message.Signal;
+import dev.bourse.market.snapshot.Since;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -23,8 +24,12 @@ public final class RegistryClasses {
      *
      * @param version the version that evaluates the states
      * @param classes the names of the classes by id of the instrument. An instrument without one is in the normal class
+     * @param gap the current suspension, or the one that this version ended
      */
-    public record Entry(EngineVersion version, Map<Integer, String> classes) {}
+    public record Entry(
+            EngineVersion version,
+            Map<Integer, String> classes,
+            @Since(4) EngineGap gap) {}
 
     /**
      * What a new owner of the partition must know.
@@ -44,19 +49,32 @@ public final class RegistryClasses {
 
         /** These engines with their earlier classes. A new version continues with those of the version before it. */
         public Checkpoint with(Collection<EngineVersion> versions, Map<String, long[]> newMarket) {
-            return new Checkpoint(
-                    versions.stream()
-                            .map(version -> new Entry(version, classesOf(version.engine())))
-                            .toList(),
-                    newMarket);
+            return new Checkpoint(versions.stream().map(this::continued).toList(), newMarket);
         }
 
-        private Map<Integer, String> classesOf(String engine) {
+        private Entry continued(EngineVersion version) {
             return engines.stream()
-                    .filter(entry -> entry.version().engine().equals(engine))
-                    .map(Entry::classes)
+                    .filter(entry -> entry.version().engine().equals(version.engine()))
+                    .map(entry -> entry.version().equals(version)
+                            ? entry
+                            : new Entry(version, entry.classes(), entry.gap().forNextVersion()))
                     .findFirst()
-                    .orElse(Map.of());
+                    .orElse(new Entry(version, Map.of(), EngineGap.NONE));
+        }
+
+        /**
+         * This checkpoint with the suspensions that a later one has added. Those engines take their later classes,
+         * because a replay skips them even for the batches that they have evaluated.
+         */
+        public Checkpoint withSuspensionsOf(Checkpoint later) {
+            return new Checkpoint(
+                    engines.stream()
+                            .map(entry -> {
+                                Entry next = later.continued(entry.version());
+                                return next.gap().isOpen() && !entry.gap().isOpen() ? next : entry;
+                            })
+                            .toList(),
+                    market);
         }
     }
 
@@ -66,7 +84,8 @@ public final class RegistryClasses {
         checkpoint
                 .engines()
                 .forEach(entry -> engines.put(
-                        entry.version().engine(), new Entry(entry.version(), new HashMap<>(entry.classes()))));
+                        entry.version().engine(),
+                        new Entry(entry.version(), new HashMap<>(entry.classes()), entry.gap())));
         market = checkpoint.market();
     }
 
@@ -74,7 +93,7 @@ public final class RegistryClasses {
     public Checkpoint checkpoint() {
         return new Checkpoint(
                 engines.values().stream()
-                        .map(entry -> new Entry(entry.version(), Map.copyOf(entry.classes())))
+                        .map(entry -> new Entry(entry.version(), Map.copyOf(entry.classes()), entry.gap()))
                         .toList(),
                 market);
     }
@@ -82,6 +101,22 @@ public final class RegistryClasses {
     /** The versions that evaluate the states, in the order of their engines. */
     public List<EngineVersion> versions() {
         return engines.values().stream().map(Entry::version).toList();
+    }
+
+    /** The versions that are not suspended. */
+    public List<EngineVersion> active() {
+        return versions().stream().filter(version -> !gap(version).isOpen()).toList();
+    }
+
+    /** The states that an engine has skipped. */
+    public EngineGap gap(EngineVersion version) {
+        Entry entry = engines.get(version.engine());
+        return entry == null ? EngineGap.NONE : entry.gap();
+    }
+
+    /** Opens or extends an engine's gap. The engine keeps its classes. */
+    public void setGap(EngineVersion version, EngineGap gap) {
+        engines.computeIfPresent(version.engine(), (id, entry) -> new Entry(entry.version(), entry.classes(), gap));
     }
 
     /** The version of an engine, if the partition uses it. */
@@ -121,13 +156,14 @@ public final class RegistryClasses {
 
     /**
      * The versions that should evaluate the next states. A new engine starts when it is loaded. A new version replaces
-     * the earlier one after both have been compared. An engine that is not offered any more ends.
+     * the earlier one after both have been compared, or immediately if that one is suspended. An engine that is not
+     * offered any more ends.
      */
     private List<EngineVersion> versions(List<EngineOffer> offers) {
         List<EngineVersion> next = new ArrayList<>();
         for (EngineOffer offer : offers) {
             Optional<EngineVersion> own = version(offer.version().engine());
-            if (own.isEmpty() ? offer.ready() : offer.compared()) {
+            if (own.isEmpty() || gap(offer.version()).isOpen() ? offer.ready() : offer.compared()) {
                 next.add(offer.version());
             } else {
                 own.ifPresent(next::add);

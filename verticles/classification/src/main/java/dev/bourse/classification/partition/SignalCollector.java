@@ -2,7 +2,6 @@ package dev.bourse.classification.partition;
 
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.Rule;
-import dev.bourse.classification.engine.RuleResult;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
@@ -30,9 +29,14 @@ public final class SignalCollector implements ClassListener {
     }
 
     @Override
+    public boolean readsAllResults() {
+        return results != null;
+    }
+
+    @Override
     public void evaluated(
             Instrument instrument, int engine, int signalClass, long strength, StateView state, Rule rule) {
-        if (results != null && signalClass != RuleResult.NONE) {
+        if (results != null) {
             results.accept(signal(engines.get(engine), instrument, signalClass, strength, state, rule));
         }
     }

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -18,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class StateClassifier {
     private final Partitions partitions;
     private final List<Engine> engines;
+    private final Function<Engine, EngineStatus> statuses;
     private final IntFunction<Optional<Instrument>> instruments;
     private final SignalCollector collector;
     private final StateView view = new StateView();
@@ -36,10 +38,12 @@ public final class StateClassifier {
     public StateClassifier(
             Partitions partitions,
             List<Engine> engines,
+            Function<Engine, EngineStatus> statuses,
             IntFunction<Optional<Instrument>> instruments,
             @Nullable Consumer<Signal> results) {
         this.partitions = partitions;
         this.engines = engines;
+        this.statuses = statuses;
         this.instruments = instruments;
         this.collector = new SignalCollector(engines, results);
     }
@@ -109,7 +113,7 @@ public final class StateClassifier {
 
     private ClassificationPartition partition(StateBatch states) {
         if (partition == null || !partition.layout().equals(states.layout())) {
-            partition = new ClassificationPartition(partitions, engines, states.layout());
+            partition = new ClassificationPartition(partitions, engines, statuses, states.layout());
             buffer = new long[states.layout().stride()];
         }
         return partition;

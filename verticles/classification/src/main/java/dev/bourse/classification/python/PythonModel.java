@@ -2,9 +2,8 @@ package dev.bourse.classification.python;
 
 import dev.bourse.classification.model.Model;
 import dev.bourse.classification.model.ModelRows;
+import dev.bourse.classification.model.UnresponsiveException;
 import dev.bourse.market.message.StateField;
-import dev.bourse.platform.flow.Backoff;
-import dev.bourse.platform.time.Clock;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
@@ -19,20 +18,24 @@ import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A Python program as a model. If its process ends or hangs, a new one gets the same request. A program keeps nothing
- * between states, so the results are the same. Calls run one after the other.
+ * A Python program as a model. If its process exits or times out, a new one evaluates the same states one at a time. A
+ * state that crashes the process twice has failed, and one that times out twice suspends the engine. Programs are
+ * stateless, so a retry gives the same results. Requests are serialized.
  */
 public final class PythonModel implements Model {
     private static final Logger LOG = LoggerFactory.getLogger(PythonModel.class);
     private static final int PROTOCOL = 1;
-    private static final int ROWS_OF_A_REQUEST = 256;
+    private static final int MAX_ROWS = 256;
+    private static final int FAILED = -2;
+    /** Restarts are slow, so a program that crashes on this many states in a row is suspended. */
+    private static final int MAX_CRASHES = 100;
+
     private static final long MAX_SOURCE_BYTES = 16 << 20;
     /** Large libraries need many seconds for their import. */
     private static final Duration START_TIMEOUT = Duration.ofMinutes(1);
@@ -40,23 +43,21 @@ public final class PythonModel implements Model {
     private final String engine;
     private final JsonObject load;
     private final PythonOptions options;
-    private final Clock clock;
     private final Runnable restarted;
     private final JsonObject description;
     private final List<String> inputs;
     private final List<String> classes;
-    private final Backoff pauses = new Backoff(Duration.ofSeconds(2), Duration.ofSeconds(30), new Random());
     private volatile Optional<PythonProcess> process = Optional.empty();
     private volatile boolean closed;
-    private long pausedUntilNanos = Long.MIN_VALUE;
+    private volatile int rowsPerRequest = MAX_ROWS;
+    private int consecutiveCrashes;
     private String failure = "";
+    private String logged = "";
 
-    private PythonModel(String engine, JsonObject load, PythonOptions options, Clock clock, Runnable restarted)
-            throws IOException {
+    private PythonModel(String engine, JsonObject load, PythonOptions options, Runnable restarted) throws IOException {
         this.engine = engine;
         this.load = load;
         this.options = options;
-        this.clock = clock;
         this.restarted = restarted;
         this.description = start();
         this.inputs = texts(description.getJsonArray("inputs"));
@@ -70,7 +71,7 @@ public final class PythonModel implements Model {
      * @param restarted called each time that its process is replaced
      * @throws IllegalArgumentException if programs are not allowed, or if this one does not load
      */
-    public static PythonModel open(String engine, Path file, PythonOptions options, Clock clock, Runnable restarted) {
+    public static PythonModel open(String engine, Path file, PythonOptions options, Runnable restarted) {
         if (!options.allowed()) {
             throw new IllegalArgumentException(
                     "it is a program, and this process runs none from Redis, start it with --" + PythonOptions.ALLOWED
@@ -86,7 +87,7 @@ public final class PythonModel implements Model {
                 Path real = file.toRealPath();
                 load.put("folder", String.valueOf(real.getParent())).put("file", String.valueOf(real.getFileName()));
             }
-            return new PythonModel(engine, load, options, clock, restarted);
+            return new PythonModel(engine, load, options, restarted);
         } catch (IOException failed) {
             String interpreter = " (classification.python is " + options.interpreter() + ")";
             throw new IllegalArgumentException(
@@ -106,7 +107,7 @@ public final class PythonModel implements Model {
      *
      * @throws IllegalArgumentException if a module cannot be read
      */
-    public String bundle() {
+    public String bundle() throws IOException {
         JsonObject answer = call("{\"bundle\":true}");
         if (answer.containsKey("error")) {
             throw new IllegalArgumentException(answer.getString("error"));
@@ -135,6 +136,16 @@ public final class PythonModel implements Model {
     }
 
     @Override
+    public boolean isOptional(String input) {
+        return description.getJsonArray("optional").contains(input);
+    }
+
+    @Override
+    public boolean isParallel() {
+        return false;
+    }
+
+    @Override
     public boolean readsBars() {
         return true;
     }
@@ -157,17 +168,51 @@ public final class PythonModel implements Model {
 
     @Override
     public void classify(ModelRows rows, int[] found, long[] strengths) {
-        for (int first = 0; first < rows.size(); first += ROWS_OF_A_REQUEST) {
-            int end = Math.min(rows.size(), first + ROWS_OF_A_REQUEST);
-            JsonObject answer = call(request(rows, first, end));
-            if (answer.containsKey("error")) {
-                throw new IllegalStateException(answer.getString("error"));
+        int step = rowsPerRequest;
+        for (int first = 0; first < rows.size(); first += step) {
+            int end = Math.min(rows.size(), first + step);
+            try {
+                read(call(request(rows, first, end)), rows, first, found, strengths);
+            } catch (IOException failed) {
+                if (failed instanceof PythonProcess.TimedOut) {
+                    // The program may just be slow.
+                    rowsPerRequest = Math.max(1, step / 2);
+                }
+                for (int row = first; row < end; row++) {
+                    isolate(rows, row, found, strengths);
+                }
             }
-            JsonArray results = answer.getJsonArray("results");
-            for (int row = first; row < end; row++) {
-                JsonArray result = results.getJsonArray(row - first);
-                found[row] = result.getInteger(0);
-                strengths[row] = result.getLong(1);
+        }
+    }
+
+    private synchronized void isolate(ModelRows rows, int row, int[] found, long[] strengths) {
+        String request = request(rows, row, row + 1);
+        boolean hangs = false;
+        for (int attempt = 0; attempt < 2; attempt++) {
+            try {
+                read(call(request), rows, row, found, strengths);
+                return;
+            } catch (IOException failed) {
+                hangs = failed instanceof PythonProcess.TimedOut;
+            }
+        }
+        if (hangs) {
+            throw new UnresponsiveException("it hangs on " + rows.symbol(row) + ": " + failure);
+        }
+        if (++consecutiveCrashes >= MAX_CRASHES) {
+            throw new UnresponsiveException("it crashed on " + MAX_CRASHES + " states in a row: " + failure);
+        }
+        rows.fail(row, failure);
+    }
+
+    private static void read(JsonObject response, ModelRows rows, int first, int[] found, long[] strengths) {
+        JsonArray results = response.getJsonArray("results");
+        for (int row = first; row < first + results.size(); row++) {
+            JsonArray result = results.getJsonArray(row - first);
+            found[row] = result.getInteger(0);
+            strengths[row] = result.getLong(1);
+            if (found[row] == FAILED) {
+                rows.fail(row, response.getString("error"));
             }
         }
     }
@@ -202,32 +247,41 @@ public final class PythonModel implements Model {
         return Base64.getEncoder().encodeToString(bytes.array());
     }
 
-    /** After two failures in a row, calls fail at once for some time, which frees the workers for other engines. */
-    private synchronized JsonObject call(String request) {
-        if (clock.monotonicNanos() < pausedUntilNanos) {
-            throw new IllegalStateException(failure);
+    /** @throws IOException if the process exited or timed out. The next request starts a new one */
+    private synchronized JsonObject call(String request) throws IOException {
+        if (process.isEmpty()) {
+            restart();
         }
-        return attempt(request).or(() -> attempt(request)).orElseThrow(() -> {
-            pausedUntilNanos = clock.monotonicNanos() + pauses.nextNanos();
-            return new IllegalStateException(failure);
-        });
+        try {
+            JsonObject response = process.orElseThrow().call(request, options.timeout());
+            consecutiveCrashes = 0;
+            return response;
+        } catch (IOException failed) {
+            lost(failed);
+            throw failed;
+        }
     }
 
-    private Optional<JsonObject> attempt(String request) {
-        try {
-            if (process.isEmpty()) {
+    private void restart() {
+        for (int attempt = 0; attempt < 2 && !closed; attempt++) {
+            if (!failure.equals(logged)) {
+                logged = failure;
                 LOG.warn("classification: restarting engine {}: {}", engine, failure);
-                restarted.run();
-                start();
             }
-            JsonObject answer = process.orElseThrow().call(request, options.timeout());
-            pauses.reset();
-            return Optional.of(answer);
-        } catch (IOException failed) {
-            process = Optional.empty();
-            failure = String.valueOf(failed.getMessage());
-            return Optional.empty();
+            restarted.run();
+            try {
+                start();
+                return;
+            } catch (IOException failed) {
+                lost(failed);
+            }
         }
+        throw new UnresponsiveException("its process cannot be restarted: " + failure);
+    }
+
+    private void lost(IOException cause) {
+        process = Optional.empty();
+        failure = String.valueOf(cause.getMessage());
     }
 
     @Override

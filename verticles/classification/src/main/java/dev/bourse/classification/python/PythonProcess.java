@@ -63,6 +63,15 @@ final class PythonProcess implements AutoCloseable {
         }
     }
 
+    /** The process was killed because it did not respond in time. */
+    static final class TimedOut extends IOException {
+        private static final long serialVersionUID = 1L;
+
+        TimedOut(String message, IOException cause) {
+            super(message, cause);
+        }
+    }
+
     private PythonProcess(Process process, SocketChannel socket) {
         this.process = process;
         this.socket = socket;
@@ -142,9 +151,12 @@ final class PythonProcess implements AutoCloseable {
             return step.run();
         } catch (IOException broken) {
             process.destroyForcibly();
-            String reason = late.isDone() ? "did not answer within " + limit.toMillis() + " ms" : "has ended";
             String traceback = broken instanceof Ended ? broken.getMessage() : "";
-            throw new IOException("the Python process " + reason + traceback, broken);
+            if (late.isDone()) {
+                throw new TimedOut(
+                        "the Python process did not respond within " + limit.toMillis() + " ms" + traceback, broken);
+            }
+            throw new IOException("the Python process exited" + traceback, broken);
         } finally {
             late.complete(false);
         }

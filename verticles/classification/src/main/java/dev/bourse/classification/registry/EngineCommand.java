@@ -128,7 +128,7 @@ public final class EngineCommand implements Runnable {
             throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine, choose another one");
         }
         Path payload = Files.createTempFile("bourse-" + id, PayloadFolder.SUFFIX);
-        try (PythonModel program = PythonModel.open(id, file, connection.python(), Clock.SYSTEM, () -> {})) {
+        try (PythonModel program = PythonModel.open(id, file, connection.python(), () -> {})) {
             store(connection, id, Files.writeString(payload, program.bundle()));
         } finally {
             Files.delete(payload);
@@ -172,7 +172,8 @@ public final class EngineCommand implements Runnable {
                     Files.size(file),
                     engine.classes(),
                     engine.restingClass(),
-                    engine.market());
+                    engine.market(),
+                    Clock.SYSTEM.millis());
         }
     }
 
@@ -223,6 +224,16 @@ public final class EngineCommand implements Runnable {
         out().println("          classes " + String.join(", ", version.classes())
                 + (version.restingClass().isEmpty() ? "" : ", normal class " + version.restingClass())
                 + (version.market().isEmpty() ? "" : ", needs " + String.join(", ", version.market())));
+    }
+
+    @Command(name = "resume", description = "Restarts a suspended engine.")
+    void resume(@Parameters(paramLabel = "ID", description = "The name of the engine.") String id) {
+        try (Connection connection = connect()) {
+            if (!join(connection.registry().resume(id, Clock.SYSTEM.millis()))) {
+                throw unknown(id);
+            }
+        }
+        out().println("engine '" + id + "' is restarting. './bourse engine list' shows its status");
     }
 
     @Command(name = "remove", description = "Removes an engine.")

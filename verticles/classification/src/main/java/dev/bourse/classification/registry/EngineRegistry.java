@@ -31,6 +31,9 @@ public final class EngineRegistry {
     /** The size of a chunk. */
     public static final int CHUNK_BYTES = 1 << 20;
 
+    /** The status prefix of a payload that cannot be used. */
+    public static final String REFUSED = "refused: ";
+
     private static final String ENGINES = "engines";
     private static final String STATUS = "engines:status";
     /** Makes a complete payload the current version, and deletes the payloads in the remaining keys. */
@@ -44,7 +47,6 @@ public final class EngineRegistry {
             + "redis.call('HDEL', KEYS[2], ARGV[1]) "
             + "for i = 3, #KEYS do redis.call('UNLINK', KEYS[i]) end";
 
-    private static final String REFUSED = " refused: ";
     private static final long PARTIAL_SECONDS = 86_400;
     /** Retries long enough to outlast a failover of Redis. */
     private static final Retry RETRY = new Retry(Duration.ofMillis(100), Duration.ofSeconds(2), 12);
@@ -105,12 +107,20 @@ public final class EngineRegistry {
                 .recover(failure -> abandon(version, failure));
     }
 
+    /** Reloads the current version, which ends a suspension. Returns whether the engine exists. */
+    public Future<Boolean> resume(String engine, long time) {
+        return list().compose(entries -> Optional.ofNullable(entries.get(engine))
+                .map(entry -> setCurrent(entry.current().activatedAt(time), Optional.of(entry), "", entry.time())
+                        .map(true))
+                .orElse(Future.succeededFuture(false)));
+    }
+
     /** Makes a complete payload the current version. */
     private Future<RegistryEntry> setCurrent(
             EngineVersion version, Optional<RegistryEntry> before, String report, long time) {
         Optional<EngineVersion> previous = before.flatMap(entry -> {
             boolean isRepeated = entry.current().sha256().equals(version.sha256());
-            boolean isRefused = report.startsWith(digits(entry.current()) + REFUSED);
+            boolean isRefused = report.startsWith(digits(entry.current()) + ' ' + REFUSED);
             return isRepeated || isRefused ? entry.previous() : Optional.of(entry.current());
         });
         List<String> kept = Stream.concat(Stream.of(version), previous.stream())
@@ -233,12 +243,6 @@ public final class EngineRegistry {
     /** Sets what people see about an engine, such as {@code loading, 40 %}. */
     public Future<Void> report(EngineVersion version, String status) {
         return redis.send(Request.cmd(Command.HSET, STATUS, version.engine(), digits(version) + ' ' + status))
-                .mapEmpty();
-    }
-
-    /** Reports that a payload cannot be used. */
-    public Future<Void> reportRefusal(EngineVersion version, String reason) {
-        return redis.send(Request.cmd(Command.HSET, STATUS, version.engine(), digits(version) + REFUSED + reason))
                 .mapEmpty();
     }
 

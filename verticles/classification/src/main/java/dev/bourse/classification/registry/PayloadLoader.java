@@ -10,7 +10,6 @@ import dev.bourse.classification.python.PythonModel;
 import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Universe;
-import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.foreign.Arena;
@@ -55,7 +54,7 @@ public final class PayloadLoader {
     public BatchEngine load(String engine, Path file) {
         try {
             if (isProgram(engine, file)) {
-                Model program = PythonModel.open(engine, file, python, Clock.SYSTEM, restarted);
+                Model program = PythonModel.open(engine, file, python, restarted);
                 return new ModelEvaluator(engine, program, instruments, calendar);
             }
             return factories.knows(engine) ? rules(engine, file) : model(engine, file);

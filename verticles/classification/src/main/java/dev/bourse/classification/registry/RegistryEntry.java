@@ -35,7 +35,8 @@ public record RegistryEntry(EngineVersion current, Optional<EngineVersion> previ
                 .put("bytes", version.bytes())
                 .put("classes", new JsonArray(version.classes()))
                 .put("restingClass", version.restingClass())
-                .put("market", new JsonArray(version.market()));
+                .put("market", new JsonArray(version.market()))
+                .put("activated", version.activated());
     }
 
     private static EngineVersion version(JsonObject json) {
@@ -46,7 +47,8 @@ public record RegistryEntry(EngineVersion current, Optional<EngineVersion> previ
                 json.getLong("bytes"),
                 texts(json, "classes"),
                 json.getString("restingClass"),
-                texts(json, "market"));
+                texts(json, "market"),
+                json.getLong("activated", 0L));
     }
 
     private static List<String> texts(JsonObject json, String name) {

@@ -1,10 +1,12 @@
 package dev.bourse.classification.serving;
 
+import dev.bourse.classification.partition.EngineGap;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.platform.partition.Partitions;
 import io.vertx.core.MultiMap;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.json.JsonObject;
 import java.util.List;
 
 /**
@@ -20,13 +22,17 @@ final class EngineAddress {
      */
     static final int NOT_READY = 503;
 
-    /** The engine cannot be loaded or has failed. */
+    /** The engine cannot be loaded, or needs columns that the states lack. */
     static final int FAILED = 500;
+
+    /** The engine is suspended, and evaluates nothing until it is resumed. */
+    static final int SUSPENDED = 410;
 
     private static final String ENGINE = "engine";
     private static final String VERSION = "version";
     private static final String SHA256 = "sha256";
     private static final String BYTES = "bytes";
+    private static final String ACTIVATED = "activated";
     private static final String MARKET = "market";
     private static final String BAR_INPUTS = "bar-inputs";
 
@@ -47,6 +53,7 @@ final class EngineAddress {
                 .addHeader(VERSION, version.name())
                 .addHeader(SHA256, version.sha256())
                 .addHeader(BYTES, String.valueOf(version.bytes()))
+                .addHeader(ACTIVATED, String.valueOf(version.activated()))
                 .addHeader(MARKET, String.valueOf(market))
                 .setSendTimeout(timeoutMillis);
     }
@@ -60,7 +67,28 @@ final class EngineAddress {
                 Long.parseLong(headers.get(BYTES)),
                 List.of(),
                 "",
-                List.of());
+                List.of(),
+                headers.contains(ACTIVATED) ? Long.parseLong(headers.get(ACTIVATED)) : 0);
+    }
+
+    /** The message with which a partition reports an engine's gap. */
+    static JsonObject report(int partition, EngineGap gap) {
+        return JsonObject.of(
+                "partition",
+                partition,
+                "reason",
+                gap.reason(),
+                "states",
+                gap.states(),
+                "from",
+                gap.from(),
+                "to",
+                gap.to());
+    }
+
+    static EngineGap gap(JsonObject report) {
+        return new EngineGap(
+                report.getString("reason"), 0, report.getLong("states"), report.getLong("from"), report.getLong("to"));
     }
 
     /** The headers of the answer to a request without states. They list the bar inputs that the engine needs. */

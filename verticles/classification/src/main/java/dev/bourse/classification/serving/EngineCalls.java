@@ -1,6 +1,7 @@
 package dev.bourse.classification.serving;
 
 import dev.bourse.classification.evaluation.EvaluationRequest;
+import dev.bourse.classification.partition.EngineGap;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.Signal;
@@ -13,10 +14,10 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
@@ -32,6 +33,7 @@ public final class EngineCalls {
     private static final Duration FIRST_PAUSE = Duration.ofMillis(20);
     private static final Duration LONGEST_PAUSE = Duration.ofMillis(500);
     static final long TIMEOUT_MILLIS = 10_000;
+    private static final long MAX_TIMEOUT_MILLIS = Duration.ofHours(1).toMillis();
 
     private final Vertx vertx;
     private final Partitions partitions;
@@ -51,6 +53,18 @@ public final class EngineCalls {
                 .completion();
     }
 
+    /** How an evaluation ended. */
+    public sealed interface Outcome {}
+
+    /** The engine has evaluated the states. */
+    public record Evaluated(List<Signal> results) implements Outcome {}
+
+    /** The engine's process has suspended it. A process that is lost or still loading never causes this. */
+    public record Suspended(String reason) implements Outcome {}
+
+    /** The request failed, and the {@link RepeatRule} ruled out a retry. */
+    record Abandoned() implements Outcome {}
+
     /** Decides whether a call that has failed is repeated. */
     @FunctionalInterface
     public interface RepeatRule {
@@ -64,8 +78,7 @@ public final class EngineCalls {
      * @param request creates the request of each attempt
      * @param rule asked after each failure. A call that is not repeated has no results
      */
-    public Future<Optional<List<Signal>>> evaluate(
-            EngineVersion version, Supplier<EvaluationRequest> request, RepeatRule rule) {
+    public Future<Outcome> evaluate(EngineVersion version, Supplier<EvaluationRequest> request, RepeatRule rule) {
         Call call = new Call(version, request, rule);
         open.add(call);
         call.send();
@@ -74,20 +87,30 @@ public final class EngineCalls {
 
     /** Evaluates states, or fails if the engine is not ready. */
     public Future<List<Signal>> tryOnce(EngineVersion version, EvaluationRequest request) {
-        return send(version, request).map(answer -> answer.body().signals());
+        return send(version, request, TIMEOUT_MILLIS)
+                .map(answer -> answer.body().signals());
     }
 
     /** Sends a request without states. Returns what the engine needs from the bars, or fails if it is not ready. */
     public Future<List<BarInput>> probe(EngineVersion version, EvaluationRequest request) {
-        return send(version, request).map(answer -> EngineAddress.barInputs(answer.headers()));
+        return send(version, request, TIMEOUT_MILLIS).map(answer -> EngineAddress.barInputs(answer.headers()));
     }
 
-    private Future<Message<SignalBatch>> send(EngineVersion version, EvaluationRequest request) {
+    private Future<Message<SignalBatch>> send(EngineVersion version, EvaluationRequest request, long timeoutMillis) {
         return vertx.eventBus()
                 .request(
                         EngineAddress.of(EngineAddress.slot(version.engine(), partitions)),
                         request.batch(),
-                        EngineAddress.request(version, request.market(), TIMEOUT_MILLIS));
+                        EngineAddress.request(version, request.market(), timeoutMillis));
+    }
+
+    /** Tells the engine's process which states a partition has skipped. */
+    public void report(EngineVersion version, int partition, EngineGap gap) {
+        vertx.eventBus()
+                .send(
+                        EngineAddress.of(EngineAddress.slot(version.engine(), partitions)),
+                        EngineAddress.report(partition, gap),
+                        EngineAddress.request(version, 0, TIMEOUT_MILLIS));
     }
 
     /** Another process runs the engines of this slot now, so it gets the open calls. */
@@ -107,9 +130,10 @@ public final class EngineCalls {
         private final EngineVersion version;
         private final Supplier<EvaluationRequest> request;
         private final RepeatRule rule;
-        private final Promise<Optional<List<Signal>>> result = Promise.promise();
+        private final Promise<Outcome> result = Promise.promise();
         private final Backoff pauses = new Backoff(FIRST_PAUSE, LONGEST_PAUSE, Jitter.random());
         private long newest;
+        private long timeoutMillis = TIMEOUT_MILLIS;
         private boolean reported;
 
         Call(EngineVersion version, Supplier<EvaluationRequest> request, RepeatRule rule) {
@@ -123,24 +147,35 @@ public final class EngineCalls {
                 return;
             }
             long number = ++newest;
-            tryOnce(version, request.get()).onComplete(signals -> answered(Optional.of(signals)), failure -> {
-                if (number == newest) {
-                    failed(failure, number);
-                }
-            });
+            EngineCalls.this
+                    .send(version, request.get(), timeoutMillis)
+                    .onComplete(
+                            response -> answered(new Evaluated(response.body().signals())), failure -> {
+                                if (number == newest) {
+                                    failed(failure, number);
+                                }
+                            });
         }
 
         private void failed(Throwable failure, long number) {
+            if (failure instanceof ReplyException reply && reply.failureCode() == EngineAddress.SUSPENDED) {
+                answered(new Suspended(String.valueOf(failure.getMessage())));
+                return;
+            }
+            if (failure instanceof ReplyException reply && reply.failureType() == ReplyFailure.TIMEOUT) {
+                // Otherwise a slow batch would be retried forever.
+                timeoutMillis = Math.min(2 * timeoutMillis, MAX_TIMEOUT_MILLIS);
+            }
             boolean isBroken = failure instanceof ReplyException reply && reply.failureCode() == EngineAddress.FAILED;
             if (isBroken && !reported) {
                 reported = true;
                 LOG.error(
-                        "classification: {} failed. Its partitions wait until it works, is replaced or is removed: {}",
+                        "classification: {} cannot run, retrying until it is replaced or suspended: {}",
                         version,
                         failure.getMessage());
             }
             if (!rule.repeats(isBroken)) {
-                answered(Optional.empty());
+                answered(new Abandoned());
                 return;
             }
             vertx.setTimer(pauses.nextMillis(), due -> {
@@ -150,9 +185,9 @@ public final class EngineCalls {
             });
         }
 
-        private void answered(Optional<List<Signal>> signals) {
+        private void answered(Outcome outcome) {
             open.remove(this);
-            result.tryComplete(signals);
+            result.tryComplete(outcome);
         }
     }
 }

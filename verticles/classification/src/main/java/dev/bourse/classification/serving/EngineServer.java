@@ -3,6 +3,9 @@ package dev.bourse.classification.serving;
 import dev.bourse.classification.evaluation.BatchEngine;
 import dev.bourse.classification.evaluation.EvaluationRequest;
 import dev.bourse.classification.evaluation.UnknownInstrumentException;
+import dev.bourse.classification.model.UnresponsiveException;
+import dev.bourse.classification.partition.EngineGap;
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.classification.registry.EngineRegistry;
 import dev.bourse.classification.registry.PayloadFolder;
@@ -11,25 +14,30 @@ import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
-import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Future;
 import io.vertx.core.WorkerExecutor;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
+import io.vertx.core.json.JsonObject;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.function.BooleanSupplier;
+import java.util.concurrent.atomic.AtomicLong;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Runs the engines of the registry that belong to this process. An engine is loaded at its first request, beside other
- * versions of it. It is freed after a minute without requests. Safe for all threads.
+ * versions of it. It is freed after a minute without requests. Each version has its own threads, so one that hangs
+ * blocks no other engine, and is suspended. Safe for all threads.
  */
 public final class EngineServer implements PartitionOwner {
     private static final Logger LOG = LoggerFactory.getLogger(EngineServer.class);
@@ -43,35 +51,69 @@ public final class EngineServer implements PartitionOwner {
      */
     private static final long MAX_WAIT_NANOS = TimeUnit.MILLISECONDS.toNanos(EngineCalls.TIMEOUT_MILLIS / 2);
 
+    private static final long MAX_TICK_NANOS = TimeUnit.SECONDS.toNanos(2);
+    private static final int THREADS = Math.max(2, Runtime.getRuntime().availableProcessors());
+
     private final Node node;
-    private final WorkerExecutor workers;
+    private final EngineMonitor monitor;
+    private final Duration timeout;
     private final EngineRegistry registry;
     private final PayloadFolder folder;
     private final PayloadLoader loader;
     private final Map<EngineVersion, Served> engines = new ConcurrentHashMap<>();
-    private final Map<Integer, MessageConsumer<StateBatch>> consumers = new ConcurrentHashMap<>();
+    private final Map<Integer, MessageConsumer<Object>> consumers = new ConcurrentHashMap<>();
+    /** A clock that stops while this process is paused, so that a pause does not look like a hanging engine. */
+    private final AtomicLong awakeNanos = new AtomicLong();
+
+    private final AtomicLong pools = new AtomicLong();
+    private long tickNanos;
+
+    private record Loaded(BatchEngine engine, WorkerExecutor workers) {}
 
     /** A version of an engine that is loaded, is being loaded or was refused. */
     private static final class Served {
-        private volatile Future<BatchEngine> engine = Future.failedFuture("it is waiting for its payload");
+        private final EngineMonitor.Watched watched;
+        private final EngineStatus status;
+        /** When each running evaluation started, in awake time. */
+        private final Map<Thread, Long> running = new ConcurrentHashMap<>();
+
+        private volatile Future<Loaded> engine = Future.failedFuture("it is waiting for its payload");
         private volatile int percent;
         private volatile long usedNanos;
         private volatile long refusedNanos = Long.MAX_VALUE;
-        /** The last failure of an evaluation that is not reported yet. */
-        private volatile String failure = "";
+        /** Since when a partition has been waiting for an engine that cannot run, in awake time. */
+        private volatile long blockingNanos = Long.MAX_VALUE;
 
-        private boolean failing;
+        private volatile String reported = "";
+
+        Served(EngineMonitor.Watched watched, long usedNanos) {
+            this.usedNanos = usedNanos;
+            this.watched = watched;
+            this.status = watched.status();
+        }
+
+        void recovered() {
+            status.blockedBy("");
+            blockingNanos = Long.MAX_VALUE;
+        }
 
         boolean isLoading() {
             return !engine.isComplete();
         }
     }
 
-    /** @param workers run the engines */
+    /** @param timeout how long an engine may hold up a batch before it is suspended */
     public EngineServer(
-            Node node, WorkerExecutor workers, EngineRegistry registry, PayloadFolder folder, PayloadLoader loader) {
+            Node node,
+            EngineMonitor monitor,
+            Duration timeout,
+            EngineRegistry registry,
+            PayloadFolder folder,
+            PayloadLoader loader) {
         this.node = node;
-        this.workers = workers;
+        this.monitor = monitor;
+        this.timeout = timeout;
+        this.tickNanos = node.clock().monotonicNanos();
         this.registry = registry;
         this.folder = folder;
         this.loader = loader;
@@ -95,128 +137,219 @@ public final class EngineServer implements PartitionOwner {
 
     @Override
     public Future<Void> acquire(int slot, long epoch) {
-        MessageConsumer<StateBatch> consumer =
-                node.vertx().eventBus().consumer(EngineAddress.of(slot), this::requested);
+        MessageConsumer<Object> consumer = node.vertx().eventBus().consumer(EngineAddress.of(slot), this::received);
         consumers.put(slot, consumer);
         return consumer.completion().onSuccess(ready -> node.vertx().eventBus().publish(EngineAddress.SERVED, slot));
     }
 
     @Override
     public Future<Void> release(int slot) {
-        MessageConsumer<StateBatch> consumer = consumers.remove(slot);
+        MessageConsumer<Object> consumer = consumers.remove(slot);
         return consumer == null ? Future.succeededFuture() : consumer.unregister();
     }
 
-    /** Frees unused engines and reports the progress of those that are being loaded. Call it each second. */
-    public void tick() {
+    /**
+     * Frees unused engines, suspends hanging ones, and reports the status of the registry's current versions. Call it
+     * each second, from one thread.
+     */
+    public void tick(List<EngineVersion> current) {
         long now = node.clock().monotonicNanos();
+        awakeNanos.addAndGet(Math.min(now - tickNanos, MAX_TICK_NANOS));
+        tickNanos = now;
         engines.forEach((version, served) -> {
-            if (served.isLoading()) {
-                report(version, "loading, " + served.percent + " %");
-            } else if (now - served.refusedNanos > REFUSED_NANOS) {
-                engines.remove(version);
-            } else if (now - served.usedNanos > UNUSED_NANOS) {
-                engines.remove(version);
+            if (!served.isLoading() && now - served.usedNanos > UNUSED_NANOS) {
                 LOG.info("classification: freeing {}, which is not used any more", version);
-                served.engine.onSuccess(BatchEngine::close);
+                engines.remove(version);
+                served.watched.hide();
+                close(served);
+                return;
+            }
+            if (now - served.refusedNanos > REFUSED_NANOS
+                    && served.status.suspension().isEmpty()) {
+                load(version, served);
+            }
+            suspendIfStuck(version, served);
+            served.status.forget(id -> node.instruments().universe().byId(id).isEmpty());
+            if (consumers.containsKey(slot(version)) && current.stream().anyMatch(version::isSameActivation)) {
+                report(version, served);
             } else {
-                reportFailure(version, served);
+                served.reported = "";
             }
         });
     }
 
-    private void reportFailure(EngineVersion version, Served served) {
-        String failure = served.failure;
-        served.failure = "";
-        if (!failure.isEmpty()) {
-            report(version, "fails in " + node.name() + ": " + failure);
-        } else if (served.failing) {
-            report(version, "runs in " + node.name());
-        }
-        served.failing = !failure.isEmpty();
+    private int slot(EngineVersion version) {
+        return EngineAddress.slot(version.engine(), node.partitions());
     }
 
-    private void requested(Message<StateBatch> message) {
-        EngineVersion version = EngineAddress.version(message.headers());
-        Served served = engines.computeIfAbsent(version, this::load);
-        long arrived = node.clock().monotonicNanos();
-        served.usedNanos = arrived;
-        if (served.isLoading()) {
-            message.fail(EngineAddress.NOT_READY, "loading, " + served.percent + " %");
-            return;
+    private void suspendIfStuck(EngineVersion version, Served served) {
+        long deadline = awakeNanos.get() - timeout.toNanos();
+        if (served.running.values().stream().anyMatch(started -> started < deadline)) {
+            suspend(
+                    version,
+                    served,
+                    "a batch took more than " + timeout.toSeconds() + " s (classification.engine-timeout)");
+        } else if (served.blockingNanos < deadline && !served.isLoading()) {
+            suspend(version, served, "it cannot run: " + served.status.blocker());
         }
-        EvaluationRequest request = new EvaluationRequest(message.body(), EngineAddress.market(message.headers()));
+    }
+
+    /** Before version 4, checkpoints cannot store a suspension, so the partitions keep waiting. */
+    private void suspend(EngineVersion version, Served served, String reason) {
+        if (DataVersion.ofCluster() >= 4 && served.status.suspend(reason)) {
+            LOG.error(
+                    "classification: {} is suspended until './bourse engine resume {}', because {}",
+                    version,
+                    version.engine(),
+                    reason);
+            served.watched.show();
+            // The partitions resend their pending requests, and so learn of the suspension.
+            node.vertx().eventBus().publish(EngineAddress.SERVED, slot(version));
+        }
+    }
+
+    /** A model in this process is not freed while a thread is stuck in it, because that could crash the JVM. */
+    private static void close(Served served) {
+        served.engine.onSuccess(loaded -> {
+            if (served.running.isEmpty() || !loaded.engine().isParallel()) {
+                loaded.engine().close();
+            }
+            loaded.workers().close();
+        });
+    }
+
+    private void received(Message<Object> message) {
+        EngineVersion version = EngineAddress.version(message.headers());
+        long now = node.clock().monotonicNanos();
+        Served served = engines.computeIfAbsent(
+                version, absent -> load(version, new Served(monitor.watch(version.engine(), version.name()), now)));
+        served.usedNanos = now;
+        Optional<String> suspension = served.status.suspension();
+        if (message.body() instanceof JsonObject report) {
+            EngineGap gap = EngineAddress.gap(report);
+            served.status.skipped(report.getInteger("partition"), gap);
+            if (gap.isOpen()) {
+                suspend(version, served, gap.reason());
+            }
+        } else if (suspension.isPresent()) {
+            message.fail(EngineAddress.SUSPENDED, suspension.get());
+        } else if (served.isLoading()) {
+            message.fail(EngineAddress.NOT_READY, "loading, " + served.percent + " %");
+        } else {
+            requested(message, version, served);
+        }
+    }
+
+    private void requested(Message<Object> message, EngineVersion version, Served served) {
+        long arrived = node.clock().monotonicNanos();
+        EvaluationRequest request =
+                new EvaluationRequest((StateBatch) message.body(), EngineAddress.market(message.headers()));
         served.engine
-                .compose(engine -> workers.executeBlocking(() -> evaluate(engine, request, arrived), false))
-                .onComplete(results -> answer(message, served.engine.result(), request, results), failure -> {
-                    boolean isTemporary =
-                            failure instanceof UnknownInstrumentException || failure instanceof TimeoutException;
-                    if (!isTemporary) {
-                        served.failure = String.valueOf(failure.getMessage());
-                    }
-                    message.fail(isTemporary ? EngineAddress.NOT_READY : EngineAddress.FAILED, failure.getMessage());
-                });
+                .compose(loaded -> loaded.workers()
+                        .executeBlocking(() -> evaluate(served, loaded.engine(), request, arrived), false)
+                        .onSuccess(results -> answer(message, loaded.engine(), request, results)))
+                .onFailure(failure -> message.fail(failed(version, served, request, failure), failure.getMessage()));
+    }
+
+    /** Records why a request failed, and returns the response code. */
+    private int failed(EngineVersion version, Served served, EvaluationRequest request, Throwable failure) {
+        if (failure instanceof UnknownInstrumentException || failure instanceof TimeoutException) {
+            return EngineAddress.NOT_READY;
+        }
+        served.status.blockedBy(String.valueOf(failure.getMessage()));
+        // A payload that cannot be downloaded yet is not the engine's fault, and a probe holds up no partition.
+        boolean isOwnFault = served.engine.succeeded() || failure instanceof IllegalArgumentException;
+        if (failure instanceof UnresponsiveException) {
+            suspend(version, served, String.valueOf(failure.getMessage()));
+        } else if (isOwnFault && request.batch().header().partition() >= 0) {
+            served.blockingNanos = Math.min(served.blockingNanos, awakeNanos.get());
+        }
+        return served.status.suspension().isPresent() ? EngineAddress.SUSPENDED : EngineAddress.FAILED;
     }
 
     private static void answer(
-            Message<StateBatch> message, BatchEngine engine, EvaluationRequest request, List<Signal> results) {
+            Message<Object> message, BatchEngine engine, EvaluationRequest request, List<Signal> results) {
         StateBatch states = request.batch();
         List<BarInput> needed = states.size() == request.market() ? engine.barInputs(states.layout()) : List.of();
         message.reply(new SignalBatch(states.header(), results), EngineAddress.answer(needed));
     }
 
-    private List<Signal> evaluate(BatchEngine engine, EvaluationRequest request, long arrivedNanos)
+    private List<Signal> evaluate(Served served, BatchEngine engine, EvaluationRequest request, long arrivedNanos)
             throws TimeoutException {
         // A request without states only asks whether the engine is ready.
-        if (request.batch().size() > request.market()
-                && node.clock().monotonicNanos() - arrivedNanos > MAX_WAIT_NANOS) {
+        boolean hasStates = request.batch().size() > request.market();
+        if (hasStates && node.clock().monotonicNanos() - arrivedNanos > MAX_WAIT_NANOS) {
             throw new TimeoutException("the engines of " + node.name() + " are overloaded");
         }
-        return engine.evaluate(request);
+        served.running.put(Thread.currentThread(), awakeNanos.get());
+        try {
+            List<Signal> results = engine.evaluate(request, served.status);
+            if (hasStates) {
+                served.recovered();
+            }
+            return results;
+        } catch (UnresponsiveException failure) {
+            if (Thread.currentThread().isInterrupted()) {
+                throw new TimeoutException(node.name() + " is shutting down");
+            }
+            throw failure;
+        } finally {
+            served.running.remove(Thread.currentThread());
+        }
     }
 
-    /** Shows as a metric whether this process runs a version of an engine. */
-    public static void measure(Telemetry telemetry, String engine, String version, BooleanSupplier runs) {
-        telemetry.gauge(
-                "classification.engine",
-                "1 if this process runs the version of an engine",
-                () -> runs.getAsBoolean() ? 1 : 0,
-                "engine",
-                engine,
-                "version",
-                version);
-    }
-
-    private boolean runs(EngineVersion version) {
-        Served served = engines.get(version);
-        return served != null && served.engine.succeeded();
-    }
-
-    private Served load(EngineVersion version) {
-        measure(node.telemetry(), version.engine(), version.name(), () -> runs(version));
-        Served served = new Served();
-        served.usedNanos = node.clock().monotonicNanos();
+    private Served load(EngineVersion version, Served served) {
         long started = node.clock().monotonicNanos();
+        served.refusedNanos = Long.MAX_VALUE;
         served.engine = folder.get(version, registry, percent -> served.percent = percent)
                 .compose(file -> node.vertx().executeBlocking(() -> loader.load(version.engine(), file), false))
-                .onSuccess(loaded -> {
+                .map(engine -> {
                     LOG.info(
                             "classification: loaded {} of {} bytes in {} ms",
                             version,
                             version.bytes(),
                             TimeUnit.NANOSECONDS.toMillis(node.clock().monotonicNanos() - started));
-                    report(version, "runs in " + node.name());
+                    served.recovered();
+                    served.watched.show();
+                    return new Loaded(engine, workers(version, engine));
                 })
                 .onFailure(failure -> {
+                    served.status.blockedBy(String.valueOf(failure.getMessage()));
                     served.refusedNanos = node.clock().monotonicNanos();
                     LOG.error("classification: {} is refused, earlier versions stay: {}", version, failure.toString());
-                    registry.reportRefusal(version, String.valueOf(failure.getMessage()));
                 });
         return served;
     }
 
-    private void report(EngineVersion version, String status) {
-        registry.report(version, status)
-                .onFailure(failure -> LOG.debug("the status of {} is not in Redis", version, failure));
+    /** A serial engine gets a second thread, which prepares the next request. */
+    private WorkerExecutor workers(EngineVersion version, BatchEngine engine) {
+        String name = "engine-" + version.engine() + '-' + pools.incrementAndGet();
+        return node.vertx()
+                .createSharedWorkerExecutor(
+                        name, engine.isParallel() ? THREADS : 2, Long.MAX_VALUE, TimeUnit.NANOSECONDS);
+    }
+
+    private void report(EngineVersion version, Served served) {
+        String status = describe(version, served);
+        if (!status.equals(served.reported)) {
+            served.reported = status;
+            registry.report(version, status).onFailure(failure -> {
+                served.reported = "";
+                LOG.debug("the status of {} is not in Redis", version, failure);
+            });
+        }
+    }
+
+    private String describe(EngineVersion version, Served served) {
+        List<String> details = new ArrayList<>(served.status.details());
+        if (served.status.suspension().isPresent()) {
+            details.add("store a fixed version, or run './bourse engine resume " + version.engine() + "'");
+        } else if (served.isLoading()) {
+            return "loading, " + served.percent + " %";
+        } else if (served.engine.failed()) {
+            return EngineRegistry.REFUSED + served.status.blocker();
+        }
+        details.addFirst(served.watched.state() + " in " + node.name());
+        return String.join("\n", details).replace("\n", "\n    ");
     }
 }

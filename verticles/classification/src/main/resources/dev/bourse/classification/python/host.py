@@ -21,6 +21,7 @@ from array import array
 from decimal import Decimal
 
 NO_RESULT = (-1, 0)
+FAILED = (-2, 0)
 FULL_STRENGTH = 10_000
 STATES_BETWEEN_CHECKS = 1_000
 LONGEST_TEXT = 8_000
@@ -221,7 +222,7 @@ class Engine:
         self.resting = getattr(module, "RESTING", None) or ""
         self.reasons = getattr(module, "REASONS", {})
         self.version = str(getattr(module, "VERSION", 1))
-        optional = texts(module, "OPTIONAL_INPUTS")
+        optional = self.optional = texts(module, "OPTIONAL_INPUTS")
         self.inputs = list(dict.fromkeys(["last", *texts(module, "INPUTS"), *optional]))
         self.names = ["symbol", *self.inputs]
         self.required = [at for at, name in enumerate(self.names) if at and name not in optional]
@@ -245,26 +246,35 @@ class Engine:
                 raise ValueError(f"a class or version must match {NAME.pattern}, but is {name!r}")
 
     def description(self):
-        names = "inputs", "classes", "resting", "version", "reasons"
+        names = "inputs", "optional", "classes", "resting", "version", "reasons"
         return {name: getattr(self, name) for name in names}
 
     def evaluate(self, rows, bars):
-        """Now and then, evaluates a state again to find programs that are not repeatable."""
+        """An exception fails only its row. The response describes the last one."""
         self.bars = [Bars.columns(text) for text in bars]
         results = []
-        try:
-            for row in rows:
-                results.append(self.result(row))
-            self.until_check -= len(rows)
-            if self.until_check < 0:
-                row = rows[0]
-                if self.result(row) != results[0]:
-                    raise ValueError("the same state gave two results, classify must not"
-                                     " depend on earlier states, the clock or random numbers")
-                self.until_check = STATES_BETWEEN_CHECKS
-        except BaseException as error:
-            return explain(error, self.sources, f", at {self.state(row)}")
-        return {"results": results}
+        failure = None
+        for row in rows:
+            try:
+                results.append(self.checked_result(row))
+            except BaseException as error:
+                results.append(FAILED)
+                failure = error, row
+        if failure is None:
+            return {"results": results}
+        error, row = failure
+        return {"results": results, **explain(error, self.sources, f", at {self.state(row)}")}
+
+    def checked_result(self, row):
+        """Periodically evaluates a state twice to detect programs that are not deterministic."""
+        result = self.result(row)
+        self.until_check -= 1
+        if self.until_check < 0:
+            if self.result(row) != result:
+                raise ValueError("the same state gave two results, classify must not"
+                                 " depend on earlier states, the clock or random numbers")
+            self.until_check = STATES_BETWEEN_CHECKS
+        return result
 
     def state(self, row):
         values = dict(zip(self.names, row))

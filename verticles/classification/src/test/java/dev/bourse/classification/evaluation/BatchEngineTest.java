@@ -10,7 +10,10 @@ import dev.bourse.classification.engine.RuleResult;
 import dev.bourse.classification.engine.StateView;
 import dev.bourse.classification.model.Model;
 import dev.bourse.classification.model.ModelRows;
+import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.indicator.IndicatorKind;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.BatchHeader;
@@ -23,6 +26,8 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Engines see other instruments and the market phase beside the state of their own instrument. */
 class BatchEngineTest {
@@ -33,6 +38,8 @@ class BatchEngineTest {
     private static final long OPEN = Instant.parse("2026-03-03T15:00:00Z").toEpochMilli();
     private static final long CLOSED = Instant.parse("2026-03-03T23:00:00Z").toEpochMilli();
     private static final Map<String, long[]> INDEX_AT_1000 = Map.of("^INDEX", state(7, CLOSED, 10_000_000));
+
+    private final EngineStatus status = new EngineStatus();
 
     /** Its class is HIGH if the sum of its inputs is above 1,100. The score is the last input. */
     private record SumModel(List<String> inputs) implements Model {
@@ -53,6 +60,9 @@ class BatchEngineTest {
                 for (int column = 0; column < inputs.size(); column++) {
                     sum += rows.asFloat(row, column);
                 }
+                if (!(sum > 0)) {
+                    throw new IllegalStateException("the sum is " + sum);
+                }
                 classes[row] = sum > 1_100 ? 0 : 1;
                 strengths[row] = 10_000 * rows.value(row, inputs.size() - 1);
             }
@@ -70,7 +80,7 @@ class BatchEngineTest {
                 "sum", new SumModel(List.of("last", "^INDEX.last", "phase")), () -> INSTRUMENTS, NEW_YORK);
 
         List<Signal> signals = engine.evaluate(
-                request(engine, state(1, OPEN, 9_000), state(2, OPEN, 9_700), state(3, CLOSED, 10_100)));
+                request(engine, state(1, OPEN, 9_000), state(2, OPEN, 9_700), state(3, CLOSED, 10_100)), status);
 
         assertThat(signals)
                 .containsExactly(
@@ -82,10 +92,50 @@ class BatchEngineTest {
     void aModelWithAnUnknownInputIsRejectedWithTheKnownOnes() {
         BatchEngine engine =
                 new ModelEvaluator("sum", new SumModel(List.of("last", "lastt")), () -> INSTRUMENTS, NEW_YORK);
-        assertThatThrownBy(() -> engine.evaluate(request(engine)))
+        assertThatThrownBy(() -> engine.evaluate(request(engine), status))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageStartingWith("the input 'lastt' must be phase, an indicator")
                 .hasMessageContaining("the columns of the states, sequence, time, last,");
+    }
+
+    @Test
+    void aModelThatFailsOnAWholeBatchLosesOnlyTheStateThatCausedIt() {
+        BatchEngine engine = new ModelEvaluator("sum", new SumModel(List.of("last")), () -> INSTRUMENTS, NEW_YORK);
+
+        List<Signal> signals = engine.evaluate(
+                request(engine, state(1, OPEN, 100), state(2, OPEN, 0), state(3, OPEN, 200_000)), status);
+
+        assertThat(signals).extracting(signal -> signal.cause().sequence()).containsExactly(1L, 3L);
+        assertThat(status.details())
+                .containsExactly("failed on 1 state of ACME, most recently at 2026-03-03T15:00:00Z: the sum is 0.0");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "sma_20_1d, 20",
+        "rsi_14_1d, 15",
+        "macd_12_26_9_1d, 26",
+        "macd_signal_12_26_9_1d, 34",
+        "adx_14_1d, 28",
+        "bars_5_1d, 5"
+    })
+    void aModelThatLacksAnInputSaysHowManyBarsItNeeds(String input, int bars) {
+        BatchEngine engine =
+                new ModelEvaluator("sum", new SumModel(List.of("last", input)), () -> INSTRUMENTS, NEW_YORK);
+
+        engine.evaluate(request(engine, state(1, OPEN, 100)), status);
+
+        assertThat(status.details())
+                .containsExactly(
+                        "waiting for " + input + " (needs " + bars + " completed 1d bars) for 1 of 1 instrument");
+    }
+
+    @Test
+    void everyIndicatorLineHasAFiniteWarmUp() {
+        for (IndicatorKind kind : IndicatorKind.values()) {
+            assertThat(Indicator.parse(kind.wireName()).columns())
+                    .allMatch(column -> ModelInput.of(column + "_1m").describe().contains("needs"));
+        }
     }
 
     /** Its class is ABOVE if the last price is above that of the index while the market is open, else BELOW. */
@@ -149,7 +199,7 @@ class BatchEngineTest {
         BatchEngine engine = new RuleEvaluator(rules, () -> INSTRUMENTS, NEW_YORK);
 
         List<Signal> signals = engine.evaluate(
-                request(engine, state(1, OPEN, 100_001), state(2, OPEN, 100_002), state(3, CLOSED, 100_003)));
+                request(engine, state(1, OPEN, 100_001), state(2, OPEN, 100_002), state(3, CLOSED, 100_003)), status);
 
         assertThat(signals.stream()
                         .map(signal ->

@@ -34,6 +34,8 @@ class OnnxFormatTest {
 
             assertThat(TextRows.of("A 10 8", "A 8 10.5", "A 7 7").classifiedBy(model))
                     .containsExactly("UP 20000", "DOWN 25000", "UP 0");
+            assertThat(TextRows.of("A 10 -", "A 10 8").classifiedBy(model))
+                    .containsExactly("the model's score must be a finite number, but is NaN", "UP 20000");
         }
     }
 

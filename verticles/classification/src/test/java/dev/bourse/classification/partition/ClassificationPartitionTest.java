@@ -131,7 +131,8 @@ class ClassificationPartitionTest {
     @Test
     void anEngineIsRejectedIfTheStatesLackItsLookback() {
         List<Engine> engines = engines("reversion", "lookback 33\n");
-        assertThatThrownBy(() -> new ClassificationPartition(new Partitions(1), engines, LAYOUT))
+        assertThatThrownBy(() ->
+                        new ClassificationPartition(new Partitions(1), engines, any -> new EngineStatus(), LAYOUT))
                 .hasMessage("engine 'reversion' needs the lookback 33, and the states have [20, 50], add it to"
                         + " state.lookbacks");
     }
@@ -211,7 +212,7 @@ class ClassificationPartitionTest {
 
         EngineHarness(String id, String payload) {
             List<Engine> engines = engines(id, payload);
-            partition = new ClassificationPartition(new Partitions(1), engines, LAYOUT);
+            partition = new ClassificationPartition(new Partitions(1), engines, any -> new EngineStatus(), LAYOUT);
             collector = new SignalCollector(engines);
         }
 

@@ -30,7 +30,7 @@ class SignalStatesTest {
 
     @Test
     void aSignalKeepsTheVersionAndTheOtherInstrumentsOfItsTime() {
-        EngineVersion version = new EngineVersion("trend", "1", "ab", 1, List.of("UP"), "", List.of("^INDEX"));
+        EngineVersion version = new EngineVersion("trend", "1", "ab", 1, List.of("UP"), "", List.of("^INDEX"), 0);
         registry.restore(RegistryClasses.Checkpoint.NONE.with(List.of(version), Map.of("^INDEX", new long[] {7})));
         states.add(batch(100), List.of(signal("trend", 0)), registry);
 

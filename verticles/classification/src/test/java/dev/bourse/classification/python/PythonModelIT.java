@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import dev.bourse.classification.evaluation.ModelEvaluator;
 import dev.bourse.classification.model.Model;
 import dev.bourse.classification.model.TextRows;
+import dev.bourse.classification.model.UnresponsiveException;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.config.Settings;
@@ -115,12 +116,12 @@ class PythonModelIT {
         }
 
         Path payload = Files.writeString(folder.resolve("stored.payload"), first);
-        try (Model model = PythonModel.open("stored", payload, OPTIONS, () -> 0, () -> {})) {
+        try (Model model = PythonModel.open("stored", payload, OPTIONS, () -> {})) {
             assertThat(ONE_STATE.classifiedBy(model)).containsExactly("UP 0");
-            assertThatThrownBy(() -> TextRows.of("A 0.5").classifiedBy(model))
-                    .hasMessageStartingWith("engine.py, line 2: ZeroDivisionError: division by zero, at symbol=A")
-                    .hasMessageContaining("File \"test.py\", line 6, in classify\n    return side(")
-                    .hasMessageNotContaining("host.py");
+            assertThat(TextRows.of("A 0.5").classifiedBy(model).getFirst())
+                    .startsWith("engine.py, line 2: ZeroDivisionError: division by zero, at symbol=A")
+                    .contains("File \"test.py\", line 6, in classify\n    return side(")
+                    .doesNotContain("host.py");
         }
     }
 
@@ -134,9 +135,9 @@ class PythonModelIT {
                 def wait(): signal.raise_signal(signal.%s)
                 def classify(state): wait()
                 """.formatted(signal))) {
-                assertThatThrownBy(() -> ONE_STATE.classifiedBy(model))
-                        .hasMessageFindingMatch("test.py\", line 6, in classify\n.*test.py\", line 5, in wait")
-                        .hasMessageNotContaining("host.py");
+                assertThat(ONE_STATE.classifiedBy(model).getFirst())
+                        .containsPattern("test.py\", line 6, in classify\n.*test.py\", line 5, in wait")
+                        .doesNotContain("host.py");
             }
         }
     }
@@ -161,36 +162,45 @@ class PythonModelIT {
     }
 
     @Test
-    void aProgramThatHangsTwiceFailsAndGetsNoFurtherProcessForSomeTime() throws IOException {
+    void aProgramThatKeepsHangingOnOneStateIsUnresponsive() throws IOException {
         PythonOptions impatient = new PythonOptions(true, "python3", Duration.ofMillis(20));
-        try (Model model = open(impatient, "def classify(state): os.kill(os.getpid(), signal.SIGSTOP)")) {
-            for (int call = 0; call < 3; call++) {
-                assertThatThrownBy(() -> ONE_STATE.classifiedBy(model))
-                        .hasMessageStartingWith("the Python process did not answer within 20 ms");
-            }
-            assertThat(restarts).hasValue(1);
+        try (Model model = open(impatient, "def classify(state): signal.pause()")) {
+            assertThatThrownBy(() -> ONE_STATE.classifiedBy(model))
+                    .isInstanceOf(UnresponsiveException.class)
+                    .hasMessageStartingWith("it hangs on ACME: the Python process did not respond within 20 ms");
         }
     }
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
-        def classify(state): 1 / 0                     | line 3: ZeroDivisionError: division by zero, at symbol=ACME
-        def classify(state): return "LEFT"             | classify returned 'LEFT', expected None or one of ['UP',
-        def classify(state): return CLASSES.pop()      | the same state gave two results
-        def classify(state): return "UP", float("nan") | the strength must be from -10^14 to 10^14, but is nan
-        def classify(state): raise SystemExit(3)       | line 3: SystemExit: 3, at symbol=ACME
-        def classify(state): state.bid                 | the state has no 'bid', add it to INPUTS
+        1 / 0                     | line 5: ZeroDivisionError: division by zero, at symbol=ACME
+        return "LEFT"             | classify returned 'LEFT', expected None or one of ['UP',
+        return "UP", 1, 2         | too many values to unpack
+        return CLASSES.pop()      | the same state gave two results
+        return "UP", float("nan") | the strength must be from -10^14 to 10^14, but is nan
+        raise SystemExit(3)       | line 5: SystemExit: 3, at symbol=ACME
+        state.bid                 | the state has no 'bid', add it to INPUTS
+        classify(state)           | RecursionError
+        os._exit(1)               | the Python process exited
+        """)
+    void aFailureAffectsOnlyItsOwnState(String statement, String message) throws IOException {
+        try (Model model =
+                open(OPTIONS, "def classify(state):\n if state.symbol != 'ACME': return 'UP'\n " + statement)) {
+            List<String> results = TextRows.of("ACME 1", "B 1", "C 1").classifiedBy(model);
+
+            assertThat(results.getFirst()).contains(message);
+            assertThat(results).endsWith("UP 0", "UP 0");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
         raise KeyboardInterrupt                        | test.py", line 3, in <module>
         def classify(state)                            | SyntaxError
         def evaluate(state): pass                      | the function classify(state) is missing
         """)
-    void faultsOfAProgramAreNamed(String source, String message) {
-        assertThatThrownBy(() -> {
-                    try (Model model = open(OPTIONS, source)) {
-                        ONE_STATE.classifiedBy(model);
-                    }
-                })
-                .hasMessageContaining(message);
+    void aProgramThatDoesNotLoadIsRejected(String source, String message) {
+        assertThatThrownBy(() -> open(OPTIONS, source)).hasMessageContaining(message);
     }
 
     @Test
@@ -204,6 +214,6 @@ class PythonModelIT {
     private PythonModel open(PythonOptions options, String source) throws IOException {
         Path file =
                 Files.writeString(folder.resolve("test.py"), "import os, signal\nCLASSES = ['UP', 'DOWN']\n" + source);
-        return PythonModel.open("test", file, options, () -> 0, restarts::incrementAndGet);
+        return PythonModel.open("test", file, options, restarts::incrementAndGet);
     }
 }

@@ -88,7 +88,8 @@ class EngineRegistryIT {
         Payload third = new Payload(3);
         first.put().await();
         refused.put().await();
-        registry.reportRefusal(refused.version, "it needs the lookback 50").await();
+        registry.report(refused.version, EngineRegistry.REFUSED + "it needs the lookback 50")
+                .await();
         third.put().await();
 
         assertThat(registry.list().await())
@@ -216,7 +217,8 @@ class EngineRegistryIT {
                     bytes.length,
                     List.of("UP", "DOWN"),
                     "",
-                    List.of());
+                    List.of(),
+                    0);
         }
 
         Future<Buffer> read(long offset) {

@@ -66,7 +66,7 @@ public final class SystemMap {
     public record ExchangeNode(String process, boolean leader, long sequence) {}
 
     /** A version of an engine in a process. */
-    public record RunningEngine(String engine, String version, String process) {}
+    public record RunningEngine(String engine, String version, String process, String state, List<String> details) {}
 
     /** Draws the map from the answers at a time in microseconds. */
     public View draw(long time, List<ProcessReport> answers, ProcessReport.Check redis) {
@@ -122,10 +122,21 @@ public final class SystemMap {
         return report.named(ENGINE)
                 .filter(meter -> meter.value() == 1)
                 .sorted(Comparator.comparing(MeterValue::key))
-                .map(meter -> new RunningEngine(
-                        meter.labels().getFirst(),
-                        meter.labels().getLast(),
-                        report.self().name()));
+                .map(meter ->
+                        engine(report, meter.labels().getFirst(), meter.labels().getLast()));
+    }
+
+    /** An engine's health check has its state, then one line for each detail. Release 0.3.0 has no such check. */
+    private static RunningEngine engine(ProcessReport report, String engine, String version) {
+        List<String> lines = report.checks().stream()
+                .filter(check -> check.name().equals("engine " + engine + " " + version))
+                .map(ProcessReport.Check::reason)
+                .findFirst()
+                .orElse("running")
+                .lines()
+                .toList();
+        return new RunningEngine(
+                engine, version, report.self().name(), lines.getFirst(), lines.subList(1, lines.size()));
     }
 
     private static ProcessReport.Check database(List<ProcessReport> reports) {
