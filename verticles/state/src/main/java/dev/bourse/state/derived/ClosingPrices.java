@@ -19,11 +19,22 @@ import org.jspecify.annotations.Nullable;
  * interval allocates. Times are milliseconds since 1970. Used by one thread.
  */
 public final class ClosingPrices {
-    /** Intervals that wait at most: a day of minutes. Older ones are dropped and counted. */
-    static final int CAPACITY = 1_440;
+    /**
+     * Intervals that wait at most: ten days of minutes, which a small market can replay in seconds. Older ones are
+     * dropped and counted.
+     */
+    static final int CAPACITY = 14_400;
 
-    /** Intervals in a page. */
-    private static final int PAGE = 8;
+    /** A market with more closes than {@link #WAITING_CLOSES} keeps fewer intervals, but at least a day of minutes. */
+    private static final int MIN_CAPACITY = 1_440;
+
+    private static final int WAITING_CLOSES = 1_000_000;
+
+    /** The pages of all partitions have about this many closes, within the limits on their intervals. */
+    private static final int PAGE_CLOSES = 32_768;
+
+    private static final int MIN_PAGE = 8;
+    private static final int MAX_PAGE = 512;
 
     private final Partitions partitions;
     private final NavigableSet<Long> waiting = new TreeSet<>();
@@ -98,8 +109,9 @@ public final class ClosingPrices {
      */
     public Page after(long used, long watermark) {
         forget(used);
+        int page = Math.clamp(intervalsFor(PAGE_CLOSES), MIN_PAGE, MAX_PAGE);
         long until =
-                Math.min(watermark, waiting.stream().skip(PAGE - 1).findFirst().orElse(watermark));
+                Math.min(watermark, waiting.stream().skip(page - 1L).findFirst().orElse(watermark));
         List<Close> closes = all().stream()
                 .filter(series -> !Instrument.isDerived(series.symbol))
                 .flatMap(series -> series.entries.stream()
@@ -138,11 +150,18 @@ public final class ClosingPrices {
         newestEntries[partitions.slot(series.instrument)] = entry;
         if (end <= since) {
             series.forget(since);
-        } else if (waiting.add(end) && waiting.size() > CAPACITY) {
+        } else if (waiting.add(end)
+                && waiting.size() > MIN_CAPACITY
+                && waiting.size() > Math.min(CAPACITY, intervalsFor(WAITING_CLOSES))) {
             dropped++;
             forget(waiting.first());
         }
         return entry;
+    }
+
+    /** The number of intervals in which the whole market has about this many closes. */
+    private int intervalsFor(int closes) {
+        return closes / partitions.count() / Math.max(1, all().size());
     }
 
     private void forget(long used) {
