@@ -66,6 +66,7 @@ final class FileMaintenance {
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(clock.millis()), ZoneOffset.UTC);
         conversions.add(files.convert(today));
         LocalDate reached = LocalDate.ofInstant(Instant.ofEpochMilli(clock.retentionMillis()), ZoneOffset.UTC);
-        files.deleteBefore(reached.minusDays(options.retention().toDays()));
+        files.deleteBefore(
+                files.latestDay(reached).minusDays(options.retention().toDays()));
     }
 }

@@ -344,6 +344,15 @@ class HistoryQueryTest {
     }
 
     @Test
+    void retentionCountsFromTheLatestRecordedDayButNotFromTheFuture() throws IOException, SQLException {
+        add(0, 100, 1, TickFlags.TRADE);
+        convertAdded();
+
+        assertEquals(TODAY, files.latestDay(TODAY.plusYears(13)));
+        assertEquals(TODAY.minusDays(1), files.latestDay(TODAY.minusDays(1)));
+    }
+
+    @Test
     void daysBeforeTheRetentionAreDeleted() throws IOException, SQLException {
         try (Journal journal = Journal.open(history, HistoryTable.TICKS)) {
             journal.append(tick(new RowBuilder(), "A", 1, 0, 101).lines(), "1");

@@ -107,6 +107,19 @@ public final class ParquetFiles {
         }
     }
 
+    /**
+     * The latest recorded day up to {@code today}. Retention counts from it, so a replay of old data is not deleted on
+     * arrival.
+     */
+    public LocalDate latestDay(LocalDate today) {
+        return HistoryFolder.tables().stream()
+                .flatMap(table -> history.days(table).stream())
+                .map(LocalDate::parse)
+                .max(Comparator.naturalOrder())
+                .filter(today::isAfter)
+                .orElse(today);
+    }
+
     /** Deletes the days before {@code oldest}. Returns their number. */
     public synchronized int deleteBefore(LocalDate oldest) throws IOException {
         int deleted = 0;
