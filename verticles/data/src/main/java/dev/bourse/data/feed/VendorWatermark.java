@@ -55,10 +55,11 @@ final class VendorWatermark {
     /** Wraps a target, to follow the records that it takes. */
     VendorTarget following(VendorTarget target) {
         return (vendor, sequence, tick, outcome) -> {
-            blocked = !target.offer(vendor, sequence, tick, outcome);
-            if (!blocked) {
-                clock.add(tick, context.node().clock().millis());
-            }
+            blocked = !target.offer(vendor, sequence, tick, outcome.andThen(verdict -> {
+                if (!verdict.rejected()) {
+                    clock.add(tick, context.node().clock().millis());
+                }
+            }));
             return !blocked;
         };
     }
