@@ -27,7 +27,7 @@ import { Layouts, type SavedLayouts } from './workspace/layouts.ts';
 import { isOwnWindow } from './workspace/links.ts';
 import { saveWindowPanel, windowPanel } from './workspace/own-window.ts';
 import type { PanelType } from './workspace/panel.ts';
-import { presetNamed } from './workspace/presets.ts';
+import { limitPresets, presetNamed } from './workspace/presets.ts';
 import { Workspace } from './workspace/workspace.ts';
 
 const query = new URLSearchParams(location.search);
@@ -56,6 +56,7 @@ async function start(): Promise<void> {
     const { mountSandbox } = await import('./sandbox/sandbox.ts');
     await mountSandbox(sandbox);
   }
+  limitPresets(configuration.value);
   followAddress();
   watchAlerts();
   mountSummary(byId('summary'));

@@ -2,6 +2,18 @@ import { ORDER_KEYS } from './ticket/keys.ts';
 import type { PanelType } from './workspace/panel.ts';
 
 const NEEDS_SERVERS = true;
+/** The console panels that a signal service has too. */
+const WITHOUT_TRADING = [
+  'overview',
+  'users',
+  'proposals',
+  'audit',
+  'history',
+  'cluster',
+  'latency',
+  'queues',
+  'configuration',
+];
 
 /** All panels, in the order of the menu. The code of a panel is loaded when it first becomes visible. */
 export const PANELS: readonly PanelType[] = [
@@ -31,6 +43,7 @@ export const PANELS: readonly PanelType[] = [
     title: 'Ladder',
     group: 'Market',
     linked: true,
+    needs: 'orderBooks',
     key: 'l',
     load: () => import('./ladder/ladder-panel.ts'),
   },
@@ -135,7 +148,7 @@ export const PANELS: readonly PanelType[] = [
     title: 'Chat',
     group: 'Desk',
     linked: true,
-    needs: 'trading',
+    needs: 'signIn',
     load: () => import('./chat/chat-panel.ts'),
   },
 
@@ -148,7 +161,7 @@ export const PANELS: readonly PanelType[] = [
     needsServers: true,
     load: () => import('./reports/reports-panel.ts'),
   },
-  { id: 'keys', title: 'API keys', group: 'Trading', needs: 'trading', load: () => import('./keys/keys-panel.ts') },
+  { id: 'keys', title: 'API keys', group: 'Desk', needs: 'signIn', load: () => import('./keys/keys-panel.ts') },
 
   // The console, in the order of its overview
   ofConsole('overview', 'Overview', () => import('./admin/overview/overview-panel.ts')),
@@ -180,5 +193,12 @@ export const PANELS: readonly PanelType[] = [
 ];
 
 function ofConsole(id: string, title: string, load: PanelType['load'], needsServers = false): PanelType {
-  return { id, title, group: 'Operator', needs: 'trading', needsServers, load };
+  return {
+    id,
+    title,
+    group: 'Operator',
+    needs: WITHOUT_TRADING.includes(id) ? 'signIn' : 'trading',
+    needsServers,
+    load,
+  };
 }

@@ -12,6 +12,8 @@ export const server = new Bourse(undefined, { timeout: 0 });
 
 /** The services at the address of the page, besides the analysis. */
 export interface Configuration {
+  /** Whether users can sign in, for server-side alerts and the console. */
+  readonly signIn: boolean;
   /** Whether the page can trade. */
   readonly trading: boolean;
   /** Whether there are order books. */

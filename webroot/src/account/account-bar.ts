@@ -16,7 +16,7 @@ const { session, account } = trading;
 export function mountAccountBar(slot: HTMLElement): void {
   const draw = onNextFrame(() =>
     render(
-      configuration.value.trading
+      configuration.value.signIn
         ? html`<div class="account-bar" data-testid="account" data-state=${account.state}>${content()}</div>`
         : nothing,
       slot,

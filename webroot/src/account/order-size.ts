@@ -3,7 +3,7 @@ import { text } from '../format/decimal.ts';
 import { fieldText } from '../format/number.ts';
 import { stored } from '../kit/storage.ts';
 import { Value, type Readable } from '../kit/value.ts';
-import { readNumber } from './entered-number.ts';
+import { ambiguityOf, readNumber } from './entered-number.ts';
 import { trading } from './trading.ts';
 
 const USUAL = '10';
@@ -20,9 +20,9 @@ const size = new Value(USUAL);
 export const orderSize: Readable<string> = size;
 
 /** Makes a typed number the order size. Anything else changes nothing, since the user is still typing. */
-export function enterOrderSize(typed: string): void {
+export function enterOrderSize(typed: string, lotSize?: string): void {
   const number = readNumber(typed);
-  if (number !== undefined && number.units > 0n && !isOrderSize(typed)) {
+  if (number !== undefined && number.units > 0n && !ambiguityOf(typed, lotSize) && !isOrderSize(typed)) {
     kept.set({ user: session.user, size: text(number) });
   }
 }
@@ -35,7 +35,7 @@ export function isOrderSize(typed: string): boolean {
 /** The text of an input for the order size. */
 export function typedOrderSize(until: AbortSignal): Value<string> {
   const typed = new Value(fieldText(size.value));
-  typed.watch(enterOrderSize);
+  typed.watch((input) => enterOrderSize(input));
   size.watch((next) => isOrderSize(typed.value) || typed.set(fieldText(next)), until);
   return typed;
 }

@@ -1,11 +1,11 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import type { Schema } from '../../../clients/typescript/src/bourse.ts';
-import { readNumber } from '../account/entered-number.ts';
+import { ambiguityOf, readNumber } from '../account/entered-number.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { trading } from '../account/trading.ts';
 import { newClientId } from '../client-id.ts';
 import { text } from '../format/decimal.ts';
-import { fieldText, formatDecimal } from '../format/number.ts';
+import { fieldText, formatDecimal, withoutPadding } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
 import { field, segments } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
@@ -41,7 +41,7 @@ function whileWhat(): string {
 export async function openAlertForm(draft: AlertDraft): Promise<void> {
   const { symbol, id = newClientId(), engine } = draft;
   const input = Object.assign(document.createElement('input'), {
-    value: fieldText(draft.price ?? ''),
+    value: fieldText(withoutPadding(draft.price ?? '')),
     autofocus: true,
     maxLength: 40,
   });
@@ -61,7 +61,8 @@ export async function openAlertForm(draft: AlertDraft): Promise<void> {
     event.preventDefault();
     const alert = entered();
     error = alert === undefined ? `Enter a price such as ${formatDecimal('101.25')}.` : undefined;
-    if (alert !== undefined && !isBusy) {
+    error ??= type === 'price' ? ambiguityOf(input.value) : undefined;
+    if (alert !== undefined && error === undefined && !isBusy) {
       isBusy = true;
       void globalThis.Notification?.requestPermission();
       try {

@@ -116,7 +116,7 @@ function tools(symbol: string | undefined): unknown {
   const webhook = html`<button type="button" class="button" @click=${openWebhookDialog}>
     Webhook${isFailing ? html`<span class="error">fails</span>` : alertList.value?.webhook && icon('check')}
   </button>`;
-  const remedy = configuration.value.trading
+  const remedy = configuration.value.signIn
     ? 'Sign in, and they also fire while it is closed.'
     : 'This server has no accounts that could keep them.';
   return html`${symbol && html`<button type="button" class="button" title="Alert for ${symbol}" @click=${() => openAlertForm({ symbol })}>${icon('plus')}New alert</button>`}

@@ -1,5 +1,5 @@
 /* Alerts and firings in words. */
-import { formatDecimal } from '../format/number.ts';
+import { formatPrice } from '../format/number.ts';
 import { humanise } from '../format/word.ts';
 import { reasonText } from '../signals/reason.ts';
 import type { AnyAlert, Firing } from './alert.ts';
@@ -13,7 +13,7 @@ export function conditionText({ direction, price, class: name, engine, repeat, .
     return `Enters ${rest.name ?? rest.scan}`;
   }
   if (direction !== undefined && price !== undefined) {
-    return `${humanise(direction)} to ${formatDecimal(price)}`;
+    return `${humanise(direction)} to ${formatPrice(price)}`;
   }
   const signal = name === undefined ? 'Any signal' : `Signal: ${humanise(name)}`;
   return `${signal}${engine === undefined ? '' : ` of ${engine}`}${repeat ? ', each time' : ''}`;
@@ -45,7 +45,7 @@ export function firingText(firing: Firing): string {
     const more = symbols.length > NAMED ? ` and ${symbols.length - NAMED} more` : '';
     return `New in ${name ?? scan}: ${symbols.slice(0, NAMED).join(', ')}${more}`;
   }
-  const price = firing.price && formatDecimal(firing.price);
+  const price = firing.price && formatPrice(firing.price);
   return direction === undefined
     ? `${symbol}${price ? ` at ${price}` : ''}: ${reasonOf(firing)}`
     : `${symbol} has ${direction === 'rises' ? 'risen' : 'fallen'} to ${price}`;

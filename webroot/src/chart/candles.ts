@@ -72,7 +72,9 @@ export class CandleChart {
   private content: Content | undefined;
   private tickSizes: TickSizes | undefined;
   private tick: string | undefined;
-  private style: Style = { isLine: false, isLogarithmic: false };
+  private style: Style = { isLogarithmic: false };
+  private isLine = false;
+  private dataDecimals = 0;
   /** The prices that have a label on the axis. */
   private labelled: readonly number[] = [];
   private laneWidth = 0;
@@ -92,7 +94,7 @@ export class CandleChart {
     });
     palette.watch((colours) => {
       this.chart.applyOptions(chartOptions(colours));
-      this.candles.applyOptions(candleOptions(colours, this.style.isLine));
+      this.candles.applyOptions(candleOptions(colours, this.isLine));
       this.last.applyOptions({ color: colours.accent });
       if (this.content !== undefined) {
         this.drawAll(this.content);
@@ -114,7 +116,8 @@ export class CandleChart {
   }
 
   draw(content: Content, change: BarChange): void {
-    if (content !== this.content || change.kind === 'all' || change.indexes.length > MAX_UPDATES) {
+    const looksDifferent = this.wantsLine(content) !== this.isLine || content.data.decimals !== this.dataDecimals;
+    if (content !== this.content || looksDifferent || change.kind === 'all' || change.indexes.length > MAX_UPDATES) {
       this.drawAll(content);
       return;
     }
@@ -123,7 +126,7 @@ export class CandleChart {
       // A late tick changes an older bar. The library needs a flag for that.
       const isOlder = index < this.drawnBars - 1;
       this.candles.update(this.candleOf(bar, content.data), isOlder);
-      this.volumes.update(this.volumeOf(bar, content.data), isOlder);
+      this.volumes.update(this.volumeOf(bar, index, content.data), isOlder);
       this.lines.update(bar, index, isOlder);
     }
     this.drawnBars = content.data.bars.length;
@@ -145,7 +148,6 @@ export class CandleChart {
 
   setStyle(style: Style): void {
     this.style = style;
-    this.candles.applyOptions(candleOptions(palette.value, style.isLine));
     if (this.content !== undefined) {
       this.drawAll(this.content);
       this.candles.priceScale().setAutoScale(true);
@@ -222,7 +224,7 @@ export class CandleChart {
 
   /** The highest and the lowest point of the candles, or of the line, between two places. */
   readonly extent = (left: number, right: number): readonly [number, number] | undefined => {
-    const { isLine } = this.style;
+    const { isLine } = this;
     const reach = isLine ? 1 : 0.5;
     const first = Math.max(0, Math.ceil((left - 1 - this.x(0)) / this.barWidth - reach));
     const last = Math.floor((right + 1 - this.x(0)) / this.barWidth + reach);
@@ -265,7 +267,7 @@ export class CandleChart {
   }
 
   private get step(): string {
-    return this.tick ?? decimalText(1, this.content?.data.scale.price ?? 0);
+    return this.tick ?? decimalText(1, this.dataDecimals);
   }
 
   private get ticks(): TickSizes {
@@ -304,6 +306,10 @@ export class CandleChart {
     return behaviour;
   }
 
+  private wantsLine({ data }: Content): boolean {
+    return this.style.isLine ?? data.isFlat;
+  }
+
   private drawAll(content: Content): void {
     const { data, period, compared } = content;
     if (period !== this.content?.period) {
@@ -312,13 +318,16 @@ export class CandleChart {
       [this.candles, this.volumes].forEach((series) => series.setData([]));
     }
     this.content = content;
+    this.isLine = this.wantsLine(content);
+    this.dataDecimals = data.decimals;
+    this.candles.applyOptions(candleOptions(palette.value, this.isLine));
     this.hasDates = !isIntraday(period);
     this.drawnBars = data.bars.length;
     this.formatPrices();
-    this.lines.prepare(content, this.style.isLine);
+    this.lines.prepare(content, this.isLine);
     this.lines.showLabels(this.laneWidth === 0);
     this.candles.setData(data.bars.map((bar) => this.candleOf(bar, data)));
-    this.volumes.setData(data.bars.map((bar) => this.volumeOf(bar, data)));
+    this.volumes.setData(data.bars.map((bar, index) => this.volumeOf(bar, index, data)));
     this.lines.draw(data.bars, palette.value);
     const mode = this.style.isLogarithmic ? PriceScaleMode.Logarithmic : PriceScaleMode.Normal;
     this.candles.priceScale().applyOptions({ mode: compared.length > 0 ? PriceScaleMode.Percentage : mode });
@@ -347,8 +356,9 @@ export class CandleChart {
     return { time: this.timeOf(start), open: open / unit, high: high / unit, low: low / unit, close: close / unit };
   }
 
-  private volumeOf([start, open, , , close, volume]: BarTuple, data: ChartData) {
-    const color = translucent(palette.value[close >= open ? 'up' : 'down'], 0.3);
+  private volumeOf([start, open, high, low, close, volume]: BarTuple, index: number, data: ChartData) {
+    const before = high === low ? (data.bars[index - 1]?.[4] ?? open) : open;
+    const color = translucent(palette.value[close >= before ? 'up' : 'down'], 0.3);
     return { time: this.timeOf(start), value: volume / scale(data.scale.size), color };
   }
 }

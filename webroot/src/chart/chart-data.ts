@@ -1,5 +1,5 @@
 import type { Schema, With } from '../../../clients/typescript/src/bourse.ts';
-import { decimalsOf } from '../format/number.ts';
+import { decimalsOf, neededDecimals } from '../format/number.ts';
 import { BarSeries, type BarChange } from '../frame/bars.ts';
 import type { BarTuple, ChartPart, IndicatorPart, Period } from '../frame/wire.ts';
 import type { Scale } from '../market/instrument-market.ts';
@@ -42,6 +42,20 @@ export class ChartData {
   /** A few bars are held back until the older ones are known or late, so that the chart does not jump. */
   get bars(): readonly BarTuple[] {
     return this.isLoaded || this.isLate || this.series.length >= SCREEN ? this.series.all() : [];
+  }
+
+  /** The decimals that the latest prices use. The scale of a feed has many more. */
+  get decimals(): number {
+    return neededDecimals(
+      this.bars.slice(-SCREEN).flatMap(([, open, high, low, close]) => [open, high, low, close]),
+      this.scale.price,
+    );
+  }
+
+  /** Whether nearly all of the latest bars have a single price, so that their candles would be dashes. */
+  get isFlat(): boolean {
+    const latest = this.bars.slice(-SCREEN);
+    return latest.length > 1 && latest.filter(([, , high, low]) => high === low).length >= 0.9 * latest.length;
   }
 
   /** No older bars can be loaded. */

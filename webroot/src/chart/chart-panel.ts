@@ -4,6 +4,7 @@ import { applied } from '../actions/applied.ts';
 import { presentPrice } from '../actions/terms.ts';
 import { trading } from '../account/trading.ts';
 import { editAlert } from '../alerts/alert-dialog.ts';
+import { withoutPadding } from '../format/number.ts';
 import { formatMinute } from '../format/time.ts';
 import type { BarChange } from '../frame/bars.ts';
 import type { Period, SignalPart } from '../frame/wire.ts';
@@ -18,7 +19,7 @@ import { markets } from '../market/markets.ts';
 import { statusOf } from '../market/market-panel.ts';
 import { decimalText } from '../market/scaled.ts';
 import { formatAddress, parseAddress } from '../shell/address.ts';
-import { showFeedStatus } from '../shell/services.ts';
+import { configuration, showFeedStatus, summary } from '../shell/services.ts';
 import { watchSignals } from '../signals/watch.ts';
 import type { Panel, Span, SpanMark } from '../workspace/panel.ts';
 import { CandleChart, type Point } from './candles.ts';
@@ -36,6 +37,7 @@ import { comparisonTool, menuButton, periodsFor, periodTools, studyTool, styleTo
 
 const ZOOM = 1.25;
 const BARS_BEFORE = 60;
+const NO_TICKS = 'Waiting for the first tick. Start your feed, and its most active instrument appears here.';
 
 let addressed: Panel | undefined;
 
@@ -90,7 +92,7 @@ class ChartPanel {
     this.showsSignals = panel.setting('signals', false);
     this.hiddenEngines = panel.setting<readonly string[]>('hiddenEngines', []);
     this.chart = new CandleChart(panel.closed);
-    this.style = panel.setting<Style>('style', { isLine: false, isLogarithmic: false });
+    this.style = panel.setting<Style>('style', { isLogarithmic: false });
     this.marks = new MarkLayer(this.chart, panel.closed);
     this.handles = new Handles(this.chart, () => this.last(), panel.closed);
     this.cursor = new PriceCursor(
@@ -100,6 +102,7 @@ class ChartPanel {
     );
     this.style.watch((style) => this.chart.setStyle(style));
     this.periods.watch(this.refresh);
+    summary.watch(() => this.symbol === '' && this.refresh(), panel.closed);
     this.followSizes();
     this.chart.pointed.watch(this.refresh);
     this.chart.isScrolled.watch(this.refresh);
@@ -130,6 +133,9 @@ class ChartPanel {
       until,
     );
     [trading.account, applied, this.hiddenEngines, palette].forEach((source) => source.watch(() => this.mark(), until));
+    if (!configuration.value.orderBooks) {
+      return;
+    }
     const stop = markets.watch(symbol, (market) => {
       this.chart.setTicks(
         market.isListed && market.state !== 'loading' ? decimalText(market.tick, market.scale.price) : undefined,
@@ -294,12 +300,12 @@ class ChartPanel {
   /** Bars arrive later than trades, so the last price is that of the other panels if it is known. */
   private last(): string {
     const market = markets.get(this.symbol);
-    if (market?.last !== undefined) {
+    if (market?.isListed && market.last !== undefined) {
       return decimalText(market.last, market.scale.price);
     }
     const { bars = [], scale } = this.content?.data ?? {};
     const newest = bars.at(-1);
-    return newest && scale ? decimalText(newest[4], scale.price) : '0';
+    return newest && scale ? withoutPadding(decimalText(newest[4], scale.price)) : '0';
   }
 
   /** The period in the address belongs to one chart. If that is closed, the next new one takes it over. */
@@ -356,6 +362,8 @@ class ChartPanel {
       this.panel.status(status, text);
     } else if (isLoaded || isUntraded) {
       this.panel.status('empty', `No candles of ${this.symbol} yet.`);
+    } else if (this.symbol === '' && summary.value !== undefined && summary.value.lastTick === undefined) {
+      this.panel.status('empty', NO_TICKS);
     } else {
       this.panel.status('loading');
     }

@@ -43,7 +43,8 @@ export interface Choices {
 
 /** How the bars are drawn. */
 export interface Style {
-  readonly isLine: boolean;
+  /** Undefined selects a line if the bars have a single price each, and candles otherwise. */
+  readonly isLine?: boolean | undefined;
   readonly isLogarithmic: boolean;
 }
 

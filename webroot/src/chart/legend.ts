@@ -1,5 +1,5 @@
 import { html, nothing } from 'lit';
-import { readNumber } from '../account/entered-number.ts';
+import { ambiguityOf, readNumber } from '../account/entered-number.ts';
 import { text } from '../format/decimal.ts';
 import { fieldText, formatCompact, formatPlain, formatScaled } from '../format/number.ts';
 import { FIRST_INDICATOR, type BarTuple } from '../frame/wire.ts';
@@ -25,7 +25,7 @@ export function legend(content: Content, index: number, choices: Choices, choose
         ${iconButton('close', `Remove ${symbol}`, () => choose({ compared: toggled(choices.compared, symbol) }))}
         ${symbol}
         <b class="chart-line-${colourOfComparison(index)}" title=${symbol}
-          >${data.error ?? formatPlain(bar && closeAt(data, bar), data.scale.price)}</b
+          >${data.error ?? formatPlain(bar && closeAt(data, bar), data.decimals)}</b
         >
       </p>`,
   );
@@ -65,7 +65,7 @@ function studyValues(name: string, { data }: Content, bar: BarTuple | undefined)
     .map(
       (line) =>
         html`<b class="chart-line-${line.colour}" title=${line.column}
-          >${formatPlain(bar?.[FIRST_INDICATOR + line.index], decimalsOfLine(line, data.scale.price))}</b
+          >${formatPlain(bar?.[FIRST_INDICATOR + line.index], decimalsOfLine(line, data.decimals))}</b
         >`,
     );
 }
@@ -75,6 +75,7 @@ function study(name: string, values: unknown, { studies }: Choices, choose: Choo
   const title = titleOf(kind);
   const edit = (index: number, input: HTMLInputElement): void => {
     const number = readNumber(input.value);
+    input.setCustomValidity(ambiguityOf(input.value) ?? '');
     if (input.reportValidity() && number !== undefined) {
       const edited = [kind, ...parameters.with(index, String(Number(text(number))))].join(':');
       choose({ studies: [...new Set(studies.map((each) => (each === name ? edited : each)))] });

@@ -36,6 +36,7 @@ export class LineSet {
   /** It is replaced when the bars start again. */
   private scale: ChartData['scale'] | undefined;
   private isLine = false;
+  private decimals = 0;
   private comparisons: readonly Drawn[] = [];
 
   constructor(
@@ -45,17 +46,18 @@ export class LineSet {
 
   /** Creates empty lines, unless those of this content exist. */
   prepare({ data, period, compared, vwap }: Content, isLine: boolean): void {
-    if (data.scale === this.scale && isLine === this.isLine) {
+    if (data.scale === this.scale && isLine === this.isLine && data.decimals === this.decimals) {
       return;
     }
     this.scale = data.scale;
     this.isLine = isLine;
+    this.decimals = data.decimals;
     this.drawn.forEach(({ series }) => this.chart.removeSeries(series));
     const studies = linesOf(data.indicators)
       // On an axis in percent, each line has its own base. An average would not lie on its candles.
       .filter(({ pane }) => pane > 0 || compared.length === 0)
       .map<Drawn>((line) => ({
-        series: this.add(line, data.scale.price),
+        series: this.add(line, this.decimals),
         colour: line.colour,
         valueAt: (bar) => bar[FIRST_INDICATOR + line.index],
       }));

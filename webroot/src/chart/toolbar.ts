@@ -52,13 +52,13 @@ export function periodTools({ period }: Choices, choose: Choose, offered: readon
 }
 
 export function styleTool(style: Value<Style>): unknown {
-  const item = (label: string, field: keyof Style, value: boolean): MenuItem => ({
+  const item = (label: string, field: keyof Style, value: boolean | undefined): MenuItem => ({
     label,
     checked: style.value[field] === value,
     run: () => style.set({ ...style.value, [field]: value }),
   });
   return menuButton('candles', 'Style', () => ({
-    Style: [item('Candles', 'isLine', false), item('Line', 'isLine', true)],
+    Style: [item('Automatic', 'isLine', undefined), item('Candles', 'isLine', false), item('Line', 'isLine', true)],
     Scale: [item('Linear', 'isLogarithmic', false), item('Logarithmic', 'isLogarithmic', true)],
   }));
 }

@@ -1,6 +1,6 @@
 import { html, nothing, type TemplateResult } from 'lit';
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
-import { readNumber } from '../account/entered-number.ts';
+import { ambiguityOf, readNumber } from '../account/entered-number.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { rememberUser } from '../account/trading.ts';
 import { text as decimalText } from '../format/decimal.ts';
@@ -156,8 +156,9 @@ function valuesOf(inputs: readonly Input[], data: FormData): Values {
 function numberOf(name: string, typed: string): string {
   const [, sign = '', digits = ''] = /^([-\u2212]?)(.*)$/.exec(typed) ?? [];
   const number = readNumber(digits);
-  if (number === undefined && typed !== '') {
-    throw new Problem(400, 'invalid-field', `'${typed}' is not a number.`, { field: name });
+  const fault = number === undefined && typed !== '' ? `'${typed}' is not a number.` : ambiguityOf(digits);
+  if (fault !== undefined) {
+    throw new Problem(400, 'invalid-field', fault, { field: name });
   }
   return number === undefined ? '' : `${sign && '-'}${decimalText(number)}`;
 }

@@ -2,9 +2,9 @@ import { html, nothing, render } from 'lit';
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
 import {
   decimalsOf,
-  formatDecimal,
   formatPercent,
   formatPlain,
+  formatPrice,
   formatQuantity,
   roundDecimal,
   wayOf,
@@ -30,6 +30,7 @@ export function mount(panel: Panel): void {
   const body = make('div', 'scroll stack padded details-sections');
   Object.assign(body, { tabIndex: 0, role: 'group', ariaLabel: 'Figures' });
   panel.root.append(body);
+  panel.status('empty', 'Select an instrument.');
   panel.whileShowing((symbol, until) => {
     let state: InstrumentState = { symbol };
     const showBody = inTurn(() => until.aborted || render(sections(state), body));
@@ -52,7 +53,8 @@ export function mount(panel: Panel): void {
 
 function sections(state: InstrumentState): unknown {
   const { session = {}, quote = {}, index, signals = [] } = state;
-  const exactly = (name: string, text: string | undefined): Fact => [name, text && exact(text)];
+  const company = companies.value.get(state.symbol);
+  const exactly = (name: string, text: string | undefined): Fact => [name, text && formatPrice(text)];
   return [
     section('Session', [
       exactly('Previous close', session.previousClose),
@@ -61,12 +63,16 @@ function sections(state: InstrumentState): unknown {
       exactly('Low', session.low),
       ['VWAP', session.vwap && fine(session.vwap, state)],
       ['Volume', session.volume && formatQuantity(session.volume)],
-      ['Trades', session.trades && formatPlain(session.trades, 0)],
+      ['Trades', session.trades ? formatPlain(session.trades, 0) : undefined],
       ['Since', session.start && formatMinute(session.start)],
       ['Index', percent(index?.return)],
       ['Against the index', percent(index?.relative)],
     ]),
-    section('Company', [['Sector', companies.value.get(state.symbol)?.sector]]),
+    section('Company', [
+      ['Name', company?.name || undefined],
+      ['Sector', company?.sector || undefined],
+      ['Currency', company?.currency || undefined],
+    ]),
     section('Quote', [
       exactly('Bid', quote.bid),
       exactly('Ask', quote.ask),
@@ -98,12 +104,7 @@ function percent(fraction: number | undefined): unknown {
   return text && html`<span class="number ${wayOf(text)}">${text}</span>`;
 }
 
-/** Formats all digits of a number. Live feeds have eight decimals and split shares six, which are mostly zeros. */
-function exact(text: string): string {
-  return formatDecimal(decimalsOf(text) < 6 ? text : withoutPadding(text));
-}
-
 /** Formats an average with two decimals more than the price. */
 function fine(text: string, state: InstrumentState): string {
-  return exact(roundDecimal(text, decimalsOf(state.session?.last ?? '0.00') + FINE_DECIMALS));
+  return formatPrice(roundDecimal(text, decimalsOf(withoutPadding(state.session?.last ?? '0.00')) + FINE_DECIMALS));
 }

@@ -53,12 +53,12 @@ export function formatAligned(value: number, decimals: number, maxDecimals: numb
   return text + (decimals === 0 ? PUNCTUATION_SPACE : '') + FIGURE_SPACE.repeat(maxDecimals - decimals);
 }
 
-/** Prices with more decimals are shortened in narrow places. */
-export const BRIEF_DECIMALS = 4;
+/** Feeds and universe files default to this many decimals or more, which are mostly trailing zeros. */
+export const PADDED_DECIMALS = 4;
 
 /** As {@link formatScaled} for a narrow place. A long price is rounded to eight digits, or to three that are not 0. */
 export function formatBrief(value: number, decimals: number): string {
-  if (decimals <= BRIEF_DECIMALS || Number.isNaN(value)) {
+  if (decimals < PADDED_DECIMALS || Number.isNaN(value)) {
     return formatScaled(value, decimals);
   }
   const whole = value === 0 ? 1 : Math.floor(Math.log10(Math.abs(value))) + 1 - decimals;
@@ -74,6 +74,22 @@ export function formatTrimmed(value: number, decimals: number): string {
 /** Removes zeros at the end of a decimal text of the API, down to two decimals. */
 export function withoutPadding(text: string): string {
   return text.replace(/(\.\d{2,}?)0+$/, '$1');
+}
+
+/** Formats a price of the API exactly, without padding. */
+export function formatPrice(text: string): string {
+  return formatDecimal(withoutPadding(text));
+}
+
+/** The decimals that show these scaled prices to six significant digits without padding, and at least to the cent. */
+export function neededDecimals(prices: readonly number[], decimals: number): number {
+  const isSpare = (unit: number): boolean =>
+    prices.every((price) => price % unit === 0 || Math.abs(price) >= 1e5 * unit);
+  let needed = decimals;
+  while (needed > 2 && isSpare(scale(decimals - needed + 1))) {
+    needed--;
+  }
+  return needed;
 }
 
 /** As {@link formatScaled} for a number that is not scaled. An unknown one is a dash. */

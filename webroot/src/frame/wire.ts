@@ -6,7 +6,7 @@
 /** The size of a bar, such as `5m` or `500t`. */
 export type Period = string;
 
-export const SORTS = ['symbol', 'last', 'change', 'volume', 'time'] as const;
+export const SORTS = ['symbol', 'last', 'change', 'volume', 'turnover', 'time'] as const;
 export type Sort = (typeof SORTS)[number];
 
 /** Maximum number of rows in a window. */
@@ -17,6 +17,7 @@ export const LONGEST_SEARCH = 32;
 /** A range of the rows that match a search. */
 export interface RowRange {
   readonly search: string;
+  readonly currency?: string;
   readonly sort: Sort;
   readonly descending: boolean;
   readonly offset: number;
@@ -170,6 +171,11 @@ export interface Summary {
   readonly instruments: number;
   readonly advancing: number;
   readonly declining: number;
+  readonly session: 'pre-market' | 'regular' | 'after-hours' | 'closed';
+  /** The event time of the latest tick. Absent before the first. */
+  readonly lastTick?: number;
+  /** Changes when names, sectors or currencies change. */
+  readonly companiesHash: number;
   readonly index?: { readonly level: number; readonly change: number };
   readonly best?: { readonly symbol: string; readonly change: number };
   readonly worst?: { readonly symbol: string; readonly change: number };

@@ -36,7 +36,13 @@ const LIMITS: readonly Input[] = [
     optional: true,
     hint: 'A thief of the key can lose this much a day.',
   },
-  { name: 'collarBps', label: 'Distance from the last price', optional: true, hint: 'In basis points: 200 is 2 %.' },
+  {
+    name: 'collarBps',
+    label: 'Distance from the last price',
+    type: 'number',
+    optional: true,
+    hint: 'In basis points: 200 is 2 %.',
+  },
   { name: 'asset', label: 'Currency of the values', optional: true, hint: 'Only if the market has several.' },
 ];
 

@@ -38,7 +38,8 @@ async function register(): Promise<void> {
   if (session.state !== 'in' && !(await openForm(userForm()))) {
     return;
   }
-  for (;;) {
+  // Without trading, a user needs no account and no identity check.
+  while (configuration.value.trading) {
     const verification = await ownVerification();
     const next = verification === undefined ? 'documents' : await showStatus(verification);
     account.reload();
@@ -73,7 +74,7 @@ function steps(current: string): TemplateResult {
 function userForm(): Form {
   return {
     title: 'Open an account',
-    text: steps('User'),
+    ...(configuration.value.trading && { text: steps('User') }),
     inputs: [
       {
         name: 'user',

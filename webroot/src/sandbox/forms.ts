@@ -6,7 +6,12 @@ import { mainGroup } from '../workspace/links.ts';
 import { drive, seedOf, unlock, watchedTrader, type SandboxState, type SandboxTrader } from './control.ts';
 
 const DISCONNECTS = 'Programs lose their connections, and keep their address and keys.';
-const PERCENT: Input = { name: 'percent', label: 'Change of the price in percent', hint: 'Such as 2 or -5.5' };
+const PERCENT: Input = {
+  name: 'percent',
+  label: 'Change of the price in percent',
+  type: 'number',
+  hint: 'Such as 2 or -5.5',
+};
 
 export const unlocking: Form = {
   title: 'Drive the sandbox',
@@ -78,7 +83,7 @@ export function balance(now: SandboxState): Form {
         options: now.traders.map(({ name }) => [name, name]),
       },
       { name: 'asset', label: 'Asset', value: trading.account.instrument(mainGroup.symbol.value ?? '')?.quote },
-      { name: 'amount', label: 'Available amount', hint: 'What open orders hold comes on top.' },
+      { name: 'amount', label: 'Available amount', type: 'number', hint: 'What open orders hold comes on top.' },
     ],
     action: 'Set',
     done: 'The balance is set.',

@@ -1,6 +1,6 @@
 import { html, nothing } from 'lit';
 import { alertList } from '../alerts/service.ts';
-import { formatCompact, formatDecimal, formatPercent, formatPlain, withoutPadding, wayOf } from '../format/number.ts';
+import { formatCompact, formatPercent, formatPlain, formatPrice, wayOf } from '../format/number.ts';
 import { formatRecent } from '../format/time.ts';
 import { MAX_SCAN_ROWS, type ScanPart, type ScanRow } from '../frame/wire.ts';
 import { icon, iconButton } from '../kit/controls.ts';
@@ -14,13 +14,13 @@ import type { NewsItem } from '../rest.ts';
 import { companies, feed, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { followHeadlines } from './headlines.ts';
-import { alertIdOf, COLUMNS, ownScans, READY_MADE, type NamedScan } from './scans.ts';
+import { alertIdOf, COLUMNS, ownScans, readyMade, type NamedScan } from './scans.ts';
 import './scanner.css';
 
 /** The least width of a bar, and the width of a title's letter, in digits. */
 const [BAR_WIDTH, TITLE_SIZE] = [9, 0.8];
 /** The percentages that have a direction. */
-const SIGNED = ['change', 'change_5m', 'gap'];
+const SIGNED = ['change', 'change_5m', 'gap', 'premarket_change', 'postmarket_change'];
 
 const loadEditor = () => import('./editor.ts');
 
@@ -62,7 +62,7 @@ class Scanner {
   /** The chosen scan may have been deleted in another browser. */
   private get scan(): NamedScan {
     return (
-      [...ownScans.value, ...READY_MADE].find(({ id }) => id === this.chosen.value) ?? (READY_MADE[0] as NamedScan)
+      [...ownScans.value, ...readyMade()].find(({ id }) => id === this.chosen.value) ?? (readyMade()[0] as NamedScan)
     );
   }
 
@@ -74,7 +74,7 @@ class Scanner {
     const observer = new ResizeObserver(() => this.limit.set(Math.max(this.limit.value, this.rowsThatFit())));
     observer.observe(panel.root);
     closeOn(panel.closed, () => observer.disconnect());
-    for (const source of [this.chosen, ownScans]) {
+    for (const source of [this.chosen, ownScans, companies]) {
       source.watch(() => {
         this.text.set(this.scan.scan);
         table.refresh();
@@ -121,7 +121,7 @@ class Scanner {
       title: 'Symbol',
       cell: ([symbol]) => {
         const name = companies.value.get(symbol)?.name;
-        return html`<b title=${name ?? nothing}>${symbol}</b> <span class="quiet">${name}</span>`;
+        return html`<b title=${name || nothing}>${symbol}</b> <span class="quiet">${name}</span>`;
       },
     };
     const news: Column<ScanRow> = { title: 'News', cell: ([symbol]) => headline(this.headlines.get(symbol)) };
@@ -195,7 +195,7 @@ class Scanner {
     });
     openMenu(event, {
       'Your scans': [...ownScans.value.map(item), { label: 'New scan…', run: () => this.edit(undefined) }],
-      'Ready-made': READY_MADE.map(item),
+      'Ready-made': readyMade().map(item),
     });
   }
 
@@ -224,9 +224,7 @@ function textOf(name: string, unit: string, value: string | null | undefined): s
   } else if (unit === 'time') {
     return formatRecent(Number(value), marketTime());
   }
-  return unit === 'volume' && Number(value) >= 0
-    ? formatCompact(Number(value), 0)
-    : formatDecimal(withoutPadding(value));
+  return unit === 'volume' && Number(value) >= 0 ? formatCompact(Number(value), 0) : formatPrice(value);
 }
 
 function headline(item: NewsItem | undefined): unknown {

@@ -1,5 +1,6 @@
 /* The scans that a user can choose from, and what their columns are called. */
 import { preference } from '../account/preferences.ts';
+import { currencies } from '../shell/services.ts';
 
 export interface NamedScan {
   readonly id: string;
@@ -13,19 +14,31 @@ export const MAX_SCANS = 20;
 /** The user's own scans. */
 export const ownScans = preference<readonly NamedScan[]>('scans', []);
 
-export const READY_MADE: readonly NamedScan[] = [
+const READY_MADE: readonly NamedScan[] = [
   ['movers', 'Movers', 'change != 0 order by abs(change) desc'],
   ['gainers', 'Gainers', 'change > 0 order by change desc'],
   ['losers', 'Losers', 'change < 0 order by change'],
-  ['now', 'Moving now', 'change_5m != 0 and age < 60 order by abs(change_5m) desc'],
-  ['volume', 'Unusual volume', 'relative_volume >= 200 and age < 60 order by relative_volume desc'],
-  ['up-on-volume', 'Up on volume', 'change >= 2 and relative_volume >= 300 and age < 60 order by change desc'],
+  ['now', 'Moving now', 'change_5m != 0 and age <= 120 order by abs(change_5m) desc'],
+  ['volume', 'Unusual volume', 'relative_volume >= 200 and age <= 120 order by relative_volume desc'],
+  ['up-on-volume', 'Up on volume', 'change >= 2 and relative_volume >= 300 and age <= 120 order by change desc'],
   ['heavy', 'Heavy day', 'session_relative_volume >= 150 order by session_relative_volume desc'],
   ['gaps', 'Gaps', 'abs(gap) >= 1 order by abs(gap) desc'],
+  ['premarket', 'Pre-market movers', 'premarket_change != 0 order by abs(premarket_change) desc'],
+  ['postmarket', 'After-hours movers', 'postmarket_change != 0 order by abs(postmarket_change) desc'],
   ['highs', 'At the high', 'last >= 0.999 * session_high and change > 0 order by change desc'],
   ['lows', 'At the low', 'last <= 1.001 * session_low and change < 0 order by change'],
-  ['active', 'Most active', 'turnover > 0 order by turnover desc'],
 ].map(([id = '', name = '', scan = '']) => ({ id, name, scan }));
+
+/** Turnovers in different currencies are not comparable, so each currency has its own ranking. */
+export function readyMade(): readonly NamedScan[] {
+  const scan = 'turnover > 0 order by turnover desc';
+  const active = currencies().map((code, index) => ({
+    id: index === 0 ? 'active' : `active-${code}`,
+    name: `Most active in ${code}`,
+    scan: `currency(${code}) and ${scan}`,
+  }));
+  return [...READY_MADE, ...(active.length > 0 ? active : [{ id: 'active', name: 'Most active', scan }])];
+}
 
 /** The columns that the editor offers, with their titles and meanings. A scan can name any other one of the state. */
 export const COLUMNS: Readonly<Record<string, readonly [title: string, meaning: string]>> = {
@@ -33,10 +46,12 @@ export const COLUMNS: Readonly<Record<string, readonly [title: string, meaning: 
   change: ['Change', '% since the previous close'],
   change_5m: ['5 min', '% in the last five minutes'],
   gap: ['Gap', '% from the previous close to the open'],
+  premarket_change: ['Pre-market', '% from the previous close, before the open'],
+  postmarket_change: ['After hours', '% from the close, after hours'],
   relative_volume: ['Pace', 'volume now, in % of a usual minute'],
   session_relative_volume: ['Rel. volume', 'volume today, in % of the usual by now'],
   session_volume: ['Volume', 'volume today'],
-  turnover: ['Turnover', 'value traded today'],
+  turnover: ['Turnover', 'value traded today, in its own currency'],
   session_high: ['High', 'high of the day'],
   session_low: ['Low', 'low of the day'],
   session_vwap: ['VWAP', 'average price today, by volume'],

@@ -1,4 +1,4 @@
-import { html, render } from 'lit';
+import { html, nothing, render } from 'lit';
 import { formatPercent, scale } from '../format/number.ts';
 import type { MarketWindow } from '../frame/market.ts';
 import { MAX_ROWS } from '../frame/wire.ts';
@@ -8,9 +8,9 @@ import { make, setText } from '../kit/dom.ts';
 import { holding } from '../kit/hold.ts';
 import { closeOn, poll } from '../kit/schedule.ts';
 import { palette, translucent, type Palette } from '../kit/theme.ts';
-import { Value } from '../kit/value.ts';
+import { during, Value } from '../kit/value.ts';
 import { lastPrice } from '../shell/last-price.ts';
-import { companies, feed, showFeedStatus } from '../shell/services.ts';
+import { companies, currencies, feed, showFeedStatus } from '../shell/services.ts';
 import { moveCursor } from '../watchlist/geometry.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { arrange, fullChange, type SectorMap, type Stock } from './sector-map.ts';
@@ -31,6 +31,9 @@ palette.watch(() => textWidths.clear());
 /** The most traded instruments by sector. Tiles are rearranged rarely, and never under the pointer. */
 export function mount(panel: Panel): void {
   const area = panel.setting<(typeof AREAS)[number]>('area', 'Turnover');
+  const wanted = panel.setting('currency', '');
+  /** The map shows one currency at a time. Empty if the market has only one. */
+  const currency = new Value('');
   const full = new Value(fullChange([]));
   const toolbar = make('div', 'toolbar');
   const readout = make('p', 'sectors-readout number', HINT);
@@ -50,7 +53,8 @@ export function mount(panel: Panel): void {
       ),
     ),
   );
-  const shape = (): string => [surface.width, surface.height, area.value, stocks.size > 0, companies.value.size].join();
+  const shape = (): string =>
+    [surface.width, surface.height, area.value, currency.value, stocks.size > 0, companies.value.size].join();
 
   function needsArranging(): boolean {
     const isDue = feed.time - arranged.at > ARRANGE_EVERY || stocks.size > 1.1 * map.tiles.length;
@@ -59,7 +63,9 @@ export function mount(panel: Panel): void {
 
   function draw(context: CanvasRenderingContext2D, width: number, height: number, colours: Palette): void {
     if (needsArranging()) {
-      const weighed = [...stocks.values()].map((stock) => (area.value === 'Equal' ? { ...stock, weight: 1 } : stock));
+      // A feed of quotes has no turnover.
+      const isEqual = area.value === 'Equal' || ![...stocks.values()].some(({ weight }) => weight > 0);
+      const weighed = [...stocks.values()].map((stock) => (isEqual ? { ...stock, weight: 1 } : stock));
       textWidths.clear();
       map = arrange(weighed, width, height);
       full.set(fullChange(weighed));
@@ -97,6 +103,14 @@ export function mount(panel: Panel): void {
     (needsArranging() ? [surface.invalidate] : parts).forEach((plan) => plan());
   }
 
+  function follow(code: string, until: AbortSignal): void {
+    const query = { search: '', sort: 'turnover', descending: true, offset: 0, limit: MAX_ROWS } as const;
+    const rows = feed.rows({ ...query, currency: code }, (market) => stocks.size === 0 && take(market));
+    stocks = new Map();
+    closeOn(until, rows);
+    poll(COLOUR_EVERY, () => (rows.market.count > 0 ? take(rows.market) : undefined), until);
+  }
+
   const choose = (tile: Tile<Stock> | undefined): void => tile && panel.select(tile.item.symbol);
   const { element } = surface;
   Object.assign(element, { tabIndex: 0, role: 'application', ariaLabel: 'Market map. Arrows move, Enter selects.' });
@@ -117,16 +131,23 @@ export function mount(panel: Panel): void {
   });
   readout.ariaLive = 'polite';
   panel.root.append(toolbar, element, readout);
-  for (const setting of [area, full]) {
-    setting.watch(() => render(tools(area, full.value), toolbar));
+  for (const source of [area, full, wanted, companies]) {
+    source.watch(() => {
+      const options = currencies();
+      currency.set(options.includes(wanted.value) ? wanted.value : (options[0] ?? ''));
+      const choice = html`<select
+        aria-label="Currency"
+        @change=${(event: Event) => wanted.set((event.target as HTMLSelectElement).value)}
+      >
+        ${options.map((code) => html`<option .selected=${code === currency.value}>${code}</option>`)}
+      </select>`;
+      render([options.length > 0 ? choice : nothing, tools(area, full.value)], toolbar);
+    }, panel.closed);
   }
   area.watch(surface.invalidate);
   panel.status('loading');
   panel.whileVisible((until) => {
-    const query = { search: '', sort: 'volume', descending: true, offset: 0, limit: MAX_ROWS } as const;
-    const rows = feed.rows(query, (market) => stocks.size === 0 && take(market));
-    closeOn(until, rows);
-    poll(COLOUR_EVERY, () => (rows.market.count > 0 ? take(rows.market) : undefined), until);
+    during(currency, follow, until);
     panel.symbol.watch(surface.invalidate, until);
     showFeedStatus(panel, until);
   });
@@ -148,8 +169,9 @@ function stocksOf(market: MarketWindow): readonly Stock[] {
     const last = lastPrice(market, place);
     const change = (last - at(columns.previousClose)) / Math.abs(at(columns.previousClose));
     const weight = Math.abs(last * at(columns.volume)) / scale(at(columns.priceDecimals) + at(columns.sizeDecimals));
-    const sector = companies.value.get(symbol)?.sector ?? 'Other';
-    return at(columns.version) > 0 && Number.isFinite(change) ? [{ symbol, sector, weight, change }] : [];
+    const sector = companies.value.get(symbol)?.sector || 'Other';
+    const isStock = at(columns.version) > 0 && !symbol.startsWith('^');
+    return isStock && Number.isFinite(change) ? [{ symbol, sector, weight, change }] : [];
   });
 }
 

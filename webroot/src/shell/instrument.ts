@@ -21,7 +21,10 @@ export function mountInstrument(root: HTMLElement, search: () => void): void {
     let traded = '';
     const draw = (): void => {
       root.classList.toggle('old', connection === 'lost');
-      render([name(symbol, search), figures(rows.market), badge(symbol, connection)], root);
+      render(
+        [name(symbol, search), figures(rows.market, companies.value.get(symbol)?.currency), badge(symbol, connection)],
+        root,
+      );
     };
     const show = inTurn(() => until.aborted || draw());
     const rows = feed.rows({ symbols: [symbol] }, show);
@@ -47,7 +50,7 @@ function name(symbol: string, search: () => void): unknown {
   </button>`;
 }
 
-function figures(row: MarketWindow): unknown {
+function figures(row: MarketWindow, currency: string | undefined): unknown {
   const { columns } = row;
   const last = row.count === 0 || columns.version[0] === 0 ? Number.NaN : lastPrice(row, 0);
   if (Number.isNaN(last)) {
@@ -66,6 +69,7 @@ function figures(row: MarketWindow): unknown {
   return html`<strong class="instrument-price number" data-testid="instrument-last"
       >${formatBrief(last, decimals)}</strong
     >
+    ${currency && !configuration.value.trading ? html`<small class="quiet">${currency}</small>` : nothing}
     <p
       class="instrument-change number ${wayOf(change)}"
       title="Since the previous close"

@@ -6,6 +6,6 @@ import { markets } from '../market/markets.ts';
 export function lastPrice({ columns }: MarketWindow, place: number): number {
   const market = markets.get(columns.symbol[place] as string);
   const extraDecimals = (columns.priceDecimals[place] as number) - (market?.scale.price ?? 0);
-  const isCurrent = market?.state === 'live' && extraDecimals >= 0;
+  const isCurrent = market?.state === 'live' && market.isListed && extraDecimals >= 0;
   return isCurrent && market.last !== undefined ? market.last * scale(extraDecimals) : (columns.last[place] as number);
 }

@@ -1,6 +1,7 @@
 import { Problem } from '../../../clients/typescript/src/bourse.ts';
 import { tookEffect } from '../actions/applied.ts';
 import { termsText } from '../actions/terms.ts';
+import type { MarketWindow } from '../frame/market.ts';
 import { closeOn } from '../kit/schedule.ts';
 import { stored } from '../kit/storage.ts';
 import { toast } from '../kit/toast.ts';
@@ -8,7 +9,10 @@ import { during } from '../kit/value.ts';
 import { server } from '../rest.ts';
 import { isOwnWindow, mainGroup } from '../workspace/links.ts';
 import { parseAddress } from './address.ts';
-import { configuration, feed } from './services.ts';
+import { companies, configuration, currencies, feed, NOT_LOADED } from './services.ts';
+
+/** Enough rows to get past derived topics such as the index. */
+const CANDIDATES = 20;
 
 /** An address without a symbol opens the instrument of the last visit. */
 const lastSymbol = stored('symbol', '');
@@ -33,7 +37,7 @@ export function followAddress(): void {
       closeOn(
         until,
         feed.status(({ phase }) => {
-          document.title = `${phase === 'lost' || phase === 'stale' ? `(${phase}) ` : ''}${symbol} · Bourse`;
+          document.title = `${phase === 'lost' ? '(lost) ' : phase === 'stale' ? '(delayed) ' : ''}${symbol} · Bourse`;
         }),
       );
     }
@@ -93,13 +97,25 @@ async function exists(symbol: string): Promise<boolean> {
   );
 }
 
+/** Selects the featured instrument, or else the one with the highest turnover in the main currency. */
 function selectFirst(): void {
   const { symbol } = mainGroup;
   symbol.set(configuration.value.featured);
-  const first = feed.rows({ search: '', sort: 'symbol', descending: false, offset: 0, limit: 1 }, (market) => {
-    if (market.count > 0) {
-      symbol.set(symbol.value ?? market.columns.symbol[0]);
-      first.close();
-    }
-  });
+  const selected = new AbortController();
+  const select = ({ count, columns }: MarketWindow): void => {
+    const isReal = (name: string, place: number): boolean =>
+      place < count && !name.startsWith('^') && (configuration.value.orderBooks || columns.version[place] !== 0);
+    symbol.set(symbol.value ?? columns.symbol.find(isReal));
+  };
+  during(
+    companies,
+    (known, until) => {
+      const query = { search: '', currency: currencies()[0] ?? '', sort: 'turnover', descending: true } as const;
+      if (known !== NOT_LOADED) {
+        closeOn(until, feed.rows({ ...query, offset: 0, limit: CANDIDATES }, select));
+      }
+    },
+    selected.signal,
+  );
+  symbol.watch((chosen) => chosen !== undefined && selected.abort(), selected.signal);
 }

@@ -3,8 +3,9 @@ import { applied, followActions } from '../actions/applied.ts';
 import { presentSymbol } from '../actions/terms.ts';
 import { openFeed } from '../connection/bridge.ts';
 import type { Phase } from '../connection/health.ts';
+import type { Summary } from '../frame/wire.ts';
 import { closeOn, poll } from '../kit/schedule.ts';
-import { Value, type Readable } from '../kit/value.ts';
+import { during, Value, type Readable } from '../kit/value.ts';
 import { fetchConfiguration, server, type Configuration } from '../rest.ts';
 import type { Panel, PanelStatus } from '../workspace/panel.ts';
 
@@ -12,42 +13,67 @@ export type Company = Schema<'Companies'>['companies'][number];
 
 const RETRY_AFTER = 1_000;
 const STATUSES: Partial<Record<Phase, PanelStatus>> = {
-  stale: 'stale',
   lost: 'disconnected',
   recovered: 'reconnected',
 };
 
-const offered = new Value<Configuration>({ trading: false, orderBooks: false, demo: false });
-const named = new Value<ReadonlyMap<string, Company>>(new Map());
+/** The value of `companies` until the first list has arrived. */
+export const NOT_LOADED: ReadonlyMap<string, Company> = new Map();
+
+const offered = new Value<Configuration>({ signIn: false, trading: false, orderBooks: false, demo: false });
+const summarised = new Value<Summary | undefined>(undefined);
+const named = new Value(NOT_LOADED);
 
 /** The page's one connection to the analysis. */
 export const feed = openFeed();
 /** What the server offers. It is known before the first panel is mounted. */
 export const configuration: Readable<Configuration> = offered;
-/** Names and sectors by symbol. An instrument may have none. */
+/** Names, sectors and currencies by symbol. An instrument may have none. */
 export const companies: Readable<ReadonlyMap<string, Company>> = named;
+
+/** The market summary, updated once a second. */
+export const summary: Readable<Summary | undefined> = summarised;
+
+/** The ISO 4217 code that selects instruments without a currency. */
+const NO_CURRENCY = 'XXX';
+
+/** The currencies of a mixed market, the most common first. Empty if all turnovers are comparable. */
+export function currencies(): readonly string[] {
+  const counts = new Map<string, number>();
+  named.value.forEach(({ currency }) => counts.set(currency, (counts.get(currency) ?? 0) + 1));
+  return counts.size < 2 ? [] : [...counts].sort((a, b) => b[1] - a[1]).map(([code]) => code || NO_CURRENCY);
+}
 
 /** Resolves when the configuration is known and the market is set up. */
 export async function loadServices(): Promise<void> {
-  const loadCompanies = (): Promise<Schema<'Companies'>> => retried(() => server.call('GET', 'v1/analysis/companies'));
-  let loaded = loadCompanies();
+  followSummary();
   offered.set(await retried(fetchConfiguration));
   if (offered.value.starting !== undefined) {
     offered.set(await (await import('./starting.ts')).showStart(offered.value, feed));
-    loaded = loadCompanies();
   }
-  void loaded.then((answer) =>
-    applied.watch((actions) => {
-      const renamed = answer.companies.map((each) => ({ ...each, symbol: presentSymbol(actions, each.symbol) }));
-      named.set(new Map(renamed.map((company) => [company.symbol, company])));
-    }),
-  );
   if (offered.value.trading) {
     followActions();
   }
 }
 
-/** Shows problems of the feed in a panel, until the signal aborts. */
+function followSummary(): void {
+  const hash = new Value<number | undefined>(undefined);
+  feed.summary((next) => {
+    summarised.set(next);
+    hash.set(next.companiesHash);
+  });
+  during(hash, async (known, until) => {
+    const response = known !== undefined && (await retried(() => server.call('GET', 'v1/analysis/companies')));
+    if (response && !until.aborted) {
+      applied.watch((actions) => {
+        const renamed = response.companies.map((each) => ({ ...each, symbol: presentSymbol(actions, each.symbol) }));
+        named.set(new Map(renamed.map((company) => [company.symbol, company])));
+      }, until);
+    }
+  });
+}
+
+/** Shows connection problems in a panel, until the signal aborts. Only the status line reports a delayed feed. */
 export function showFeedStatus(panel: Panel, until: AbortSignal): void {
   closeOn(
     until,

@@ -1,24 +1,25 @@
 import { html, nothing, render } from 'lit';
 import { systemClock } from '../../../clients/typescript/src/bourse.ts';
 import type { FeedStatus } from '../connection/feed.ts';
-import type { Cause } from '../connection/health.ts';
+import type { Cause, Phase } from '../connection/health.ts';
 import { formatPlain } from '../format/number.ts';
-import { formatClock, formatZone } from '../format/time.ts';
+import { formatClock, formatRecent, formatZone } from '../format/time.ts';
 import { facts } from '../kit/controls.ts';
 import { openDialog } from '../kit/dialog.ts';
-import { configuration, feed } from './services.ts';
+import { configuration, feed, summary } from './services.ts';
 
 const PHASES = {
   connecting: ['Connecting', 'quiet'],
   live: ['Live', 'up'],
-  stale: ['Stale', 'warn'],
+  stale: ['Delayed', 'warn'],
   lost: ['Lost', 'down'],
   recovered: ['Recovered', 'up'],
 } as const;
 
-const CAUSES: Record<Cause, string> = {
+const SESSIONS = { 'pre-market': 'Pre-market', 'after-hours': 'After hours', closed: 'Market closed' };
+
+const CAUSES: Record<Exclude<Cause, 'no-ticks'>, string> = {
   none: '',
-  'no-ticks': 'There are no new prices. The page shows the last ones.',
   'no-frames': 'The server sends no data. Prices can be old.',
   closed: 'The connection was closed.',
   gap: 'An update was lost.',
@@ -37,11 +38,14 @@ function line({ phase, cause, refusal }: FeedStatus): unknown {
   if (configuration.value.starting !== undefined && phase !== 'lost') {
     return html`<span class="status-phase quiet" role="status" data-testid="connection">Starting</span>`;
   }
-  const [label, tone] = PHASES[phase];
+  const [label, tone] = labelOf(phase, cause);
+  const lastTick = summary.value?.lastTick;
+  const delay = lastTick === undefined ? '' : `Feed delayed. Last update ${formatRecent(lastTick, feed.time)}.`;
+  const warning = cause === 'no-ticks' ? delay : CAUSES[cause];
   return html`<button type="button" class="button ghost" title="Details of the connection" @click=${showDetails}>
       <span class="status-phase ${tone}" role="status" data-testid="connection">${label}</span>
     </button>
-    <span class="warn" role="alert" data-testid="banner">${CAUSES[cause] || (refusal ?? nothing)}</span>
+    <span class="warn" role="alert" data-testid="banner">${warning || (refusal ?? nothing)}</span>
     ${phase === 'lost' ? retry() : nothing}
     <b class="warn" data-testid="notice">${configuration.value.notice ?? nothing}</b>
     <div id="summary" data-testid="summary"></div>
@@ -49,6 +53,14 @@ function line({ phase, cause, refusal }: FeedStatus): unknown {
       >${feed.time > 0 ? `${formatClock(feed.time)} ${formatZone(feed.time)}` : ''}</span
     >
     <a class="button ghost" href="./docs/" data-testid="docs">API</a>`;
+}
+
+function labelOf(phase: Phase, cause: Cause): readonly [label: string, tone: string] {
+  const { session = 'regular', lastTick } = summary.value ?? {};
+  if (cause === 'no-ticks' && lastTick === undefined) {
+    return ['No data yet', 'quiet'];
+  }
+  return phase === 'live' && session !== 'regular' ? [SESSIONS[session], 'quiet'] : PHASES[phase];
 }
 
 /** Figures for those who look for a fault, as averages since the page was opened. */

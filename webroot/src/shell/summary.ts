@@ -1,9 +1,10 @@
 import { html, nothing, render } from 'lit';
 import { formatPercent, formatPlain, formatScaled, wayOf } from '../format/number.ts';
+import { formatRecent } from '../format/time.ts';
 import type { Summary } from '../frame/wire.ts';
 import { inTurn } from '../kit/schedule.ts';
 import { mainGroup } from '../workspace/links.ts';
-import { configuration, feed } from './services.ts';
+import { configuration, feed, summary } from './services.ts';
 
 const SIMULATED = 'This exchange is a simulation on a real matching engine. No real money is involved.';
 
@@ -13,15 +14,19 @@ export function mountSummary(root: HTMLElement): void {
   render(figures(newest), root);
   // Best and worst are buttons, so they must not change under the pointer.
   const show = inTurn(() => root.querySelector('button:hover') ?? render(figures(newest), root));
-  feed.summary((summary) => {
-    newest = summary;
+  summary.watch((next) => {
+    newest = next ?? {};
     show();
   });
 }
 
-function figures({ tradesPerSecond, index, best, worst }: Partial<Summary>): unknown {
+function figures({ tradesPerSecond, lastTick, index, best, worst }: Partial<Summary>): unknown {
+  // A feed that updates once a minute has no meaningful rate per second.
+  const [label, activity] = configuration.value.orderBooks
+    ? ['Trades/s', formatPlain(tradesPerSecond, 0)]
+    : ['Updated', lastTick === undefined ? '–' : formatRecent(lastTick, feed.time)];
   return html`${configuration.value.simulated ? html`<b class="warn" title=${SIMULATED}>Simulated market</b>` : nothing}
-    <p class="summary-figure rate">Trades/s <span class="number">${formatPlain(tradesPerSecond, 0)}</span></p>
+    <p class="summary-figure rate">${label} <span class="number">${activity}</span></p>
     <p class="summary-figure wide">
       Index <span class="number">${index ? html`${formatScaled(index.level, 2)} ${change(index)}` : '–'}</span>
     </p>

@@ -24,7 +24,9 @@ function draw(root: HTMLElement, { demo, trading, sandbox }: Configuration, isSi
     html`<ol>
         <li><b>Choose an instrument.</b> Click a row, or press <kbd>/</kbd>.</li>
         <li>${second}</li>
-        <li><b>Arrange your desk.</b> Drag a tab, or try the layout “Order flow”.</li>
+        <li>
+          <b>Arrange your desk.</b> Drag a tab, or ${trading ? 'try the layout “Order flow”' : 'add a panel with +'}.
+        </li>
       </ol>
       <button type="button" class="button" @click=${() => seen.set(true)}>Got it</button>`,
     root,

@@ -1,6 +1,6 @@
 import { html, nothing } from 'lit';
 import { pathOf, type Schema } from '../../../clients/typescript/src/bourse.ts';
-import { formatDecimal, formatScaled } from '../format/number.ts';
+import { formatPrice, formatQuantity, formatScaled } from '../format/number.ts';
 import { formatDate, formatMillis } from '../format/time.ts';
 import type { SignalPart } from '../frame/wire.ts';
 import { facts } from '../kit/controls.ts';
@@ -49,7 +49,7 @@ function content(signal: SignalPart, { verdict, published, recomputed, states }:
       <th scope="row">${name}</th>
       ${results.map((result) => html`<td class="number">${cell(result)}</td>`)}
     </tr>`;
-  const input = (value: string | undefined): string => (value === undefined ? 'not known' : formatDecimal(value));
+  const input = (value: string | undefined): string => (value === undefined ? 'not known' : formatPrice(value));
   return html`<p class="signals-verdict ${tone}"><b data-testid="verdict">${title}</b><span>${reason}</span></p>
     <h3 class="caption">The tick that caused it</h3>
     ${facts(tickOf(signal, states[0] ?? {}))}
@@ -85,11 +85,11 @@ function content(signal: SignalPart, { verdict, published, recomputed, states }:
 }
 
 function tickOf({ sequence, time }: SignalPart, { last, size, last_side: side, bid, ask }: State): State {
-  const shown = (value: unknown): string => formatDecimal(String(value));
+  const shown = (value: unknown): string => formatPrice(String(value));
   return {
     Number: formatScaled(sequence, 0),
     Time: `${formatDate(time)} ${formatMillis(time)}`,
-    'Newest trade': size && `${shown(size)} at ${shown(last)}`,
+    'Newest trade': size && `${formatQuantity(String(size))} at ${shown(last)}`,
     Aggressor: side === 1 ? 'Buyer' : side === -1 ? 'Seller' : undefined,
     'Bid and ask': bid && ask && `${shown(bid)} / ${shown(ask)}`,
   };

@@ -1,5 +1,5 @@
 import { html, render } from 'lit';
-import { typedNumber } from '../account/entered-number.ts';
+import { ambiguityOf, typedNumber } from '../account/entered-number.ts';
 import { formatClock } from '../format/time.ts';
 import { icon } from '../kit/controls.ts';
 import { make } from '../kit/dom.ts';
@@ -58,6 +58,8 @@ export function mount(panel: Panel): void {
         aria-label="Minimum size"
         placeholder="Min. size"
         value=${typed.value}
+        aria-invalid=${ambiguityOf(typed.value) !== undefined}
+        title=${ambiguityOf(typed.value) ?? ''}
         @input=${(event: Event) => typed.set((event.target as HTMLInputElement).value)}
       />
       <span class="gap quiet number">${tape.waiting > 0 ? `${tape.waiting} new` : ''}</span>

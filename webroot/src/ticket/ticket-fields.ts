@@ -3,7 +3,7 @@ import { live } from 'lit/directives/live.js';
 import { repeat } from 'lit/directives/repeat.js';
 import type { Instrument, Side, TimeInForce } from '../../../clients/typescript/src/bourse.ts';
 import type { Algorithm } from '../account/algorithms.ts';
-import { readNumber } from '../account/entered-number.ts';
+import { ambiguityOf, readNumber } from '../account/entered-number.ts';
 import { SIDES, TIMES_IN_FORCE } from '../account/order-text.ts';
 import { marketPrice, trading } from '../account/trading.ts';
 import { parse, stepped, text } from '../format/decimal.ts';
@@ -207,7 +207,7 @@ function input(
     const way = STEPS[event.key];
     const number = readNumber(value) ?? (content === 'price' ? parse(marketPrice(instrument.symbol) ?? '') : undefined);
     const step = stepOf(name, draft, instrument, number, way);
-    if (way !== undefined && step !== undefined) {
+    if (way !== undefined && step !== undefined && !ambiguityOf(value, step)) {
       event.preventDefault();
       enter(name, fieldText(stepped(number === undefined ? '' : text(number), step, way)));
     }

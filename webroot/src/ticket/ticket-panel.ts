@@ -221,7 +221,7 @@ class Ticket {
     }
     this.show(draft);
     if (isNewSize) {
-      enterOrderSize(draft.values.quantity ?? '');
+      enterOrderSize(draft.values.quantity ?? '', instrumentOf(this.symbol)?.lotSize);
     }
   }
 

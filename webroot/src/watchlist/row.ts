@@ -1,4 +1,4 @@
-import { BRIEF_DECIMALS, formatAligned, formatBrief, formatCompact, formatPercent, wayOf } from '../format/number.ts';
+import { formatAligned, formatBrief, formatCompact, formatPercent, wayOf, PADDED_DECIMALS } from '../format/number.ts';
 import { formatClock } from '../format/time.ts';
 import { directionOf, humanise, sign } from '../format/word.ts';
 import type { MarketWindow } from '../frame/market.ts';
@@ -67,7 +67,7 @@ export class MarketRow implements RowView {
     this.symbol = symbol;
     this.stamp = '';
     this.element.dataset['symbol'] = symbol;
-    this.element.title = company === undefined ? '' : `${company.name} · ${company.sector}`;
+    this.element.title = [company?.name, company?.sector, company?.currency].filter(Boolean).join(' · ');
     if (!hasValues) {
       COLUMN_IDS.forEach((id) => this.put(id, symbol !== '' && id === 'last' ? NOTHING : ''));
     }
@@ -88,7 +88,7 @@ export class MarketRow implements RowView {
     this.stamp = stamp;
     const decimals = at(columns.priceDecimals);
     const price =
-      maxDecimals > BRIEF_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, maxDecimals);
+      maxDecimals >= PADDED_DECIMALS ? formatBrief(last, decimals) : formatAligned(last, decimals, maxDecimals);
     const change = changeText(last, at(columns.previousClose));
     const volume = at(columns.volume);
     const signal = columns.signal[place];

@@ -9,7 +9,7 @@ export interface PanelType {
   /** The panel shows or selects one instrument, so it has a link colour. */
   readonly linked?: boolean;
   /** A service without which the panel is not offered. */
-  readonly needs?: 'trading' | 'orderBooks' | 'sandbox';
+  readonly needs?: 'signIn' | 'trading' | 'orderBooks' | 'sandbox';
   /** The panel shows the cluster or its databases, which a sandbox does not have. */
   readonly needsServers?: boolean;
   /** A key that opens and focuses the panel. */

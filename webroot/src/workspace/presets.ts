@@ -1,3 +1,4 @@
+import type { Configuration } from '../rest.ts';
 import { split, tabs, type Layout } from './layout.ts';
 
 /** On a low screen the ticket and the ladder need the whole height, so they share the last column. */
@@ -45,6 +46,12 @@ export const PRESETS: Record<string, Layout> = {
     tabs(62, 'instruments', 'users', 'kyc', 'approvals', 'proposals', 'risk', 'audit', 'cluster'),
   ),
 };
+
+/** Removes the presets that need trading or order books. Call it before the layouts are shown. */
+export function limitPresets({ signIn, trading, orderBooks }: Configuration): void {
+  const offered = { Trade: trading, 'Order flow': orderBooks, Operate: signIn };
+  Object.entries(offered).forEach(([name, isOffered]) => isOffered || delete PRESETS[name]);
+}
 
 /** Adds the preset that only a sandbox has. Call it before the layouts are shown. */
 export function offerProgramPreset(): void {

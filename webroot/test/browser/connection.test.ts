@@ -57,8 +57,9 @@ describe('the connection', () => {
     const { page, network } = await openLive();
 
     network.rewrite(BRIDGE, (message) => message.replace(/(live\\?":)true/g, '$1false'));
-    await expect(page.getByTestId('banner')).toContainText('no new prices');
-    await expect(page.getByTestId('connection')).toContainText('Stale');
+    await expect(page.getByTestId('banner')).toContainText('Feed delayed. Last update');
+    await expect(page.getByTestId('connection')).toContainText('Delayed');
+    await expect(page.locator('[data-status=stale]')).toHaveCount(0);
     network.restore();
     await untilConnected(page);
 

@@ -17,7 +17,7 @@ describe('the opening of the market', () => {
     });
     await expect(page.getByTestId('starting')).toHaveText('Listing 100 instruments');
     await expect.poll(() => page.evaluate('window.bourse.connection')).toBe('stale');
-    await expect(page.locator('body')).not.toContainText(/Stale|closed/);
+    await expect(page.locator('body')).not.toContainText(/Delayed|closed/);
     await expectSound(page);
 
     // A market of a few minutes has no previous close. BrowserClientsTest has it in the same place of a row.

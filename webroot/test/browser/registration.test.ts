@@ -156,7 +156,7 @@ describe('a newcomer', () => {
     await expect(dialog.getByRole('alert')).toContainText('check digits');
     await send(page, { address: 'GB82 WEST 1234 5698 7654 32' });
     await expect(dialog).toContainText('Paid to Ada Example');
-    await dialog.getByLabel('Amount').fill('30,000');
+    await dialog.getByLabel('Amount').fill('30,000.00');
     await page.keyboard.press('Enter');
     const row = panel.getByRole('row', { name: 'GB82WEST12345698765432' });
     await expect(row).toContainText('requested');

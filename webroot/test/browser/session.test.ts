@@ -87,9 +87,27 @@ describe('the session of the page', () => {
     await expect(page.locator('[data-panel=balances]')).toContainText('An operator has no account.');
   });
 
+  it('is offered by a signal service, which has no trading layouts and rejects an ambiguous alert price', async () => {
+    const json = { signIn: true, trading: false, orderBooks: false, demo: false };
+    const { page } = await open({
+      device: { locale: 'de-DE' },
+      prepare: ({ network }) => network.mock(/config.json/, () => ({ json })),
+    });
+    await expect(page.getByTestId('sign-in')).toBeVisible();
+    await expect(page.locator('#layouts').getByRole('radio')).toHaveText(['Watch', 'Operate']);
+    await expect(page.getByTestId('legend')).toBeVisible();
+    await expect(page.locator('body')).not.toContainText('Simulated market');
+
+    await page.getByRole('button', { name: 'Add an alert' }).click();
+    await page.getByRole('dialog').getByRole('textbox').fill('1.300');
+    await page.getByRole('button', { name: 'Set alert' }).click();
+
+    await expect(page.getByRole('dialog')).toContainText('Ambiguous: enter 1300 or 1,300');
+  });
+
   it('is not offered by a server without a gateway', async () => {
     // ProxyIT gets the same from such a server.
-    const json = { trading: false, orderBooks: false, demo: false };
+    const json = { signIn: false, trading: false, orderBooks: false, demo: false };
     const { page } = await open({
       path: '?panels=watchlist,ticket,alerts',
       prepare: ({ network }) => network.mock(/config.json/, () => ({ json })),

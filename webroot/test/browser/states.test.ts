@@ -36,7 +36,8 @@ const MATRIX = {
   ready: ALL,
   disconnected: ALL,
   reconnected: ALL,
-  stale: ALL.filter((id) => id !== 'chat'),
+  // Only the status line reports a delayed feed.
+  stale: ALL.filter((id) => ![...ANALYSIS, 'alerts', 'chat'].includes(id)),
   conflated: [...ANALYSIS, ...BOOKS, 'alerts'],
   auction: [...BOOKS, 'chart', 'ticket'],
   halted: [...BOOKS, 'chart', 'ticket'],

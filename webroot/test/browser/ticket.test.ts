@@ -132,7 +132,7 @@ describe('the ticket', () => {
     await ticket.getByLabel('Bracket').press('Space');
     await send(
       page,
-      { size: 'amount', amount: '1,100', takeProfitPrice: '108', stopLossPrice: '98' },
+      { size: 'amount', amount: '1,100.00', takeProfitPrice: '108', stopLossPrice: '98' },
       /at stop loss\s*−40.00 USD/,
     );
     await ticket.getByRole('radio', { name: 'Buy' }).press('ArrowRight');

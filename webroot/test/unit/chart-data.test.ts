@@ -84,3 +84,27 @@ describe('the bars of a chart', () => {
     assert.deepEqual([data.bars.length, data.bars[0]?.[0]], [MAX_BARS, MAX_BARS]);
   });
 });
+
+describe('the bars of a feed with eight decimals', () => {
+  function chartOf(low: number, high: number): ChartData {
+    const data = new ChartData(
+      async () => [],
+      () => {},
+    );
+    const bars = Array.from({ length: 200 }, (_, minute) => [minute * 60_000, low, high, low, high, 1, 1] as const);
+    data.apply({ symbol: 'ACME', period: '1m', indicators: [], priceDecimals: 8, bars });
+    return data;
+  }
+
+  it('show the decimals that their prices use, up to six significant digits', () => {
+    const prices = [54_00000000, 54_34000000, 54_34500000, 1_09995000, 1234, 538_14999390];
+    assert.deepEqual(
+      prices.map((price) => chartOf(price, price).decimals),
+      [2, 2, 3, 5, 8, 3],
+    );
+  });
+
+  it('are flat if each has a single price', () => {
+    assert.deepEqual([chartOf(100, 100).isFlat, chartOf(100, 101).isFlat], [true, false]);
+  });
+});

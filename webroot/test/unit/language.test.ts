@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { afterEach, describe, it } from 'node:test';
-import { readNumber, typedNumber } from '../../src/account/entered-number.ts';
+import { ambiguityOf, faultOf, readNumber, typedNumber } from '../../src/account/entered-number.ts';
 import { text } from '../../src/format/decimal.ts';
 import { useLanguage } from '../../src/format/language.ts';
 import {
@@ -28,11 +28,11 @@ describe("the user's language", () => {
 
   it('does not change a number that a browser in another language has saved', () => {
     const saved = new Value('');
-    typedNumber(saved).set('1,500');
+    typedNumber(saved).set('1,500.5');
 
     useLanguage('de-DE');
 
-    assert.deepEqual([typedNumber(saved).value, saved.value], ['1500', '1500']);
+    assert.deepEqual([typedNumber(saved).value, saved.value], ['1500,5', '1500.5']);
   });
 
   it('separates numbers as Intl does', () => {
@@ -112,6 +112,16 @@ describe("the user's language", () => {
       '1000',
       undefined,
     ]);
+  });
+
+  it('rejects a separator that could mark thousands or decimals, unless the field has no decimals', () => {
+    assert.equal(faultOf('1,300', '0.001'), 'Ambiguous: enter 1300 or 1.300');
+    useLanguage('de-DE');
+    assert.equal(faultOf('1.300'), 'Ambiguous: enter 1300 or 1,300');
+    assert.equal(faultOf('1.300', '100'), undefined);
+    for (const clear of ['1,300', '1300', '1.30', '0.300', '1.300,00', '1.300.000', '1234.500']) {
+      assert.equal(ambiguityOf(clear), undefined, clear);
+    }
   });
 
   it('orders a date, which still sorts by time', () => {

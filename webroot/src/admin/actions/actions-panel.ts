@@ -25,8 +25,14 @@ const FORMS: readonly (readonly [label: string, form: Form])[] = [
   [
     'Split',
     scheduling('split', 'Balances, prices and open orders are converted. Fractions are paid in cash.', [
-      { name: 'newShares', label: 'New shares', hint: '2 in a split of 2 for 1.' },
-      { name: 'oldShares', label: 'For old shares', value: '1', hint: '10 in a reverse split of 1 for 10.' },
+      { name: 'newShares', label: 'New shares', type: 'number', hint: '2 in a split of 2 for 1.' },
+      {
+        name: 'oldShares',
+        label: 'For old shares',
+        type: 'number',
+        value: '1',
+        hint: '10 in a reverse split of 1 for 10.',
+      },
     ]),
   ],
   [

@@ -64,7 +64,7 @@ class Overview {
   constructor(private readonly view: ConsoleView) {
     view.panel.status('loading');
     keepLoaded(view, {
-      load: readBusiness,
+      load: async () => (configuration.value.trading ? readBusiness() : undefined),
       every: EVERY,
       show: (business) => {
         this.business = business;
@@ -86,7 +86,7 @@ class Overview {
   }
 
   private readRisks(): void {
-    if (this.hasServers && Date.now() - this.risksTime >= RISK_EVERY) {
+    if (this.business && this.hasServers && Date.now() - this.risksTime >= RISK_EVERY) {
       this.risksTime = Date.now();
       const show = (risks?: Schema<'AccountRisks'>): void => {
         this.risks = risks;
@@ -108,7 +108,8 @@ class Overview {
       this.money(business),
       this.risk(business),
     ];
-    render(html`<div class="overview">${parts}${this.records()}${this.system()}</div>`, this.element);
+    const users = configuration.value.trading ? nothing : card('Members', this.links({ users: 'Users' }));
+    render(html`<div class="overview">${parts}${users}${this.records()}${this.system()}</div>`, this.element);
   }
 
   private market({ counts, market, calendar, instruments, traded }: Business): unknown {
@@ -186,7 +187,10 @@ class Overview {
   }
 
   private records(): unknown {
-    const reports = this.hasServers && { reports: 'Reports', history: 'History' };
+    const reports = this.hasServers && {
+      ...(configuration.value.trading && { reports: 'Reports' }),
+      history: 'History',
+    };
     return card('Records', this.links({ audit: 'Audit log', ...reports }));
   }
 
@@ -196,7 +200,11 @@ class Overview {
       health && html`<span class="badge ${health.isGood ? 'up' : 'down'}">${health.isGood ? 'Good' : 'Fault'}</span>`;
     const line = this.hasServers ? this.figure(health?.text ?? 'Processes', state, ['cluster']) : nothing;
     const ofServers = this.hasServers && { latency: 'Latency', queues: 'Queues', configuration: 'Configuration' };
-    return card('System', line, this.links({ capacities: 'Capacities', ...ofServers }));
+    return card(
+      'System',
+      line,
+      this.links({ ...(configuration.value.trading && { capacities: 'Capacities' }), ...ofServers }),
+    );
   }
 
   private queue(label: string, { count, oldestTime }: Schema<'Waiting'>, target: Target, sum = ''): unknown {

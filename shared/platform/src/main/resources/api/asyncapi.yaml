@@ -540,7 +540,8 @@ components:
             properties:
               id: {type: integer}
               search: {type: string, maxLength: 32}
-              sort: {type: string, enum: [symbol, last, change, volume, time]}
+              sort: {type: string, enum: [symbol, last, change, volume, turnover, time]}
+              currency: {type: string}
               descending: {type: boolean}
               offset: {type: integer, minimum: 0}
               limit: {type: integer, minimum: 0, maximum: 200}
@@ -567,7 +568,7 @@ components:
         sequence: {type: integer, format: int64, description: '1, 2, 3 and so on, without gaps'}
         time: {type: integer, format: int64, description: Time of the server in milliseconds}
         skipped: {type: integer, format: int64, description: Frames that were left out because the page was slow}
-        live: {type: boolean, description: False if no tick has arrived for 5 s}
+        live: {type: boolean, description: False while the feed is delayed}
         windows:
           type: array
           items:
@@ -642,6 +643,9 @@ components:
             instruments: {type: integer}
             advancing: {type: integer}
             declining: {type: integer}
+            session: {type: string, enum: [pre-market, regular, after-hours, closed]}
+            lastTick: {type: integer, format: int64, description: Event time of the latest tick in milliseconds}
+            companiesHash: {type: integer, description: Changes when /v1/analysis/companies changes}
             index:
               type: object
               required: [level, change]

@@ -3644,8 +3644,8 @@ paths:
     get:
       operationId: companies
       tags: [Analysis]
-      summary: List the invented companies of a simulated market
-      description: No login needed. Without a simulation, the list is empty.
+      summary: List the names, sectors and currencies of instruments
+      description: No login needed. They come from the universe file or the simulated market. An unknown value is an empty string.
       security: []
       responses:
         '200':
@@ -7881,12 +7881,13 @@ components:
           type: array
           items:
             type: object
-            required: [symbol, name, sector]
+            required: [symbol, name, sector, currency]
             properties:
               symbol: {type: string}
               name: {type: string}
               sector: {type: string}
-      examples: [{companies: [{symbol: ACME, name: Acme Works, sector: Industry}]}]
+              currency: {type: string}
+      examples: [{companies: [{symbol: ACME, name: Acme Works, sector: Industry, currency: USD}]}]
     AnalysisCandles:
       type: object
       required: [symbol, period, candles]

@@ -3,14 +3,21 @@ package dev.bourse.data;
 import dev.bourse.data.feed.Feed;
 import dev.bourse.data.generator.GeneratedUniverse;
 import dev.bourse.data.universe.UniverseFile;
+import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.instrument.Company;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
+import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.registry.CompanyDirectory;
 import dev.bourse.platform.config.StartFailure;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -19,10 +26,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Adds the instruments of the universe file to the cluster, or generated ones for the generator. Existing instruments
- * stay unchanged. Those that only an earlier list had are removed.
+ * keep their decimals and steps. Instruments that only an earlier list had are removed, also after a restart.
  */
 final class UniverseSeed {
     private static final Logger LOG = LoggerFactory.getLogger(UniverseSeed.class);
+    private static final int MAX_EXAMPLES = 5;
 
     private final Node node;
     private final DataOptions options;
@@ -43,7 +51,7 @@ final class UniverseSeed {
     Future<Set<String>> seed(Set<String> before) {
         Optional<Path> file = options.instruments().universe();
         if (file.isPresent()) {
-            return node.vertx().executeBlocking(() -> read(file.get())).compose(drafts -> replace(before, drafts));
+            return node.vertx().executeBlocking(() -> read(file.get())).compose(this::apply);
         }
         boolean generates = options.feeds().stream().anyMatch(Feed::needsInstruments);
         return generates
@@ -53,7 +61,7 @@ final class UniverseSeed {
                 : Future.succeededFuture(before);
     }
 
-    private List<InstrumentDraft> read(Path file) {
+    private UniverseFile read(Path file) {
         try {
             UniverseFile universe = UniverseFile.read(file, rejections.of("universe"));
             LOG.info(
@@ -62,14 +70,78 @@ final class UniverseSeed {
                     universe.instruments().size(),
                     universe.report().records(),
                     universe.report().rejected());
+            warnOfIgnored(file, universe);
             if (universe.instruments().isEmpty()) {
                 throw new StartFailure(
-                        file + " has no instruments, set a file with symbol,tick_size,... with --data.universe");
+                        file + " has no instruments, expected comma-separated lines below a header such as"
+                                + " symbol,name,sector,currency (--data.universe)");
             }
-            return universe.instruments();
+            return universe;
         } catch (IOException unreadable) {
             throw new StartFailure(file + " cannot be read, set a universe file with --data.universe", unreadable);
         }
+    }
+
+    private void warnOfIgnored(Path file, UniverseFile universe) {
+        if (!universe.ignoredColumns().isEmpty()) {
+            LOG.warn(
+                    "{}: ignoring the columns {}, expected any of {}",
+                    file,
+                    universe.ignoredColumns(),
+                    UniverseFile.COLUMNS);
+        }
+        if (!universe.report().rejected().isEmpty()) {
+            LOG.warn(
+                    "{}: rejected lines {}, such as {}",
+                    file,
+                    universe.report().rejected(),
+                    universe.report().newestRejections().stream()
+                            .limit(MAX_EXAMPLES)
+                            .toList());
+        }
+        Universe known = node.instruments().universe();
+        List<String> fixed = universe.instruments().stream()
+                .filter(draft -> known.bySymbol(draft.symbol())
+                        .filter(existing -> !hasSameSteps(existing, draft))
+                        .isPresent())
+                .map(InstrumentDraft::symbol)
+                .toList();
+        if (!fixed.isEmpty()) {
+            LOG.warn(
+                    "{}: {} existing instruments keep their decimals, tick size and lot size, such as {}. To change"
+                            + " these, start once without the instrument's line, which discards its state",
+                    file,
+                    fixed.size(),
+                    fixed.stream().limit(MAX_EXAMPLES).toList());
+        }
+    }
+
+    private static boolean hasSameSteps(Instrument existing, InstrumentDraft draft) {
+        return existing.priceDecimals() == draft.priceDecimals()
+                && existing.sizeDecimals() == draft.sizeDecimals()
+                && existing.tickSize() == draft.tickSize()
+                && existing.lotSize() == draft.lotSize();
+    }
+
+    /** A file with an invalid line removes nothing, so that a typo does not discard an instrument's state. */
+    private Future<Set<String>> apply(UniverseFile universe) {
+        CompanyDirectory directory = node.instruments().companies();
+        boolean isValid = universe.report().rejected().keySet().stream().allMatch(RecordVerdict.DUPLICATE::equals);
+        return directory.published(CompanyDirectory.Source.UNIVERSE).compose(earlier -> {
+            Map<String, Company> kept = new LinkedHashMap<>();
+            universe.companies().forEach(company -> kept.put(company.symbol(), company));
+            if (!isValid) {
+                earlier.forEach(company -> kept.putIfAbsent(company.symbol(), company));
+            }
+            Set<String> gone = earlier.stream()
+                    .map(Company::symbol)
+                    .filter(symbol -> !kept.containsKey(symbol))
+                    .collect(Collectors.toSet());
+            return replace(gone, universe.instruments())
+                    .compose(symbols -> directory
+                            .publish(CompanyDirectory.Source.UNIVERSE, List.copyOf(kept.values()))
+                            .map(symbols));
+        });
     }
 
     private Future<Set<String>> replace(Set<String> before, List<InstrumentDraft> drafts) {

@@ -7,9 +7,12 @@ import static org.hamcrest.Matchers.equalTo;
 import dev.bourse.data.TickCollector.Tick;
 import dev.bourse.data.feed.ConfiguredFeeds;
 import dev.bourse.data.feed.TcpFeed;
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.cluster.TestNode;
+import dev.bourse.platform.cluster.registry.CompanyDirectory;
+import dev.bourse.platform.cluster.registry.InstrumentRegistry;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
 import java.io.BufferedReader;
@@ -26,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +67,27 @@ final class LiveChangeIT {
         assertThat(collector.of("ABC").stream().map(Tick::time))
                 .doesNotHaveDuplicates()
                 .isSorted();
+    }
+
+    @Test
+    void anEditedUniverseFileReplacesTheStoredListUnlessALineIsInvalid() throws Exception {
+        InstrumentRegistry registry = test.node().instruments();
+        registry.add(new InstrumentDraft("GONE", 2, 0, 1, 1, 0)).await();
+        registry.companies()
+                .publish(CompanyDirectory.Source.UNIVERSE, List.of(new Company("GONE", "", "", "")))
+                .await();
+        AtomicReference<List<Company>> followed = new AtomicReference<>();
+        registry.companies().follow(followed::set).await();
+        Path file = Files.writeString(folder.resolve("stocks.csv"), "symbol,name\nABC,Old\nGONE,Gone, Inc.\n");
+        local.add("--data.universe=" + file);
+        run();
+        assertThat(registry.universe().bySymbol("GONE")).isPresent();
+
+        Files.writeString(file, "symbol,name,currency\nABC,Société,EUR\n");
+        change("data.generator.period", "50ms");
+
+        await().until(() -> List.of(new Company("ABC", "Société", "", "EUR")).equals(followed.get()));
+        assertThat(registry.universe().bySymbol("GONE")).isEmpty();
     }
 
     @Test

@@ -1,5 +1,7 @@
 package dev.bourse.web;
 
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.MarketOptions;
 import dev.bourse.platform.config.Settings;
@@ -24,6 +26,7 @@ import java.util.Optional;
  * @param sockets {@code web.max-sockets}, {@code web.max-connections-of-address}: limits for browsers
  * @param sortInterval {@code web.order-interval}: shortest time between two sorts of rows by a changing value
  * @param chartInterval {@code web.chart-interval}: shortest time between two queries for one chart
+ * @param calendar {@code calendar}: the hours in which ticks are expected
  * @param timeouts how long the server waits for browsers and for other groups
  * @param market determines whether the web UI offers trading and demo accounts
  */
@@ -35,6 +38,7 @@ public record WebOptions(
         Bridge.Limits sockets,
         Duration sortInterval,
         Duration chartInterval,
+        TradingCalendar calendar,
         Timeouts timeouts,
         MarketOptions market) {
     /** Messages a second of one browser. */
@@ -76,6 +80,7 @@ public record WebOptions(
                         MAX_MESSAGES),
                 settings.duration("web.order-interval", "1s", "100ms", "1m"),
                 settings.duration("web.chart-interval", "1s", "100ms", "1m"),
+                CalendarOptions.from(settings).calendar(),
                 timeouts,
                 MarketOptions.from(settings));
     }

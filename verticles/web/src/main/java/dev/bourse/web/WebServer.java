@@ -2,6 +2,7 @@ package dev.bourse.web;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.cluster.ConditionChecks;
 import dev.bourse.platform.cluster.Node;
@@ -70,7 +71,6 @@ public final class WebServer extends VerticleBase {
     private static final int MAX_MESSAGE_BYTES = 32 * 1024;
     private static final int MAX_FRAME_BYTES = 128 * 1024;
     private static final long HEARTBEAT_MILLIS = 1_000;
-    private static final long STALE_MILLIS = 5_000;
     private static final long CHART_CHECK_MILLIS = 50;
     /** The number of charts that may query the history at a time. The rest of its capacity is left for API calls. */
     private static final int MAX_WARM_UPS = 3;
@@ -93,6 +93,7 @@ public final class WebServer extends VerticleBase {
     private final MarketView market = new MarketView();
     private final SignalLog signals = new SignalLog();
     private final AtomicReference<@Nullable Universe> changed = new AtomicReference<>();
+    private final AtomicReference<@Nullable List<Company>> changedCompanies = new AtomicReference<>();
     private final SortedRowsCache sortedRowsCache;
     private final Charts charts;
     private final NewsService news;
@@ -134,7 +135,7 @@ public final class WebServer extends VerticleBase {
                 FRAME_INTERVAL.toMillis(),
                 HEARTBEAT_MILLIS,
                 options.timeouts().client().toMillis(),
-                upstreams.sandbox().isPresent() ? Long.MAX_VALUE : STALE_MILLIS);
+                upstreams.sandbox().isPresent() ? Optional.empty() : Optional.of(options.calendar()));
         this.clients = new BrowserClients(market, signals, sortedRowsCache, charts, MAX_CHARTS, timing);
         Counter cut = node.telemetry().counter("web.cut", "sockets closed by the server", "reason", "evicted");
         this.guard = new ConnectionGuard(
@@ -188,13 +189,24 @@ public final class WebServer extends VerticleBase {
         });
         vertx.setPeriodic(HEARTBEAT_MILLIS, timer -> turns.wake());
         signals.ranking().explainBy(news::headlineAt);
+        signals.ranking()
+                .verifyBy((instrument, period, limit, reply) ->
+                        ofCharts.bars(instrument, period, limit).onSuccess(reply::accept));
         news.onItem(item -> stream.sendNews(item.symbols(), item.toJson().json()));
         ChatService chat = new ChatService(node, context, chatOptions, sessions());
-        return Future.all(news.start(context), chat.start())
+        return Future.all(news.start(context), chat.start(), followCompanies(turns))
                 .compose(
                         loaded -> vertx.executeBlocking(() -> StaticFileHandler.load(WebServer.class.getClassLoader())))
                 .compose(files -> rest.router(vertx, stream, chat, checks(), MAX_QUERIES, node.clock())
                         .compose(api -> listen(router(files, api, bridge))));
+    }
+
+    private Future<Void> followCompanies(OnDemandTimer turns) {
+        Future<Void> loaded = node.instruments().companies().follow(all -> {
+            changedCompanies.set(all);
+            turns.wake();
+        });
+        return Future.fromCompletionStage(loaded.toCompletionStage(), context);
     }
 
     /** Answers the scans of the cluster's gateways, and returns what answers the conditions of other callers. */
@@ -331,6 +343,7 @@ public final class WebServer extends VerticleBase {
         if (universe != null) {
             setInstruments(universe);
         }
+        Optional.ofNullable(changedCompanies.getAndSet(null)).ifPresent(market::setCompanies);
         updates.drainTo(market, signals);
         clients.tick(node.clock().monotonicMillis(), marketClock.millis());
         stream.sendSignals();

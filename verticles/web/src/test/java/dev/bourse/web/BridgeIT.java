@@ -177,7 +177,7 @@ class BridgeIT {
                         .put("windows", JsonArray.of(rows.put("limit", 1).put("sort", "luck"))),
                 "b");
         assertThat(browser.reply("b").getString("message"))
-                .isEqualTo("sort must be one of symbol, last, change, volume, time, but is 'luck'");
+                .isEqualTo("sort must be one of symbol, last, change, volume, turnover, time, but is 'luck'");
         browser.request("jump", new JsonObject(), "c");
         JsonObject refusal = browser.reply("c");
         assertThat(refusal.getString("message")).isEqualTo("op must be one of view, acknowledge, but is 'jump'");

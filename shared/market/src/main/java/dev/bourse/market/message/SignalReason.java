@@ -59,12 +59,12 @@ public final class SignalReason {
         return PLACEHOLDER
                 .matcher(signal.reasonTemplate())
                 .replaceAll(found -> Matcher.quoteReplacement(
-                        input(found.group(1)).map(SignalReason::brief).orElse("unknown")));
+                        input(found.group(1)).map(this::figure).orElse("unknown")));
     }
 
     private String unknown() {
         String seen = signal.inputs().stream()
-                .flatMap(each -> input(each.name()).map(value -> each.name() + " " + brief(value)).stream())
+                .flatMap(each -> input(each.name()).map(value -> each.name() + " " + figure(value)).stream())
                 .limit(NAMED_INPUTS)
                 .collect(Collectors.joining(", "));
         return "The engine gives no reason" + (seen.isEmpty() ? "" : ". It saw " + seen);
@@ -137,11 +137,28 @@ public final class SignalReason {
         return Optional.empty();
     }
 
-    /** An input, rounded to the decimals of the signal's price. */
+    /** A price input. An average has more decimals than a traded price, and is rounded to look like one. */
     private Optional<String> price(String name) {
         return input(name)
-                .flatMap(value -> input("last").map(last -> value.setScale(last.scale(), RoundingMode.HALF_EVEN)))
+                .flatMap(value -> input("last")
+                        .map(last -> value.setScale(
+                                value.scale() > last.scale()
+                                        ? Math.min(last.scale(), decimals(value, 2))
+                                        : last.scale(),
+                                RoundingMode.HALF_EVEN)))
                 .map(SignalReason::brief);
+    }
+
+    /** An input of any unit. */
+    private String figure(BigDecimal value) {
+        return brief(value.setScale(Math.min(value.scale(), decimals(value, 4)), RoundingMode.HALF_EVEN));
+    }
+
+    /** At least {@code min} decimals, two more significant digits than that, and all that the signal's price uses. */
+    private int decimals(BigDecimal value, int min) {
+        int ofPrice =
+                input("last").map(last -> last.stripTrailingZeros().scale()).orElse(0);
+        return Math.max(Math.max(min, ofPrice), min + 2 - value.precision() + value.scale());
     }
 
     private static String tenths(BigDecimal value) {

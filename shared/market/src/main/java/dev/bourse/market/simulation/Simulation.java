@@ -2,13 +2,12 @@ package dev.bourse.market.simulation;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Company;
 import java.util.List;
 import java.util.Optional;
 
 /** The data that a simulated market invents in addition to its orders. No history records it. Safe for all threads. */
 public interface Simulation {
-    /** The company behind a stock. */
-    record Company(String symbol, String name, String sector) {}
 
     /** All companies. The stock of the first one trades most. */
     List<Company> companies();

@@ -4,26 +4,39 @@ import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.files.record.RejectionListener;
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.InstrumentDraft;
-import java.io.BufferedReader;
 import java.io.IOException;
+import java.nio.charset.CharacterCodingException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 
 /**
- * Instruments of a universe file, which has one of two forms. In the first form, the first line names {@code symbol}
- * and any of {@code price_decimals}, {@code size_decimals}, {@code tick_size}, {@code lot_size},
- * {@code reference_price}. Other columns such as {@code id} are ignored, since the cluster assigns ids. The second form
- * has lines of {@code id,symbol,close,volume,...} without column names, like daily lists of US equities.
+ * The instruments of a universe file, which is CSV in one of two forms. Either a header names the columns, or the lines
+ * are {@code id,symbol,close,volume,...} without a header, as in daily lists of US equities.
  *
  * @param instruments instruments in the order of the file
+ * @param companies one for each instrument
+ * @param ignoredColumns the unknown columns of the header
  * @param report counts of the lines
  */
-public record UniverseFile(List<InstrumentDraft> instruments, FeedReport report) {
+public record UniverseFile(
+        List<InstrumentDraft> instruments, List<Company> companies, List<String> ignoredColumns, FeedReport report) {
+
+    /** The columns that a header can name. */
+    public static final List<String> COLUMNS = List.of(
+            "symbol",
+            "name",
+            "sector",
+            "currency",
+            "price_decimals",
+            "size_decimals",
+            "tick_size",
+            "lot_size",
+            "reference_price");
 
     /**
      * Reads a whole file.
@@ -31,20 +44,25 @@ public record UniverseFile(List<InstrumentDraft> instruments, FeedReport report)
      * @throws IOException if it cannot be read
      */
     public static UniverseFile read(Path path, RejectionListener rejections) throws IOException {
-        Map<String, InstrumentDraft> drafts = new LinkedHashMap<>();
         RecordCounters counters = new RecordCounters(rejections);
-        try (BufferedReader lines = Files.newBufferedReader(path, StandardCharsets.ISO_8859_1)) {
-            UniverseLines form = null;
-            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
-                byte[] bytes = line.getBytes(StandardCharsets.ISO_8859_1);
-                boolean header = form == null && UniverseLines.isHeader(line);
-                if (form == null) {
-                    form = header ? UniverseLines.named(line) : UniverseLines.equities();
-                }
-                RecordVerdict verdict = header ? RecordVerdict.HEADER : form.line(line, drafts);
-                counters.count(verdict, bytes, 0, bytes.length);
-            }
+        List<String> lines = text(path).lines().toList();
+        int first = (int) lines.stream().takeWhile(String::isBlank).count();
+        UniverseLines form = new UniverseLines(first < lines.size() ? lines.get(first) : "");
+        for (int index = 0; index < lines.size(); index++) {
+            String line = lines.get(index);
+            byte[] bytes = line.getBytes(StandardCharsets.UTF_8);
+            counters.count(
+                    index == first && form.hasHeader() ? RecordVerdict.HEADER : form.add(line), bytes, 0, bytes.length);
         }
-        return new UniverseFile(List.copyOf(drafts.values()), counters.report());
+        return form.file(counters.report());
+    }
+
+    /** Reads UTF-8 with an optional byte order mark, and falls back to Windows-1252, which spreadsheets export. */
+    private static String text(Path path) throws IOException {
+        try {
+            return Files.readString(path).replaceFirst("^\\uFEFF", "");
+        } catch (CharacterCodingException notUtf8) {
+            return new String(Files.readAllBytes(path), Charset.forName("windows-1252"));
+        }
     }
 }

@@ -1,52 +1,74 @@
 package dev.bourse.data.universe;
 
 import dev.bourse.files.format.Digits;
+import dev.bourse.files.record.FeedReport;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
 import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayList;
+import java.util.Currency;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/** One form of the lines in a universe file, with its columns and the defaults of missing ones. */
+/** Parses the lines of a universe file, with defaults for missing columns. */
 final class UniverseLines {
 
     private static final int EQUITY_DECIMALS = 4;
     private static final long DOLLAR = Decimals.power(EQUITY_DECIMALS);
     private static final long CENT = DOLLAR / 100;
 
+    private static final int MAX_TEXT = 256;
+    private static final Pattern CURRENCY = Pattern.compile("([A-Za-z][A-Za-z0-9]{1,11})?");
+
+    /** A quoted or a plain cell, and what ends it. */
+    private static final Pattern CELL =
+            Pattern.compile("\\G\\s*+(?:\"((?:[^\"]|\"\")*+)\"\\s*+|(?!\")([^,]*+))(,|\\z)");
+
+    /** Currencies without a minor unit, such as KRW and JPY. */
+    private static final Set<String> WHOLE_CURRENCIES = Currency.getAvailableCurrencies().stream()
+            .filter(currency -> currency.getDefaultFractionDigits() == 0)
+            .map(Currency::getCurrencyCode)
+            .collect(Collectors.toUnmodifiableSet());
+
+    private final Map<String, InstrumentDraft> drafts = new LinkedHashMap<>();
+    private final List<Company> companies = new ArrayList<>();
     private final List<String> names;
+
+    /** A list of US equities without a header. Its tick size is a cent for prices of a dollar or more. */
     private final boolean equities;
 
-    private UniverseLines(List<String> names, boolean equities) {
-        this.names = names;
-        this.equities = equities;
+    UniverseLines(String firstLine) {
+        List<String> header = cells(firstLine.toLowerCase(Locale.ROOT));
+        equities = !header.contains("symbol");
+        names = equities ? List.of("id", "symbol", "reference_price") : header;
     }
 
-    static boolean isHeader(String line) {
-        return columns(line).contains("symbol");
+    boolean hasHeader() {
+        return !equities;
     }
 
-    /** The form with the columns of this first line. */
-    static UniverseLines named(String header) {
-        return new UniverseLines(columns(header), false);
-    }
-
-    /** US equities, with prices in dollars with 4 decimals. The tick size is a cent for prices from a dollar on. */
-    static UniverseLines equities() {
-        return new UniverseLines(List.of("id", "symbol", "reference_price"), true);
+    UniverseFile file(FeedReport report) {
+        List<String> ignored = new ArrayList<>(equities ? List.of() : names);
+        UniverseFile.COLUMNS.forEach(ignored::remove);
+        return new UniverseFile(List.copyOf(drafts.values()), List.copyOf(companies), List.copyOf(ignored), report);
     }
 
     /** Adds the instrument of a line. */
-    RecordVerdict line(String line, Map<String, InstrumentDraft> drafts) {
+    RecordVerdict add(String line) {
         if (line.isBlank()) {
             return RecordVerdict.BLANK;
         }
-        String[] values = line.split(",", -1);
-        if (values.length < names.size()) {
+        List<String> values = cells(line);
+        if (values.size() < names.size()) {
             return RecordVerdict.TRUNCATED;
         }
         String symbol = value(values, "symbol", "");
@@ -56,7 +78,15 @@ final class UniverseLines {
         if (drafts.containsKey(symbol)) {
             return RecordVerdict.DUPLICATE;
         }
-        int priceDecimals = decimals(value(values, "price_decimals", String.valueOf(EQUITY_DECIMALS)));
+        Company company = new Company(
+                symbol, value(values, "name", ""), value(values, "sector", ""), value(values, "currency", ""));
+        // An unquoted comma in a name shifts the cells after it.
+        boolean shifted = !equities && values.stream().skip(names.size()).anyMatch(cell -> !cell.isEmpty());
+        return shifted || !isValid(company) ? RecordVerdict.MALFORMED : add(company, values);
+    }
+
+    private RecordVerdict add(Company company, List<String> values) {
+        int priceDecimals = decimals(value(values, "price_decimals", defaultDecimals(company, values)));
         int sizeDecimals = decimals(value(values, "size_decimals", "0"));
         if (priceDecimals < 0 || sizeDecimals < 0) {
             return RecordVerdict.MALFORMED;
@@ -70,13 +100,28 @@ final class UniverseLines {
         if (lot < 1) {
             return Digits.ofSize(lot);
         }
-        drafts.put(symbol, new InstrumentDraft(symbol, priceDecimals, sizeDecimals, tick, lot, price));
+        companies.add(company);
+        drafts.put(
+                company.symbol(), new InstrumentDraft(company.symbol(), priceDecimals, sizeDecimals, tick, lot, price));
         return RecordVerdict.ACCEPTED;
     }
 
-    private String value(String[] values, String name, String fallback) {
+    private static boolean isValid(Company company) {
+        return company.name().length() <= MAX_TEXT
+                && company.sector().length() <= MAX_TEXT
+                && CURRENCY.matcher(company.currency()).matches();
+    }
+
+    private String defaultDecimals(Company company, List<String> values) {
+        String prices = value(values, "tick_size", "") + value(values, "reference_price", "");
+        return WHOLE_CURRENCIES.contains(company.currency()) && !prices.contains(".")
+                ? "0"
+                : String.valueOf(EQUITY_DECIMALS);
+    }
+
+    private String value(List<String> values, String name, String fallback) {
         int column = names.indexOf(name);
-        String value = column < 0 ? fallback : values[column].strip();
+        String value = column < 0 ? fallback : values.get(column);
         return value.isEmpty() ? fallback : value;
     }
 
@@ -90,9 +135,16 @@ final class UniverseLines {
         return text.length() == 1 && text.charAt(0) >= '0' && text.charAt(0) <= '9' ? text.charAt(0) - '0' : -1;
     }
 
-    private static List<String> columns(String line) {
-        return Arrays.stream(line.split(",", -1))
-                .map(name -> name.strip().toLowerCase(Locale.ROOT))
-                .toList();
+    /** Splits a line according to RFC 4180. Returns no cells if its quotes are unbalanced. */
+    private static List<String> cells(String line) {
+        List<String> cells = new ArrayList<>();
+        Matcher cell = CELL.matcher(line);
+        while (cell.find()) {
+            cells.add((cell.group(1) == null ? cell.group(2) : cell.group(1).replace("\"\"", "\"")).strip());
+            if (cell.group(3).isEmpty()) {
+                return cells;
+            }
+        }
+        return List.of();
     }
 }

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.files.record.RejectionListener;
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.file.SharedData;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -45,6 +47,40 @@ final class UniverseFileTest {
                         RecordVerdict.TRUNCATED, 1L,
                         RecordVerdict.MALFORMED, 1L));
         assertThat(universe.report().records()).isEqualTo(10);
+    }
+
+    @Test
+    void namesCanBeQuotedOrNonAsciiAndUnknownColumnsAreReported(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(folder.resolve("stocks.csv"), "\uFEFF" + """
+            "Symbol",Name,Sector,Currency,Industry
+            TSLA,"Tesla, Inc.",Consumer,USD,Cars
+            "TOY", "Toys ""R"" Us" ,,,
+            005930,삼성전자,Technology,KRW,Chips
+            NKE,Nike, Inc.,Consumer,USD,Shoes
+            OPEN,"Unclosed,Consumer,USD,Shoes
+            SIGN,Sign,Consumer,$,Shoes
+            """);
+
+        UniverseFile universe = UniverseFile.read(file, RejectionListener.NONE);
+
+        assertThat(universe.companies())
+                .containsExactly(
+                        new Company("TSLA", "Tesla, Inc.", "Consumer", "USD"),
+                        new Company("TOY", "Toys \"R\" Us", "", ""),
+                        new Company("005930", "삼성전자", "Technology", "KRW"));
+        assertThat(universe.instruments()).map(InstrumentDraft::priceDecimals).containsExactly(4, 4, 0);
+        assertThat(universe.ignoredColumns()).containsExactly("industry");
+        assertThat(universe.report().rejected())
+                .isEqualTo(Map.of(RecordVerdict.MALFORMED, 2L, RecordVerdict.TRUNCATED, 1L));
+    }
+
+    @Test
+    void aFileThatIsNotUtf8IsReadAsWindows1252(@TempDir Path folder) throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("stocks.csv"), "symbol,name\r\nNESN,Nestlé\r\n", StandardCharsets.ISO_8859_1);
+
+        assertThat(UniverseFile.read(file, RejectionListener.NONE).companies())
+                .containsExactly(new Company("NESN", "Nestlé", "", ""));
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.bourse.sandbox.market;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.simulation.Simulation;
 import java.util.List;
 import java.util.Optional;

@@ -4,12 +4,14 @@ import dev.bourse.classification.ClassificationGroup;
 import dev.bourse.data.DataGroup;
 import dev.bourse.data.feed.ExchangeFeed;
 import dev.bourse.gateway.EmbeddedGateway;
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.marketdata.EmbeddedMarketData;
 import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.cluster.LocalNode;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.registry.CompanyDirectory;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Origin;
@@ -54,6 +56,7 @@ public final class SandboxPage {
     private final WebGroup web;
     private final List<Group> groups;
     private long headlines;
+    private List<Company> companies = List.of();
 
     /** Nothing runs before {@link #start}. */
     public SandboxPage(SandboxMarket market, EmbeddedGateway gateway, EmbeddedMarketData marketData, Clock clock) {
@@ -88,12 +91,23 @@ public final class SandboxPage {
         Map<String, String> all = new HashMap<>(SETTINGS);
         all.putAll(ofMarket);
         Settings settings = Settings.of(all);
+        publishCompanies();
+        node.instruments().onChange((change, universe) -> publishCompanies());
         Future<?> deployed =
                 vertx.eventBus().consumer(BarRequest.ADDRESS, bars::answer).completion();
         for (Group group : groups) {
             deployed = deployed.compose(before -> group.deploy(node, settings));
         }
         return deployed;
+    }
+
+    /** The market can list further stocks while it runs. */
+    private void publishCompanies() {
+        List<Company> listed = market.simulation().companies();
+        if (!listed.equals(companies)) {
+            companies = listed;
+            node.instruments().companies().publish(CompanyDirectory.Source.SIMULATION, listed);
+        }
     }
 
     private void publish(Headline headline) {

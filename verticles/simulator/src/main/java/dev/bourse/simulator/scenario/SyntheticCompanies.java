@@ -2,6 +2,7 @@ package dev.bourse.simulator.scenario;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.crowd.CrowdHistory;
@@ -32,14 +33,19 @@ public final class SyntheticCompanies implements Simulation {
     public static Simulation ofRecording(List<FlowInstrument> instruments) {
         return new SyntheticCompanies(
                 instruments.stream()
-                        .map(each -> new Company(each.symbol(), "Recording of " + each.symbol(), "Recorded"))
+                        .map(each -> new Company(
+                                each.symbol(), "Recording of " + each.symbol(), "Recorded", each.currency()))
                         .toList(),
                 Optional.empty());
     }
 
     private static List<Company> companiesOf(CrowdScenario scenario) {
         return scenario.stocks().stream()
-                .map(stock -> new Company(stock.symbol(), stock.name(), stock.sector()))
+                .map(stock -> new Company(
+                        stock.symbol(),
+                        stock.name(),
+                        stock.sector(),
+                        stock.instrument().currency()))
                 .toList();
     }
 

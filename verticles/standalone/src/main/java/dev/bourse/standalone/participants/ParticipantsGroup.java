@@ -8,6 +8,7 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.cluster.Node;
+import dev.bourse.platform.cluster.registry.CompanyDirectory;
 import dev.bourse.platform.config.CalendarOptions;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
@@ -213,7 +214,11 @@ public final class ParticipantsGroup implements Group {
                 ended.complete();
             }
         });
-        return Future.succeededFuture();
+        return node.instruments()
+                .companies()
+                .publish(
+                        CompanyDirectory.Source.SIMULATION,
+                        simulation().map(Simulation::companies).orElse(List.of()));
     }
 
     /**

@@ -55,9 +55,13 @@ final class ViewRequest {
         String sortName = text(window, "sort");
         Sort sort = Sort.of(sortName).orElseThrow(() -> invalid("sort", sortName, "one of " + SORTS));
         String search = window.containsKey("search") ? text(window, "search") : "";
+        String currency = window.containsKey("currency") ? text(window, "currency") : "";
+        if (currency.length() > RowQuery.MAX_SEARCH) {
+            throw invalid("currency", currency, "a currency code such as USD");
+        }
         return new PageView.Range(
                 id,
-                new RowQuery(search, sort, flag(window, "descending")),
+                new RowQuery(search, currency, sort, flag(window, "descending")),
                 (int) number(window, "offset", PageView.MAX_OFFSET),
                 (int) number(window, "limit", PageView.MAX_ROWS));
     }

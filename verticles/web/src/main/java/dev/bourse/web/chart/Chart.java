@@ -8,6 +8,8 @@ import dev.bourse.market.instrument.Instrument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * The newest bars of one instrument and period, with indicators. Each change gets the next <em>version</em> of the
@@ -96,11 +98,25 @@ public final class Chart {
             return newest.isEmpty();
         }
         Bar known = entries.getLast().bar;
-        return newest.stream()
-                .anyMatch(bar -> bar.start() == known.start()
-                        && bar.prices()
-                                .map(Bar.Prices::open)
-                                .equals(known.prices().map(Bar.Prices::open)));
+        return !lacksKnownBar(newest)
+                && newest.stream()
+                        .anyMatch(bar -> bar.start() == known.start()
+                                && bar.prices()
+                                        .map(Bar.Prices::open)
+                                        .equals(known.prices().map(Bar.Prices::open)));
+    }
+
+    /** A bar disappears if its only trade is cancelled. Clients cannot remove a single bar, so the chart restarts. */
+    private boolean lacksKnownBar(List<Bar> newest) {
+        Set<Long> starts = newest.stream()
+                .filter(bar -> bar.prices().isPresent())
+                .map(Bar::start)
+                .collect(Collectors.toSet());
+        return entries.stream()
+                .map(Entry::bar)
+                .anyMatch(bar -> bar.start() >= newest.getFirst().start()
+                        && bar.prices().isPresent()
+                        && !starts.contains(bar.start()));
     }
 
     /** Forgets all bars. The indicators start again with these earlier ones. */

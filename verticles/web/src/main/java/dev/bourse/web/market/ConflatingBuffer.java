@@ -1,5 +1,6 @@
 package dev.bourse.web.market;
 
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateDecimals;
@@ -34,7 +35,8 @@ public final class ConflatingBuffer {
     private long droppedSignals;
     private long unknownInstruments;
     private long conflated;
-    private long tickedAtMillis = Long.MIN_VALUE / 2;
+    private long tickedAtMillis = FeedCadence.NEVER;
+    private long lastTickTime = FeedCadence.NEVER;
     private volatile Runnable arrival = () -> {};
 
     /** Sets what announces new data. It runs under the lock, so a drain that it causes finds that data. */
@@ -45,10 +47,9 @@ public final class ConflatingBuffer {
     /** Adds states that an owner published just now. */
     public void live(StateBatch batch, long nowMillis) {
         synchronized (lock) {
-            if (batch.size() > 0) {
+            if (add(batch, batch.header().ingestedNanos())) {
                 tickedAtMillis = nowMillis;
             }
-            add(batch, batch.header().ingestedNanos());
         }
     }
 
@@ -81,6 +82,7 @@ public final class ConflatingBuffer {
         List<Signal> arrived;
         long dropped;
         long tickedAt;
+        long tickTime;
         synchronized (lock) {
             full = filling;
             filling = empty;
@@ -90,9 +92,10 @@ public final class ConflatingBuffer {
             dropped = droppedSignals;
             droppedSignals = 0;
             tickedAt = tickedAtMillis;
+            tickTime = lastTickTime;
         }
         full.moveTo(market);
-        market.tickedAt(tickedAt);
+        market.cadence().ticked(tickedAt, tickTime);
         log.missed(dropped);
         // Signals of several partitions arrive in any order. The sort is stable, so an instrument's signals keep their
         // order.
@@ -141,7 +144,9 @@ public final class ConflatingBuffer {
         }
     }
 
-    private void add(StateBatch batch, long ingestedNanos) {
+    /** Returns whether the batch has a new tick of a feed. Derived topics and bar closes continue without a feed. */
+    private boolean add(StateBatch batch, long ingestedNanos) {
+        boolean ticked = false;
         if (batch.size() > 0) {
             arrival.run();
         }
@@ -156,11 +161,17 @@ public final class ConflatingBuffer {
             // The close of a bar repeats the sequence of the last tick.
             int step = StateDecimals.isClose(batch.value(index, StateField.DECIMALS)) ? 0 : 1;
             if (epoch > epochs[slot] || (epoch == epochs[slot] && sequence - step >= sequences[slot])) {
+                if (sequence != sequences[slot]
+                        && !Instrument.isDerived(instruments.instrument(slot).symbol())) {
+                    ticked = true;
+                    lastTickTime = Math.max(lastTickTime, batch.value(index, StateField.TIME));
+                }
                 epochs[slot] = epoch;
                 sequences[slot] = sequence;
                 conflated += filling.put(slot, batch, index, ingestedNanos) ? 1 : 0;
             }
         }
+        return ticked;
     }
 
     /** Rows by slot, with a list of the slots that have one. */

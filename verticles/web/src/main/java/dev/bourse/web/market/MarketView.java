@@ -1,11 +1,15 @@
 package dev.bourse.web.market;
 
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import java.math.BigDecimal;
 import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,13 +26,16 @@ public final class MarketView {
     private @Nullable NewestState[] states = new NewestState[0];
     private long version;
     private long trades;
-    private long lastTickMillis = Long.MIN_VALUE / 2;
+    private final FeedCadence cadence = new FeedCadence();
+    private List<Company> companies = List.of();
+    private Map<String, String> currencies = Map.of();
+    private int companiesHash;
 
     public InstrumentTable instruments() {
         return instruments;
     }
 
-    /** Increases when instruments are added or removed, or their decimals change. */
+    /** Increases when instruments are added or removed, or their decimals or currencies change. */
     public long instrumentsVersion() {
         return instrumentsVersion;
     }
@@ -81,21 +88,42 @@ public final class MarketView {
         return signalClasses[slot];
     }
 
-    /**
-     * The time at which this process last received ticks, in milliseconds since 1970. Before the first tick, it is far
-     * in the past.
-     */
-    public long lastTickMillis() {
-        return lastTickMillis;
+    public FeedCadence cadence() {
+        return cadence;
+    }
+
+    public List<Company> companies() {
+        return companies;
+    }
+
+    /** Changes with {@link #companies()}, and is the same in all processes. */
+    public int companiesHash() {
+        return companiesHash;
+    }
+
+    /** Replaces the names, sectors and currencies. */
+    public void setCompanies(List<Company> all) {
+        companies = all;
+        companiesHash = all.hashCode();
+        currencies = all.stream()
+                .filter(company -> !company.currency().isEmpty())
+                .collect(Collectors.toMap(Company::symbol, Company::currency));
+        instrumentsVersion++;
+    }
+
+    /** The currency of a row's prices, or {@link Company#NO_CURRENCY}. */
+    public String currency(int slot) {
+        Instrument instrument = instruments.instrument(slot);
+        String currency = Company.NO_CURRENCY;
+        for (String former : instrument.formerSymbols()) {
+            currency = currencies.getOrDefault(former, currency);
+        }
+        return currencies.getOrDefault(instrument.symbol(), currency);
     }
 
     /** The number of trades since the first row of each instrument, without derived instruments. */
     public long trades() {
         return trades;
-    }
-
-    void tickedAt(long millis) {
-        lastTickMillis = millis;
     }
 
     void row(int slot, long[] source, int offset) {

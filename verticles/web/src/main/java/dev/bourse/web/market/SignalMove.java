@@ -1,20 +1,23 @@
 package dev.bourse.web.market;
 
+import dev.bourse.market.bar.Bar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalPrice;
 import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateField;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What the market did at a signal. Each engine has its own idea of strength, so signals are compared by this instead.
  *
+ * @param price at the signal
  * @param change of the price in the last five minutes, as a fraction
  * @param volume how many times the usual volume has traded, at least 1
  */
-record SignalMove(double change, double volume) {
+record SignalMove(double price, double change, double volume) {
     /** A move must be more than two ticks. The half allows for averages, which lie between ticks. */
     private static final double MIN_TICKS = 2.5;
 
@@ -27,6 +30,9 @@ record SignalMove(double change, double volume) {
 
     /** A signal that is further from the newest state cannot be measured by it. */
     private static final long MAX_AGE_MILLIS = 60_000;
+
+    /** A move begins at the last price before the minute five minutes ago. */
+    private static final long SPAN_MILLIS = 360_000;
 
     /** Null if the price has hardly moved, if it has moved against the signal, or if that is not known. */
     static @Nullable SignalMove of(Signal signal, MarketView market, int slot) {
@@ -54,7 +60,7 @@ record SignalMove(double change, double volume) {
             return null;
         }
         double volume = value(state, StateField.RELATIVE_VOLUME) / WHOLE;
-        return new SignalMove(price / before - 1, Math.clamp(volume, 1, MAX_VOLUME));
+        return new SignalMove(price, price / before - 1, Math.clamp(volume, 1, MAX_VOLUME));
     }
 
     /**
@@ -84,6 +90,30 @@ record SignalMove(double change, double volume) {
 
     private static double decimal(long value, int decimals) {
         return value / StrictMath.pow(10, decimals);
+    }
+
+    /**
+     * Whether both ends of the move are within the range of the minute bars around it. Bars reflect cancels and
+     * corrections, so this is false if the move began or ended at a trade that no longer stands.
+     *
+     * @param time of the signal
+     * @param bars oldest first
+     */
+    boolean isConfirmedBy(List<Bar> bars, long time) {
+        double low = Double.POSITIVE_INFINITY;
+        double high = Double.NEGATIVE_INFINITY;
+        for (Bar bar : bars.reversed()) {
+            if (bar.prices().isPresent() && bar.start() / 1_000 < time + MAX_AGE_MILLIS) {
+                low = Math.min(low, bar.prices().get().low().doubleValue());
+                high = Math.max(high, bar.prices().get().high().doubleValue());
+                if (bar.start() / 1_000 <= time - SPAN_MILLIS) {
+                    break;
+                }
+            }
+        }
+        double before = price / (1 + change);
+        double rounding = MIN_CHANGE * before;
+        return Math.min(before, price) >= low - rounding && Math.max(before, price) <= high + rounding;
     }
 
     double strength() {

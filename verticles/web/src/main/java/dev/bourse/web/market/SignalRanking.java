@@ -1,5 +1,7 @@
 package dev.bourse.web.market;
 
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.message.Signal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -12,6 +14,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 
 /**
  * The few signals that matter, in a list that changes slowly enough to be read. All signals of one move of an
@@ -35,10 +38,18 @@ public final class SignalRanking {
     private static final long KEPT_MILLIS = 900_000;
     private static final double NEWS_FACTOR = 2;
     private static final int MAX_ENGINES = 8;
+    private static final int MAX_EARLY = 16_384;
+
+    /** Enough minute bars for the oldest event and its move. */
+    private static final int VERIFIED_BARS = 30;
+
+    /** Signals that arrived before the state that caused them. */
+    private final List<Signal> early = new ArrayList<>();
 
     private final Map<Integer, Event> events = new HashMap<>();
     private final List<Event> shown = new ArrayList<>();
     private Headlines headlines = (symbol, time) -> Optional.empty();
+    private Bars bars = (instrument, period, limit, reply) -> {};
     private List<Row> rows = List.of();
     private long version;
     private long refreshed = Long.MIN_VALUE / 2;
@@ -51,6 +62,13 @@ public final class SignalRanking {
     public interface Headlines {
         /** The headline about a symbol that can explain a move at a time, in milliseconds since 1970. */
         Optional<String> at(String symbol, long time);
+    }
+
+    /** Queries the latest bars of an instrument. */
+    @FunctionalInterface
+    public interface Bars {
+        /** Replies on the ranking's thread, oldest bar first. A failed query has no reply. */
+        void latest(int instrument, BarSize period, int limit, Consumer<List<Bar>> reply);
     }
 
     /**
@@ -69,6 +87,7 @@ public final class SignalRanking {
         private Optional<String> headline = Optional.empty();
         private double score;
         private long shownSince;
+        private long verifiedVersion;
 
         Event(Signal signal, SignalMove move) {
             this.signal = signal;
@@ -96,6 +115,11 @@ public final class SignalRanking {
         headlines = source;
     }
 
+    /** Sets the source of the bars that reveal cancelled and corrected trades. */
+    public void verifyBy(Bars source) {
+        bars = source;
+    }
+
     /** The strongest first. */
     public List<Row> rows() {
         return rows;
@@ -107,6 +131,15 @@ public final class SignalRanking {
     }
 
     void add(Signal signal, MarketView market, int slot) {
+        // States and signals travel separately. On a slow feed, the previous state is too old to measure a signal.
+        if (market.value(slot, RowColumn.TIME) < signal.cause().time() && early.size() < MAX_EARLY) {
+            early.add(signal);
+        } else {
+            measure(signal, market, slot);
+        }
+    }
+
+    private void measure(Signal signal, MarketView market, int slot) {
         SignalMove move = SignalMove.of(signal, market, slot);
         if (move == null) {
             return;
@@ -129,11 +162,13 @@ public final class SignalRanking {
     }
 
     /** Ranks the events again if that is due. The time is that of a monotonic clock. */
-    public void refresh(long nowMillis, InstrumentTable instruments) {
+    public void refresh(long nowMillis, MarketView market) {
         if (nowMillis - refreshed < REFRESH_MILLIS) {
             return;
         }
         refreshed = nowMillis;
+        InstrumentTable instruments = market.instruments();
+        measureEarly(market);
         events.values()
                 .removeIf(event -> instruments.slot(event.signal.instrument()) < 0
                         || marketTime - event.signal.cause().time() > KEPT_MILLIS);
@@ -150,6 +185,40 @@ public final class SignalRanking {
                 Collections.swap(shown, at, at - 1);
             }
         }
+        publish();
+        for (Event event : List.copyOf(shown)) {
+            verify(event, market.version(instruments.slot(event.signal.instrument())));
+        }
+    }
+
+    private void measureEarly(MarketView market) {
+        for (Signal signal : early) {
+            int slot = market.instruments().slot(signal.instrument());
+            if (slot >= 0) {
+                measure(signal, market, slot);
+            }
+        }
+        early.clear();
+    }
+
+    /** Drops an event if its trade was cancelled or corrected. Either changes the version of the instrument's row. */
+    private void verify(Event event, long rowVersion) {
+        if (event.verifiedVersion == rowVersion) {
+            return;
+        }
+        Signal signal = event.signal;
+        bars.latest(signal.instrument(), BarSize.MINUTE, VERIFIED_BARS, latest -> {
+            event.verifiedVersion = rowVersion;
+            if (event.signal.equals(signal)
+                    && !event.move.isConfirmedBy(latest, signal.cause().time())) {
+                events.remove(signal.instrument(), event);
+                shown.remove(event);
+                publish();
+            }
+        });
+    }
+
+    private void publish() {
         List<Row> next = shown.stream().map(Event::row).toList();
         version += next.equals(rows) ? 0 : 1;
         rows = next;

@@ -16,6 +16,8 @@ public enum Sort {
     CHANGE,
     /** The session's volume, compared as a decimal. */
     VOLUME,
+    /** The last price times the volume. It is only comparable within one currency. */
+    TURNOVER,
     /** The time of the last tick. */
     TIME;
 
@@ -43,8 +45,15 @@ public enum Sort {
             case LAST -> ordered(market.decimal(slot, RowColumn.LAST));
             case CHANGE -> change(market.changeBase(slot), market.value(slot, RowColumn.LAST));
             case VOLUME -> ordered(market.decimal(slot, RowColumn.VOLUME));
+            case TURNOVER -> ordered(turnover(market, slot));
             case TIME -> market.value(slot, RowColumn.TIME);
         };
+    }
+
+    private static @Nullable BigDecimal turnover(MarketView market, int slot) {
+        BigDecimal last = market.decimal(slot, RowColumn.LAST);
+        BigDecimal volume = market.decimal(slot, RowColumn.VOLUME);
+        return last == null || volume == null ? null : last.multiply(volume).abs();
     }
 
     private static long change(long base, long last) {

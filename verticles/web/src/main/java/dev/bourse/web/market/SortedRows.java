@@ -58,7 +58,7 @@ public final class SortedRows {
         if (!instrumentsChanged && !moved) {
             return;
         }
-        int[] next = instrumentsChanged ? matching(market.instruments()) : Arrays.copyOf(slots, count);
+        int[] next = instrumentsChanged ? matching(market) : Arrays.copyOf(slots, count);
         if (query.sort() == Sort.SYMBOL) {
             if (query.descending()) {
                 reverse(next);
@@ -76,12 +76,14 @@ public final class SortedRows {
         sortedAtMillis = nowMillis;
     }
 
-    private int[] matching(InstrumentTable instruments) {
+    private int[] matching(MarketView market) {
+        InstrumentTable instruments = market.instruments();
         int[] all = instruments.bySymbol();
         int[] matching = new int[all.length];
         int found = 0;
         for (int slot : all) {
-            if (query.search().isEmpty() || instruments.matches(slot, query.search())) {
+            if ((query.search().isEmpty() || instruments.matches(slot, query.search()))
+                    && (query.currency().isEmpty() || query.currency().equals(market.currency(slot)))) {
                 matching[found++] = slot;
             }
         }

@@ -96,6 +96,9 @@ public final class AnalysisApi {
     /** A search reads all instruments or news, on the thread that also forwards orders. */
     private static final int SEARCHES_PER_SECOND = 100;
 
+    /** The list of companies has no pages, so it counts as this many further searches. */
+    private static final int SEARCHES_OF_COMPANIES = 10;
+
     private static final int SEARCH_BURST = 500;
     private static final int MAX_ADDRESSES = 10_000;
     private static final int RETRY_SECONDS = 1;
@@ -214,6 +217,9 @@ public final class AnalysisApi {
         TokenBuckets<Party> rates = new TokenBuckets<>(SEARCHES_PER_SECOND, SEARCH_BURST, MAX_ADDRESSES);
         ContractRouter.Service searches = (operation, context) -> {
             rates.admit(address.apply(context), clock.monotonicNanos());
+            if (operation.equals("companies")) {
+                rates.charge(address.apply(context), SEARCHES_OF_COMPANIES, clock.monotonicNanos());
+            }
             return operations.answer(operation, context);
         };
         return (operation, context) -> (switch (operation) {
@@ -221,7 +227,7 @@ public final class AnalysisApi {
                     case "analysisCandles", "signals", "signalOutcomes" -> past;
                     case "checkConditions" -> checks;
                     case "analysisState", "venueBooks" -> queries;
-                    case "analysisInstruments", "listNews" -> searches;
+                    case "analysisInstruments", "listNews", "companies" -> searches;
                     default -> operations;
                 })
                 .answer(operation, context);
@@ -267,9 +273,8 @@ public final class AnalysisApi {
     }
 
     private Future<JsonObject> companies() {
-        return Future.succeededFuture(AnalysisDocuments.companies(
-                        simulation.get().map(Simulation::companies).orElse(List.of()))
-                .json());
+        return Future.succeededFuture(
+                AnalysisDocuments.companies(market.companies()).json());
     }
 
     private Future<JsonObject> state(ApiRequest request) {

@@ -4,9 +4,9 @@ import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.indicator.IndicatorCalculator;
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
-import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.http.SignalDocument;
@@ -18,13 +18,14 @@ import java.util.List;
 final class AnalysisDocuments {
     private AnalysisDocuments() {}
 
-    static Api.Companies companies(List<Simulation.Company> all) {
+    static Api.Companies companies(List<Company> all) {
         return new Api.Companies()
                 .companies(all.stream()
                         .map(each -> new Api.CompaniesCompaniesItem()
                                 .symbol(each.symbol())
                                 .name(each.name())
-                                .sector(each.sector()))
+                                .sector(each.sector())
+                                .currency(each.currency()))
                         .toList());
     }
 

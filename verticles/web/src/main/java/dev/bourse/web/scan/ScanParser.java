@@ -163,8 +163,9 @@ final class ScanParser extends FormulaParser<ScanParser.Term> {
             Term inner = number(bracket(name));
             return apply(inner, inner, false, (value, same) -> Math.abs(value));
         }
-        if (!name.text().equals("symbol")) {
-            throw name.fault("the function abs or symbol");
+        boolean isCurrency = name.text().equals("currency");
+        if (!isCurrency && !name.text().equals("symbol")) {
+            throw name.fault("the function abs, currency or symbol");
         }
         List<SymbolPattern> patterns = patterns();
         for (SymbolPattern pattern : patterns) {
@@ -176,7 +177,9 @@ final class ScanParser extends FormulaParser<ScanParser.Term> {
         return new Term(name, true, table -> {
             double[] all = new double[table.size()];
             for (SymbolPattern pattern : patterns) {
-                Arrays.setAll(all, row -> pattern.matches(table.symbol(row)) ? 1 : all[row]);
+                Arrays.setAll(
+                        all,
+                        row -> pattern.matches(isCurrency ? table.currency(row) : table.symbol(row)) ? 1 : all[row]);
             }
             return all;
         });

@@ -25,6 +25,7 @@ final class ScanTable {
     private StateLayout layout = new StateLayout(List.of());
     private Map<String, ScanColumn> columns = ScanColumn.of(layout);
     private Instrument[] instruments = {};
+    private String[] currencies = {};
     private long[][] records = {};
     private int size;
     private long newestTime;
@@ -34,6 +35,7 @@ final class ScanTable {
         int[] slots = market.instruments().bySymbol();
         if (records.length < slots.length) {
             instruments = new Instrument[slots.length];
+            currencies = new String[slots.length];
             records = new long[slots.length][0];
         }
         values.clear();
@@ -43,6 +45,7 @@ final class ScanTable {
             NewestState state = market.state(slot);
             Instrument instrument = market.instruments().instrument(slot);
             if (state != null && !Instrument.isDerived(instrument.symbol())) {
+                currencies[size] = market.currency(slot);
                 add(instrument, state);
             }
         }
@@ -73,6 +76,10 @@ final class ScanTable {
 
     Map<String, ScanColumn> columns() {
         return columns;
+    }
+
+    String currency(int row) {
+        return currencies[row];
     }
 
     String symbol(int row) {

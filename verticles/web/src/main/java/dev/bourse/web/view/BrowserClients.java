@@ -1,5 +1,6 @@
 package dev.bourse.web.view;
 
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -96,9 +98,9 @@ public final class BrowserClients {
      * @param heartbeat longest time between two frames
      * @param timeout time after which a client is disconnected if it does not acknowledge a frame, or does not send its
      *     first view
-     * @param stale time without ticks after which frames are marked as not live
+     * @param calendar the hours in which ticks are expected. Empty in a sandbox, whose feed is never delayed
      */
-    public record Timing(long frame, long heartbeat, long timeout, long stale) {}
+    public record Timing(long frame, long heartbeat, long timeout, Optional<TradingCalendar> calendar) {}
 
     /** The scans of the clients, with which alerts share their results and their allowance. */
     public Scans scans() {
@@ -210,6 +212,7 @@ public final class BrowserClients {
 
     /** Serves the groups whose turn has come since the last call. Call it {@link #TURNS} times in each interval. */
     public void tick(long nowMillis, long timeOfDayMillis) {
+        timing.calendar().ifPresent(calendar -> market.cadence().refresh(calendar, nowMillis, timeOfDayMillis));
         writer.refresh(nowMillis, timeOfDayMillis);
         long current = nowMillis * TURNS / timing.frame();
         for (long turn = Math.max(lastTurn, current - TURNS) + 1; turn <= current; turn++) {
@@ -253,7 +256,7 @@ public final class BrowserClients {
             return;
         }
         if (client.throttle.hasCredit() && client.sink.hasRoom()) {
-            writer.send(client, view, nowMillis, Math.abs(nowMillis - market.lastTickMillis()) <= timing.stale());
+            writer.send(client, view, nowMillis, !market.cadence().isDelayed());
         } else {
             client.sink.delayed();
             closeAfterTimeout(client, client.throttle.delay(nowMillis), Reason.NEVER_ACKNOWLEDGED);

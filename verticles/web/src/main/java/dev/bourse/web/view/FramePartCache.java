@@ -12,6 +12,7 @@ import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
 import dev.bourse.web.market.SignalRanking;
 import dev.bourse.web.scan.Scan;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.WeakHashMap;
@@ -61,7 +62,7 @@ final class FramePartCache {
             instruments = new byte[size][];
             rows = new EncodedRow[size];
         }
-        log.ranking().refresh(nowMillis, market.instruments());
+        log.ranking().refresh(nowMillis, market);
         long elapsed = Math.abs(nowMillis - summaryMillis);
         if (elapsed >= SUMMARY_MILLIS) {
             tradesPerSecond = ((market.trades() - tradesBefore) * 1_000 + elapsed / 2) / elapsed;
@@ -175,6 +176,14 @@ final class FramePartCache {
         });
         whole.best().ifPresent(best -> mover("best", best));
         whole.worst().ifPresent(worst -> mover("worst", worst));
+        out.field("session")
+                .string(market.cadence()
+                        .session()
+                        .name()
+                        .toLowerCase(Locale.ROOT)
+                        .replace('_', '-'));
+        market.cadence().lastTick().ifPresent(time -> out.field("lastTick").number(time));
+        out.field("companiesHash").number(market.companiesHash());
         return out.end('}').copy();
     }
 

@@ -58,6 +58,17 @@ class ChartsTest {
     }
 
     @Test
+    void aBarWhoseOnlyTradeWasCancelledRestartsTheChart() {
+        Chart chart = charts.acquire(instrument(1), BarSize.MINUTE, List.of());
+        charts.answered(charts.due(0).getFirst(), bars(0, 1, 2), List.of());
+
+        charts.answered(new BarRequest(chart, Charts.RECENT_BARS), bars(0, 2), List.of());
+
+        assertThat(chart.restartedAfter(0)).isTrue();
+        assertThat(chart.changedAfter(0)).isEqualTo(bars(0, 2));
+    }
+
+    @Test
     void onlyTheNewestBarsAreKept() {
         Chart chart = charts.acquire(instrument(1), BarSize.MINUTE, List.of());
         charts.answered(charts.due(0).getFirst(), bars(LongStream.range(0, 300).toArray()), List.of());

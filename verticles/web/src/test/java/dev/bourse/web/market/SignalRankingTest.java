@@ -2,10 +2,12 @@ package dev.bourse.web.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.market.bar.Bar;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateField;
 import dev.bourse.web.StateBatches;
+import java.math.BigDecimal;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -26,13 +28,17 @@ class SignalRankingTest {
         updates.setInstruments(InstrumentTable.of(StateBatches.universe(100)), market, log);
     }
 
-    private void signal(int id, String engine, long cents, long strength, Signal.Input... inputs) {
+    private void state(int id, long cents) {
         updates.live(new StateBatches().state(id, ++sequence, now, cents).batch(), now);
         updates.drainTo(market, log);
         long[] state = Objects.requireNonNull(market.state(id)).record();
         state[StateField.CHANGE_5M.ordinal()] = (cents - 1_000) * 1_000;
         state[StateField.SPREAD.ordinal()] = StateField.ABSENT;
         state[StateField.RELATIVE_VOLUME.ordinal()] = id == 99 ? 400_0000 : StateField.ABSENT;
+    }
+
+    private void signal(int id, String engine, long cents, long strength, Signal.Input... inputs) {
+        state(id, cents);
         Signal.Source source = new Signal.Source(engine, "1");
         Signal.Cause cause = new Signal.Cause(sequence, now);
         log.append(new Signal(id, "S" + id, source, "NEW_HIGH", strength, cause, List.of(inputs)), market);
@@ -40,7 +46,7 @@ class SignalRankingTest {
 
     private List<String> after(long millis) {
         now += millis;
-        log.ranking().refresh(now, market.instruments());
+        log.ranking().refresh(now, market);
         return log.ranking().rows().stream().map(row -> row.signal().symbol()).toList();
     }
 
@@ -112,6 +118,64 @@ class SignalRankingTest {
         List<String> second = after(SignalRanking.REFRESH_MILLIS);
         assertThat(second).filteredOn(first::contains).hasSize(SignalRanking.ROWS - SignalRanking.MAX_REPLACED);
         assertThat(after(SignalRanking.REFRESH_MILLIS - 1)).isEqualTo(second);
+    }
+
+    /** Replaces the minute bars of all instruments. Each bar has one price, and the first starts at time 0. */
+    private void bars(long... cents) {
+        List<Bar> bars = IntStream.range(0, cents.length)
+                .mapToObj(minute -> {
+                    Bar bar = StateBatches.bar(minute, "100.00", 1);
+                    BigDecimal price = BigDecimal.valueOf(cents[minute], 2);
+                    return new Bar(
+                            bar.start(),
+                            bar.end(),
+                            Optional.of(new Bar.Prices(price, price, price, price)),
+                            bar.totals());
+                })
+                .toList();
+        log.ranking().verifyBy((instrument, period, limit, reply) -> reply.accept(bars));
+    }
+
+    @Test
+    void aCancelledPrintIsDroppedFromTheRankingButStaysInTheLog() {
+        after(60_000);
+        signal(1, "own", 10_000, 0);
+        bars(1_000, 10_000);
+        assertThat(after(60_000)).containsExactly("S1");
+        state(1, 1_000);
+        bars(1_000, 10_000, 1_000);
+        assertThat(after(60_000)).as("a spike that reverted is a real move").containsExactly("S1");
+
+        state(1, 1_000);
+        bars(1_000, 1_000, 1_000);
+
+        assertThat(after(SignalRanking.REFRESH_MILLIS)).isEmpty();
+        assertThat(log.next()).isEqualTo(1);
+        signal(1, "own", 1_020, 0);
+        bars(1_000, 1_000, 1_000, 1_020);
+        assertThat(after(SignalRanking.REFRESH_MILLIS)).containsExactly("S1");
+    }
+
+    @Test
+    void aMoveThatBeganAtACancelledPrintIsDropped() {
+        after(60_000);
+        signal(1, "own", 100, 0);
+        bars(100, 100);
+
+        assertThat(after(SignalRanking.REFRESH_MILLIS)).isEmpty();
+    }
+
+    @Test
+    void aSignalThatOvertakesItsStateIsMeasuredByThatState() {
+        state(1, 1_000);
+        after(61_000);
+        log.append(
+                new Signal(1, "S1", new Signal.Source("own", "1"), "UP", 0, new Signal.Cause(2, now), List.of()),
+                market);
+        state(1, 1_050);
+
+        assertThat(after(SignalRanking.REFRESH_MILLIS)).containsExactly("S1");
+        assertThat(log.ranking().rows().getFirst().change()).isEqualTo(500);
     }
 
     @Test

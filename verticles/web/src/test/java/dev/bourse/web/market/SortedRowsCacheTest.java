@@ -2,6 +2,7 @@ package dev.bourse.web.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.web.StateBatches;
@@ -38,6 +39,21 @@ class SortedRowsCacheTest {
         given(new StateBatches().state(0, 1, 5, 1_000).state(1, 1, 5, 9_999_999));
         assertThat(symbols(sortedRowsCache.acquire(new RowQuery("", Sort.LAST, true), 0)))
                 .containsExactly("CENTS", "FINE");
+    }
+
+    @Test
+    void turnoverRanksAnExpensiveStockAboveAHighVolumeOneWithinACurrency() {
+        list(StateBatches.universe(3));
+        given(new StateBatches().state(0, 900, 5, 300).state(1, 40, 5, 53_800).state(2, 40, 5, 7_100_000));
+        SortedRows rows = sortedRowsCache.acquire(new RowQuery("", "USD", Sort.TURNOVER, true), 0);
+
+        market.setCompanies(List.of(
+                new Company("S00000", "", "", "USD"),
+                new Company("S00001", "", "", "USD"),
+                new Company("S00002", "", "", "KRW")));
+        sortedRowsCache.refresh(rows, 0);
+
+        assertThat(symbols(rows)).containsExactly("S00001", "S00000");
     }
 
     @Test

@@ -2,6 +2,7 @@ package dev.bourse.web.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.http.limit.Party;
@@ -38,6 +39,7 @@ class ScanTest {
         states.state(1, 20, 90_000, 9_700).previousClose(10_000);
         states.state(2, 10, 30_000, 10_003).previousClose(8_000);
         states.state(3, 40, 89_500, 10_000).state(4, 1, 90_000, 20_000);
+        market.setCompanies(List.of(new Company("UP", "", "", "USD"), new Company("GAP", "", "", "KRW")));
         updates.live(states.batch(), 0);
         updates.drainTo(market, log);
     }
@@ -59,6 +61,8 @@ class ScanTest {
         last / (change - change) > 0                     | ''
         age >= 60                                        | GAP
         turnover = 102 * 300                             | UP
+        currency(USD) order by turnover desc             | UP
+        currency(KRW, XXX)                               | BANK DOWN GAP
         symbol(B*, ?P) and not symbol(BANK)              | UP
         """)
     void aScanFindsItsInstrumentsInItsOrderAndAnUnknownValueMatchesNothing(String scan, String symbols) {
@@ -96,7 +100,7 @@ class ScanTest {
         change > 2 order [last]            | by
         change > 2 order by last [down]    | asc, desc or the end
         last > 2 * ([gap] > 1)             | a number and not a condition
-        [index](BANK*) > 1                 | the function abs or symbol
+        [index](BANK*) > 1                 | the function abs, currency or symbol
         symbol([^INDEX])                   | a symbol
         """)
     void aWrongScanIsRefusedWithThePlaceOfItsError(String marked, String reason) {

@@ -153,11 +153,12 @@ class BrowserClientsTest extends ClientsFixture {
     }
 
     @Test
-    void afterFiveSecondsWithoutTicksFramesAreNotLive() {
+    void framesAreNotLiveWhileTheFeedIsDelayed() {
         BrowserClient client = connect(rows(0, 1));
         states(new StateBatches().state(0, 1, 1, 10_000));
-        tickAt(5_000);
-        tickAt(6_000);
+        tickAt(90_000);
+        assertThat(sink(client).take()).last().asString().contains("\"live\":true");
+        tickAt(95_000);
         assertThat(sink(client).take()).last().asString().contains("\"live\":false");
     }
 
@@ -301,7 +302,8 @@ class BrowserClientsTest extends ClientsFixture {
         assertThat(sink(client).take()).hasSize(2).last().asString().endsWith("""
             "summary":{"tradesPerSecond":30,"instruments":5000,"advancing":2,"declining":1,\
             "index":{"level":100253,"change":25},\
-            "best":{"symbol":"S00000","change":125},"worst":{"symbol":"S00001","change":-50}}}\
+            "best":{"symbol":"S00000","change":125},"worst":{"symbol":"S00001","change":-50},\
+            "session":"regular","lastTick":60,"companiesHash":0}}\
             """);
     }
 

@@ -1,6 +1,7 @@
 package dev.bourse.web.view;
 
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.web.StateBatches;
@@ -18,6 +19,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 
 /** Clients of a market with 5,000 instruments, on a virtual clock. */
@@ -34,7 +36,12 @@ abstract class ClientsFixture {
     final Charts charts = new Charts(market, 1_000);
     final SortedRowsCache cache = new SortedRowsCache(market, 1_000);
     final BrowserClients clients = new BrowserClients(
-            market, log, cache, charts, MAX_CHARTS, new BrowserClients.Timing(100, 1_000, 30_000, 5_000));
+            market,
+            log,
+            cache,
+            charts,
+            MAX_CHARTS,
+            new BrowserClients.Timing(100, 1_000, 30_000, Optional.of(TradingCalendar.of(TradingCalendar.CONTINUOUS))));
     long now;
 
     @BeforeEach

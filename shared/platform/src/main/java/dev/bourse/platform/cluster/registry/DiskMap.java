@@ -31,6 +31,7 @@ public final class DiskMap implements MapStore<Object, Object> {
             "bourse.instruments",
             "bourse.symbols",
             "bourse.counters",
+            "bourse.companies",
             "bourse.news",
             "bourse.chat",
             "bourse.data.vendors",

@@ -63,6 +63,7 @@ public final class HazelcastInstruments implements InstrumentRegistry {
     private final IMap<String, Long> counters;
     private final MapMirror<Integer, String> mirror;
     private final UniverseFollower follower;
+    private final CompanyDirectory companies;
     private final List<Registration> listeners = new CopyOnWriteArrayList<>();
 
     private record Registration(Context context, InstrumentListener listener) {}
@@ -73,6 +74,7 @@ public final class HazelcastInstruments implements InstrumentRegistry {
         this.rows = hazelcast.getMap("bourse.instruments");
         this.symbols = hazelcast.getMap("bourse.symbols");
         this.counters = hazelcast.getMap("bourse.counters");
+        this.companies = new CompanyDirectory(new HazelcastTexts(vertx, hazelcast.getMap("bourse.companies")));
         this.follower = new UniverseFollower(vertx.getOrCreateContext(), this::notifyListeners);
         this.mirror = new MapMirror<>(vertx, rows, this::rowChanged);
     }
@@ -92,6 +94,11 @@ public final class HazelcastInstruments implements InstrumentRegistry {
     /** Completes when this process knows all instruments that are in the maps now. */
     public Future<Void> reload() {
         return mirror.reload().compose(loaded -> follower.settled());
+    }
+
+    @Override
+    public CompanyDirectory companies() {
+        return companies;
     }
 
     @Override

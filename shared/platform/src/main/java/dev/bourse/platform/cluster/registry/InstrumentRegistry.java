@@ -17,6 +17,11 @@ public interface InstrumentRegistry {
     /** The instruments that this process knows. */
     Universe universe();
 
+    /** The instruments' names, sectors and currencies. A fixed registry has none. */
+    default CompanyDirectory companies() {
+        return new CompanyDirectory(SharedTexts.NONE);
+    }
+
     /**
      * Adds an instrument with a new id. The future completes when this process's universe contains it. It fails with
      * {@link IllegalArgumentException} if the symbol is taken.

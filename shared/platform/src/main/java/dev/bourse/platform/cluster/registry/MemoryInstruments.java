@@ -17,6 +17,7 @@ import java.util.Optional;
 /** The instruments of a process without a cluster. Safe for all threads. */
 public final class MemoryInstruments implements InstrumentRegistry {
     private final Vertx vertx;
+    private final CompanyDirectory companies = new CompanyDirectory(new MemoryTexts());
     private final List<InstrumentListener> listeners = new ArrayList<>();
     private volatile Universe universe;
     private int nextId;
@@ -25,6 +26,11 @@ public final class MemoryInstruments implements InstrumentRegistry {
         this.vertx = vertx;
         universe = initial;
         nextId = initial.nextId();
+    }
+
+    @Override
+    public CompanyDirectory companies() {
+        return companies;
     }
 
     @Override
