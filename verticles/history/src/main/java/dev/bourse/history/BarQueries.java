@@ -7,8 +7,10 @@ import dev.bourse.history.table.TickSql;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarJoin;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.time.Clock;
@@ -21,10 +23,14 @@ import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,6 +98,9 @@ final class BarQueries {
             if (!quotesOnly && kinds.contains(List.of("cancel"))) {
                 minutes = newestMinutes("(" + TickSql.barsAfterCancels(since) + ")", request, asked);
             }
+            if (request.period().isOfDates()) {
+                minutes = ofRegularSessions(minutes, since, request);
+            }
             if (kinds.contains(List.of("split"))) {
                 String ticks = quotesOnly ? TickSql.mids(request.symbol()) : "FROM " + TickSql.RAW + since;
                 minutes = inNewShares(minutes, splits(since), ticks, request);
@@ -100,6 +109,44 @@ final class BarQueries {
         BarJoin join = new BarJoin(calendar, request.period());
         minutes.reversed().forEach(join::add);
         return new JsonObject().put("bars", BarJson.encode(join.newest(request.limit(), completeFrom)));
+    }
+
+    /** Leaves out extended hours, but keeps the closing prints after the bell. Both lists are newest first. */
+    private List<Bar> ofRegularSessions(List<Bar> minutes, String where, BarRequest request) throws IOException {
+        RegularHours hours = new RegularHours(calendar);
+        List<Bar> regular = new ArrayList<>();
+        minutes.stream()
+                .collect(Collectors.groupingBy(minute -> hours.at(minute.start() / 1_000)))
+                .forEach((day, rows) -> regular.addAll(overlappingSession(day, rows)));
+        if (regular.size() < minutes.size()) {
+            Set<Long> known = regular.stream().map(Bar::start).collect(Collectors.toSet());
+            String marked = TickSql.standing("FROM " + TickSql.RAW + where) + " AND flags & " + TickFlags.REGULAR_HOURS
+                    + " != 0";
+            newestMinutes("(" + HistorySql.barsOf(marked) + ")", request, MAX_MINUTES).stream()
+                    .filter(minute -> !known.contains(minute.start()))
+                    .forEach(regular::add);
+        }
+        regular.sort(Comparator.comparingLong(Bar::start).reversed());
+        return regular;
+    }
+
+    /**
+     * A vendor's bar is stored in its first minute, without a trade count. Its length is taken from the spacing of the
+     * date's rows, and a single one is a daily bar.
+     */
+    private static List<Bar> overlappingSession(RegularHours.Day day, List<Bar> rows) {
+        OptionalLong spacing = IntStream.range(1, rows.size())
+                .mapToLong(
+                        index -> (rows.get(index - 1).start() - rows.get(index).start()) / 1_000)
+                .min();
+        return rows.stream()
+                .filter(row -> {
+                    long start = row.start() / 1_000;
+                    boolean ofVendor = row.totals().trades() == 0;
+                    long end = start + Math.max(MINUTE_MILLIS, ofVendor ? spacing.orElse(0) : 0);
+                    return (ofVendor && spacing.isEmpty()) || (start < day.close() && end > day.open());
+                })
+                .toList();
     }
 
     private boolean hasTraded(BarRequest request) throws IOException {

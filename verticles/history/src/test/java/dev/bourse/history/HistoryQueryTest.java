@@ -242,12 +242,29 @@ class HistoryQueryTest {
         assertEquals(List.of("1.010000 1.020000 1.020000 0"), openHighCloseAndVolume());
     }
 
+    @Test
+    void aDailyCandleHasTheClosingPrintAndAVendorsDailyBarButNoExtendedHours() throws IOException, SQLException {
+        add(-31 * 3_600, 50, 100, BarPrice.CLOSE.flags());
+        add(0, 900, 1, TickFlags.TRADE);
+        add(3 * 3_600, 100, 2, TickFlags.TRADE);
+        add(9 * 3_600 + 1, 101, 4, TickFlags.REGULAR_HOURS);
+        add(9 * 3_600 + 2, 900, 8, TickFlags.TRADE);
+        convertAdded();
+
+        assertEquals(
+                List.of("0.500000 0.500000 0.500000 100", "1.000000 1.010000 1.010000 6"),
+                openHighCloseAndVolume(TradingCalendar.US_EQUITIES, BarSize.DAY));
+    }
+
     private List<String> openHighCloseAndVolume() throws IOException {
+        return openHighCloseAndVolume(TradingCalendar.CONTINUOUS, BarSize.MINUTE);
+    }
+
+    private List<String> openHighCloseAndVolume(String calendar, BarSize size) throws IOException {
         Vertx vertx = Vertx.vertx();
         try {
-            JsonObject answer = new BarQueries(
-                            vertx, database, LIMITS, TradingCalendar.of(TradingCalendar.CONTINUOUS), Clock.SYSTEM)
-                    .bars(new BarRequest("M&M 'B'", BarSize.MINUTE, BarRequest.NOW, 10, 6, 0));
+            JsonObject answer = new BarQueries(vertx, database, LIMITS, TradingCalendar.of(calendar), Clock.SYSTEM)
+                    .bars(new BarRequest("M&M 'B'", size, BarRequest.NOW, 10, 6, 0));
             return BarJson.decode(answer.getJsonArray("bars")).stream()
                     .map(bar -> {
                         Bar.Prices prices = bar.prices().orElseThrow();

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.snapshot.DataVersion;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -81,6 +82,22 @@ class BatchCodecTest {
                 random.longs(size).toArray(),
                 random.longs(size).toArray(),
                 random.longs(size).toArray());
+    }
+
+    @Test
+    void statesOfVersion3LackTheExtendedHoursAndKeepTheirOtherColumns() {
+        StateBatch states = states(new Random(1));
+        long[] expected = states.records().clone();
+        for (int at = 0; at < expected.length; at += states.layout().stride()) {
+            Arrays.fill(expected, at + 32, at + StateField.COUNT, StateField.ABSENT);
+        }
+        DataVersion.setOfCluster(3);
+        try {
+            StateBatch decoded = (StateBatch) BatchCodec.decode(ByteBuffer.wrap(BatchCodec.encode(states)));
+            assertThat(decoded.records()).isNotEmpty().isEqualTo(expected);
+        } finally {
+            DataVersion.setOfCluster(DataVersion.NEWEST);
+        }
     }
 
     private static StateBatch states(Random random) {

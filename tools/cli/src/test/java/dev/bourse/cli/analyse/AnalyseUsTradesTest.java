@@ -123,7 +123,8 @@ class AnalyseUsTradesTest {
         Map<String, Map<String, TreeMap<Instant, List<UsTrades.Trade>>>> bySymbol = new TreeMap<>();
         for (UsTrades.Trade trade :
                 trades.stream().filter(UsTrades.Trade::counts).toList()) {
-            for (String period : PERIODS) {
+            boolean inDailyBars = zone.getId().equals("UTC") || trade.isOfRegularSession();
+            for (String period : inDailyBars ? PERIODS : PERIODS.subList(0, PERIODS.indexOf("1d"))) {
                 bySymbol.computeIfAbsent(trade.symbol(), symbol -> new HashMap<>())
                         .computeIfAbsent(period, _ -> new TreeMap<>())
                         .computeIfAbsent(start(period, trade.time(), zone), start -> new ArrayList<>())

@@ -38,6 +38,13 @@ public final class UsTrades {
         /** Derivatively priced, out of sequence and prior reference price. */
         private static final int NOT_LAST = 0x200_4200;
 
+        private static final int CLOSING_PRINT = 0x80;
+
+        boolean isOfRegularSession() {
+            long sinceMidnight = time.toEpochMilli() - MIDNIGHT.toInstant().toEpochMilli();
+            return (sinceMidnight >= 19 * HOUR / 2 && sinceMidnight < 16 * HOUR) || (conditions & CLOSING_PRINT) != 0;
+        }
+
         boolean counts() {
             return (conditions & OFFICIAL) == 0;
         }
