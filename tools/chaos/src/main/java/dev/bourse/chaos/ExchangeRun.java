@@ -335,6 +335,8 @@ final class ExchangeRun implements AutoCloseable {
 
     private Map<String, String> settings() {
         Map<String, String> settings = LocalCluster.isolated(ports.hosts());
+        // The nodes keep nothing in Hazelcast, and Raft has its own quorum.
+        settings.put("cluster.minimum", "1");
         settings.put("exchange.members", String.valueOf(NODES));
         settings.put("exchange.hosts", String.join(",", ports.hosts()));
         settings.put("exchange.port", String.valueOf(ports.base()));

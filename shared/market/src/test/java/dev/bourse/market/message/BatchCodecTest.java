@@ -24,7 +24,7 @@ class BatchCodecTest {
         TickBatch batch =
                 new TickBatch(HEADER, new int[] {5}, new long[] {1}, new long[] {2}, new long[] {-1}, new long[] {4});
         assertThat(HexFormat.of().formatHex(BatchCodec.encode(batch)))
-                .isEqualTo("01" + "03" + "03000000" + "0700000000000000" + "0900000000000000" + "0b00000000000000"
+                .isEqualTo("01" + "04" + "03000000" + "0700000000000000" + "0900000000000000" + "0b00000000000000"
                         + "0d00000000000000" + "0f00000000000000" + "01000000"
                         + "05000000" + "0100000000000000" + "0200000000000000" + "ffffffffffffffff"
                         + "0400000000000000" + "00000000");

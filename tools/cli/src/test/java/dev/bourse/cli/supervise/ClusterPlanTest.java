@@ -1,6 +1,7 @@
 package dev.bourse.cli.supervise;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
@@ -103,6 +104,19 @@ class ClusterPlanTest {
                         "--exchange.directory=data/trading/exchange/exchange-3");
         assertThat(arguments.get("web-2")).contains("--web.gateway=http://127.0.0.1:7000", "--cluster.minimum=5");
         assertThat(arguments.get("trading-1")).contains("--participants.rate=5");
+    }
+
+    @Test
+    void theLocalMajorityIsNoQuorumForAClusterThatSpansHosts() {
+        assertThatThrownBy(() -> plan("--cluster.host=10.0.0.2")).hasMessageContaining("cluster.size is not set");
+        assertThat(plan("--cluster.host=10.0.0.2", "--cluster.size=27").members())
+                .allSatisfy(
+                        member -> assertThat(member.arguments()).contains("--cluster.size=27", "--cluster.minimum=14"));
+    }
+
+    private static ClusterPlan plan(String... arguments) {
+        SettingSources sources = SettingSources.read(List.of(arguments), Map.of());
+        return CommandLine.populateCommand(new SuperviseCommand()).plan(sources, Settings.of(sources), Map.of());
     }
 
     private static Map<String, Integer> counts(int data, int state, int classification, int web) {
