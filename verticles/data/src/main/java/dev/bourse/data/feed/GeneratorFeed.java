@@ -36,7 +36,7 @@ public final class GeneratorFeed implements Feed {
     private static final long STRIDE_MILLIS = 1_000;
 
     /** After a longer stop of all processes, the ticks of that time are left out. */
-    private static final long MAX_CATCH_UP_MILLIS = TimeUnit.HOURS.toMillis(1);
+    private static final long MAX_CATCH_UP_MILLIS = TimeUnit.MINUTES.toMillis(5);
 
     private final Map<Integer, GeneratorCursor> cursors = new TreeMap<>();
     private final Set<Integer> changed = new HashSet<>();
@@ -60,7 +60,7 @@ public final class GeneratorFeed implements Feed {
                         "data.generator.period", Duration.ofSeconds(1), Duration.ofMillis(1), Duration.ofHours(1))
                 .toMillis();
         historyMillis = settings.duration(
-                        "data.generator.history", Duration.ofMinutes(5), Duration.ZERO, Duration.ofDays(30))
+                        "data.generator.history", Duration.ofSeconds(10), Duration.ZERO, Duration.ofDays(30))
                 .toMillis();
     }
 
