@@ -7,6 +7,7 @@ import dev.bourse.market.instrument.InstrumentDraft;
 import dev.bourse.platform.cluster.registry.InstrumentRegistry;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
+import java.util.Collection;
 import java.util.List;
 import java.util.NoSuchElementException;
 import java.util.Optional;
@@ -88,9 +89,18 @@ public final class RegistryInstruments implements InstrumentDirectory {
         return add(draft(symbol, priceDecimals, sizeDecimals));
     }
 
-    /** As {@link #add(String, int, int)}, with the default decimals. */
-    public Future<Instrument> add(String symbol) {
-        return add(symbol, VendorFields.DECIMALS, VendorFields.DECIMALS);
+    /**
+     * Adds as many symbols as the limit allows, with the default decimals. They are added together, because each change
+     * takes the cluster's lock, rebuilds the universe and causes an fsync.
+     */
+    public Future<?> addAll(Collection<String> symbols) {
+        List<InstrumentDraft> drafts = symbols.stream()
+                .limit(adding ? Math.max(0, max - registry.universe().size()) : 0)
+                .map(symbol -> draft(symbol, VendorFields.DECIMALS, VendorFields.DECIMALS))
+                .toList();
+        return drafts.isEmpty()
+                ? Future.failedFuture(new NoSuchElementException("no symbol may be added"))
+                : registry.addAll(drafts).onFailure(cause -> addFailed(drafts.getFirst(), cause));
     }
 
     /**

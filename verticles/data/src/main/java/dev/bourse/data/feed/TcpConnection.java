@@ -130,7 +130,10 @@ final class TcpConnection implements TcpAnswers {
             }
             case NEW_SYMBOL -> {
                 pauseReading();
-                feed.context().instruments().add(session.newSymbol()).onComplete(added -> proceed(added.succeeded()));
+                feed.context()
+                        .instruments()
+                        .addAll(session.newSymbols())
+                        .onComplete(added -> proceed(added.succeeded()));
             }
             case CLOSED -> {}
         }
