@@ -97,6 +97,7 @@ final class BackupWriter {
                         lines.add("archive " + archive.toAbsolutePath().normalize()));
         checkpoints();
         history();
+        analysis();
         files(Store.FILES, site.files(), name -> true);
         files(Store.SECRETS, site.secrets(), name -> false);
         if (wanted.contains(Store.REDIS) && servers.hasRedis()) {
@@ -133,6 +134,15 @@ final class BackupWriter {
                 path -> path.equals(staging) || site.checkpoints().containsValue(path);
         int files = PrivateCopy.ofChanging(site.history(), of(Store.HISTORY), skipped, this::copy);
         done(Store.HISTORY, files + " files of " + site.history());
+    }
+
+    /** Comes after the history, which catches up from the replay logs. */
+    private void analysis() throws IOException {
+        if (wanted.contains(Store.ANALYSIS) && AnalysisCopy.isStandalone(site.analysis())) {
+            done(
+                    Store.ANALYSIS,
+                    AnalysisCopy.write(site.analysis(), of(Store.ANALYSIS)) + " files of " + site.analysis());
+        }
     }
 
     private void files(Store store, Map<String, Path> files, Predicate<String> needed) throws IOException {

@@ -129,9 +129,10 @@ final class Restore {
                             .orElse(site.redisFolder().toString()));
                 }
             }
-            case HISTORY -> {
-                if (!PrivateCopy.names(site.history(), file -> false).isEmpty()) {
-                    places.add(site.history().toString());
+            case HISTORY, ANALYSIS -> {
+                Path folder = target(store, "");
+                if (!PrivateCopy.names(folder, file -> false).isEmpty()) {
+                    places.add(folder.toString());
                 }
             }
             case SECRETS, FILES -> {
@@ -200,7 +201,7 @@ final class Restore {
 
     /** Writes all stores. */
     void write(Optional<Fork> fork) throws IOException, SQLException {
-        for (Store store : List.of(Store.SECRETS, Store.FILES, Store.HISTORY, Store.CHECKPOINTS)) {
+        for (Store store : List.of(Store.SECRETS, Store.FILES, Store.HISTORY, Store.ANALYSIS, Store.CHECKPOINTS)) {
             if (stores.contains(store)) {
                 copy(store);
             }
@@ -245,6 +246,7 @@ final class Restore {
             case FILES ->
                 FILES.resolve(first.equals("market-calendar") ? "market" : first)
                         .resolve(rest);
+            case ANALYSIS -> site.analysis().resolve(name);
             default -> site.history().resolve(name);
         };
     }

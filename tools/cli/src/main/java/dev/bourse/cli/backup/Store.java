@@ -12,6 +12,8 @@ enum Store {
     REDIS,
     /** Past ticks, candles, signals and books. */
     HISTORY,
+    /** The replay logs and checkpoints of external feeds, which cannot be derived from the journal. */
+    ANALYSIS,
     /** The snapshots from which gateway, market data, reporting and history start. */
     CHECKPOINTS,
     /** The secrets of the exchange and of the gateways. */

@@ -75,7 +75,8 @@ public final class VerifyCommand implements Callable<Integer> {
             faults.addAll(ofStore.values());
             if (backup.has(store) && (ofStore.isEmpty() || store == Store.EXCHANGE)) {
                 attempt(() -> read(backup, store));
-            } else if (!backup.has(store) && store != Store.FILES && store != Store.CHECKPOINTS) {
+            } else if (!backup.has(store)
+                    && !List.of(Store.FILES, Store.CHECKPOINTS, Store.ANALYSIS).contains(store)) {
                 out().println("WARNING: the backup has no " + store);
             }
         }
@@ -103,7 +104,7 @@ public final class VerifyCommand implements Callable<Integer> {
                 backup.needOfNewerRelease().ifPresent(need -> out().println("WARNING: " + need));
             }
             case REDIS -> say(store, RedisDump.check(backup.of(store)) + " keys");
-            case HISTORY, CHECKPOINTS, SECRETS, FILES ->
+            case HISTORY, ANALYSIS, CHECKPOINTS, SECRETS, FILES ->
                 say(store, backup.names(store).size() + " files");
         }
     }

@@ -5,6 +5,7 @@ import dev.bourse.exchange.access.Keyring;
 import dev.bourse.exchange.access.ProcessRole;
 import dev.bourse.exchange.archive.JournalArchive;
 import dev.bourse.gateway.backoffice.users.FirstPassword;
+import dev.bourse.platform.cluster.replay.LogFolder;
 import dev.bourse.platform.config.CommandSettings;
 import dev.bourse.platform.config.MarketFile;
 import dev.bourse.platform.config.MarketOptions;
@@ -30,6 +31,7 @@ import java.util.stream.Stream;
  * @param secrets the files of secrets, by their names in a backup
  * @param databases the logins that the settings have, by schema. If there is none, the server is in {@code postgres}
  * @param redis the server that the settings name. If there is none, it is in {@code redisFolder}
+ * @param analysis {@code log.folder} of a process that analyses external feeds
  * @param checkpoints the folders with the snapshots of models, by group
  * @param files the files that settings name, by their names in a backup
  */
@@ -44,6 +46,7 @@ public record Site(
         Optional<RedisAddress> redis,
         Path redisFolder,
         Path history,
+        Path analysis,
         Map<String, Path> checkpoints,
         Map<String, Path> files) {
     /** The name of the gateways' secret. */
@@ -80,6 +83,7 @@ public record Site(
                             "marketdata.folder",
                             "marketdata.snapshot-folder",
                             "reporting.snapshot-folder",
+                            "log.folder",
                             "history.folder",
                             "history.snapshot-folder",
                             "database.folder",
@@ -124,6 +128,7 @@ public record Site(
                 RedisAddress.from(settings),
                 settings.path("redis.folder", Path.of("data", "redis")),
                 history,
+                settings.text(LogFolder.KEY).map(Path::of).orElse(LogFolder.STANDALONE),
                 checkpoints(settings, gateway, history),
                 files(settings));
         CommandSettings.requireValid(settings);
