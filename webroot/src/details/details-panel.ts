@@ -56,6 +56,8 @@ function sections(state: InstrumentState): unknown {
   const company = companies.value.get(state.symbol);
   const exactly = (name: string, text: string | undefined): Fact => [name, text && formatPrice(text)];
   return [
+    extendedHours('After hours', state.postmarket),
+    extendedHours('Pre-market', state.premarket),
     section('Session', [
       exactly('Previous close', session.previousClose),
       exactly('Open', session.open),
@@ -87,6 +89,14 @@ function sections(state: InstrumentState): unknown {
       ]),
     ),
   ];
+}
+
+function extendedHours(title: string, { price, changePercent, volume }: InstrumentState['premarket'] = {}): unknown {
+  return section(title, [
+    ['Price', price && formatPrice(price)],
+    ['Change', changePercent && percent(Number(changePercent) / 100)],
+    ['Volume', volume && formatQuantity(volume)],
+  ]);
 }
 
 /** Leaves out unknown values, and a section that has none. */

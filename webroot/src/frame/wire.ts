@@ -174,6 +174,8 @@ export interface Summary {
   readonly session: 'pre-market' | 'regular' | 'after-hours' | 'closed';
   /** The event time of the latest tick. Absent before the first. */
   readonly lastTick?: number;
+  /** The start of that tick's date. */
+  readonly dayStart: number;
   /** Changes when names, sectors or currencies change. */
   readonly companiesHash: number;
   readonly index?: { readonly level: number; readonly change: number };

@@ -48,7 +48,7 @@ export const COLUMNS: Readonly<Record<string, readonly [title: string, meaning: 
   gap: ['Gap', '% from the previous close to the open'],
   premarket_change: ['Pre-market', '% from the previous close, before the open'],
   postmarket_change: ['After hours', '% from the close, after hours'],
-  relative_volume: ['Pace', 'volume now, in % of a usual minute'],
+  relative_volume: ['Pace', 'volume of five minutes, in % of the usual at this time'],
   session_relative_volume: ['Rel. volume', 'volume today, in % of the usual by now'],
   session_volume: ['Volume', 'volume today'],
   turnover: ['Turnover', 'value traded today, in its own currency'],

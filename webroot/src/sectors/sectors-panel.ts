@@ -10,7 +10,7 @@ import { closeOn, poll } from '../kit/schedule.ts';
 import { palette, translucent, type Palette } from '../kit/theme.ts';
 import { during, Value } from '../kit/value.ts';
 import { lastPrice } from '../shell/last-price.ts';
-import { companies, currencies, feed, showFeedStatus } from '../shell/services.ts';
+import { companies, currencies, feed, showFeedStatus, summary } from '../shell/services.ts';
 import { moveCursor } from '../watchlist/geometry.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { arrange, fullChange, type SectorMap, type Stock } from './sector-map.ts';
@@ -162,17 +162,20 @@ function tools(area: Value<(typeof AREAS)[number]>, full: number): unknown {
     <small class="quiet">${formatPercent(full)}</small>`;
 }
 
+/** Once a day has begun, the stocks that still show the previous day's figures are left out. */
 function stocksOf(market: MarketWindow): readonly Stock[] {
   const { columns, count } = market;
-  return columns.symbol.slice(0, count).flatMap((symbol, place) => {
+  const stocks = columns.symbol.slice(0, count).flatMap((symbol, place) => {
     const at = (column: ArrayLike<number>): number => column[place] as number;
     const last = lastPrice(market, place);
     const change = (last - at(columns.previousClose)) / Math.abs(at(columns.previousClose));
     const weight = Math.abs(last * at(columns.volume)) / scale(at(columns.priceDecimals) + at(columns.sizeDecimals));
     const sector = companies.value.get(symbol)?.sector || 'Other';
     const isStock = at(columns.version) > 0 && !symbol.startsWith('^');
-    return isStock && Number.isFinite(change) ? [{ symbol, sector, weight, change }] : [];
+    return isStock && Number.isFinite(change) ? [{ symbol, sector, weight, change, time: at(columns.time) }] : [];
   });
+  const today = stocks.filter(({ time }) => time >= (summary.value?.dayStart ?? 0));
+  return today.length > 0 ? today : stocks;
 }
 
 function describe({ symbol, sector, change }: Stock): string {

@@ -645,6 +645,7 @@ components:
             declining: {type: integer}
             session: {type: string, enum: [pre-market, regular, after-hours, closed]}
             lastTick: {type: integer, format: int64, description: Event time of the latest tick in milliseconds}
+            dayStart: {type: integer, format: int64, description: Start of that tick's date in milliseconds}
             companiesHash: {type: integer, description: Changes when /v1/analysis/companies changes}
             index:
               type: object

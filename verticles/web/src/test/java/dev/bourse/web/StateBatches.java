@@ -61,6 +61,15 @@ public final class StateBatches {
         return this;
     }
 
+    /** Moves the volume of the state that was added last to the pre-market. */
+    public StateBatches beforeTheOpen() {
+        long[] record = records.getLast();
+        record[StateField.PREMARKET_VOLUME.ordinal()] = record[StateField.SESSION_VOLUME.ordinal()];
+        record[StateField.SESSION_VOLUME.ordinal()] = 0;
+        record[StateField.SESSION_OPEN.ordinal()] = StateField.ABSENT;
+        return this;
+    }
+
     /** The states as a batch of partition 0 and epoch 1. */
     public StateBatch batch() {
         return batch(new BatchHeader(0, 1, 1, 0, 1_000_000, 2_000_000));

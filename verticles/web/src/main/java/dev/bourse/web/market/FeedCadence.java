@@ -37,6 +37,7 @@ public final class FeedCadence {
     private long arrival = NEVER;
     private long updateStart = NEVER;
     private long lastTick = NEVER;
+    private long dayStart;
     private long checkedSecond = NEVER;
     private long lastClosed = NEVER;
     private Session scheduled = Session.REGULAR;
@@ -60,6 +61,9 @@ public final class FeedCadence {
     /** Records when the latest live tick arrived, and the latest event time of all states. */
     void ticked(long arrivalMillis, long eventTime) {
         arrival = arrivalMillis;
+        if (eventTime - lastTick > UPDATE_MILLIS) {
+            checkedSecond = NEVER;
+        }
         lastTick = eventTime;
         if (arrival - updateStart >= UPDATE_MILLIS) {
             // Nights and the sparse extended hours say nothing about the regular session.
@@ -83,6 +87,9 @@ public final class FeedCadence {
         if (checkedSecond != timeOfDay / 1_000) {
             checkedSecond = timeOfDay / 1_000;
             scheduled = scheduled(calendar, Instant.ofEpochMilli(timeOfDay));
+            dayStart = lastTick == NEVER
+                    ? 0
+                    : calendar.day(Instant.ofEpochMilli(lastTick)).start().toEpochMilli();
         }
         if (scheduled != Session.REGULAR) {
             lastClosed = nowMillis;
@@ -114,6 +121,11 @@ public final class FeedCadence {
 
     public Session session() {
         return scheduled != Session.REGULAR && silence > EXTENDED_MILLIS ? Session.CLOSED : scheduled;
+    }
+
+    /** The start of the latest tick's date, or 0. Older states still have the figures of an earlier day. */
+    public long dayStart() {
+        return dayStart;
     }
 
     /** The event time of the latest tick. */

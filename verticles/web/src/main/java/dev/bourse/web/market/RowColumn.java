@@ -21,7 +21,7 @@ public enum RowColumn {
     HIGH(StateField.SESSION_HIGH),
     /** Lowest price of the session. */
     LOW(StateField.SESSION_LOW),
-    /** Volume of the session. */
+    /** Volume of the session, or of the pre-market before the open. */
     VOLUME(StateField.SESSION_VOLUME),
     /** Number of trades in the session. */
     TRADES(StateField.SESSION_TRADES),
@@ -52,6 +52,10 @@ public enum RowColumn {
     static void copy(StateBatch batch, int index, long ingestedNanos, long[] rows, int offset) {
         for (int column = 0; column < FIELDS.length; column++) {
             rows[offset + column] = batch.value(index, FIELDS[column]);
+        }
+        long premarket = batch.value(index, StateField.PREMARKET_VOLUME);
+        if (rows[offset + OPEN.ordinal()] == StateField.ABSENT && premarket != StateField.ABSENT) {
+            rows[offset + VOLUME.ordinal()] = premarket;
         }
         rows[offset + INGESTED] = ingestedNanos;
     }

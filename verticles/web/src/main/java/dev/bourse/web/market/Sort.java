@@ -16,7 +16,9 @@ public enum Sort {
     CHANGE,
     /** The session's volume, compared as a decimal. */
     VOLUME,
-    /** The last price times the volume. It is only comparable within one currency. */
+    /**
+     * The last price times the volume. It is only comparable within one currency. Rows from an earlier day rank lowest.
+     */
     TURNOVER,
     /** The time of the last tick. */
     TIME;
@@ -45,15 +47,18 @@ public enum Sort {
             case LAST -> ordered(market.decimal(slot, RowColumn.LAST));
             case CHANGE -> change(market.changeBase(slot), market.value(slot, RowColumn.LAST));
             case VOLUME -> ordered(market.decimal(slot, RowColumn.VOLUME));
-            case TURNOVER -> ordered(turnover(market, slot));
+            case TURNOVER -> turnover(market, slot);
             case TIME -> market.value(slot, RowColumn.TIME);
         };
     }
 
-    private static @Nullable BigDecimal turnover(MarketView market, int slot) {
+    private static long turnover(MarketView market, int slot) {
         BigDecimal last = market.decimal(slot, RowColumn.LAST);
         BigDecimal volume = market.decimal(slot, RowColumn.VOLUME);
-        return last == null || volume == null ? null : last.multiply(volume).abs();
+        long key = last == null || volume == null
+                ? 0
+                : ordered(last.multiply(volume).abs());
+        return market.value(slot, RowColumn.TIME) < market.cadence().dayStart() ? key - (Long.MAX_VALUE - 1) : key;
     }
 
     private static long change(long base, long last) {

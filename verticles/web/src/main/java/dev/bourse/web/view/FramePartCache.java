@@ -183,6 +183,7 @@ final class FramePartCache {
                         .toLowerCase(Locale.ROOT)
                         .replace('_', '-'));
         market.cadence().lastTick().ifPresent(time -> out.field("lastTick").number(time));
+        out.field("dayStart").number(market.cadence().dayStart());
         out.field("companiesHash").number(market.companiesHash());
         return out.end('}').copy();
     }

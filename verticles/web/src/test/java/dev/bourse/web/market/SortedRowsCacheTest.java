@@ -2,6 +2,7 @@ package dev.bourse.web.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
@@ -54,6 +55,19 @@ class SortedRowsCacheTest {
         sortedRowsCache.refresh(rows, 0);
 
         assertThat(symbols(rows)).containsExactly("S00001", "S00000");
+    }
+
+    @Test
+    void beforeTheOpenPreMarketTurnoverRanksAboveThatOfThePreviousDay() {
+        long today = 90_000_000;
+        list(StateBatches.universe(4));
+        given(new StateBatches().state(0, 800, 5, 100).state(1, 900, 5, 100));
+        given(new StateBatches().state(2, 1, today, 100).beforeTheOpen());
+        given(new StateBatches().state(3, 2, today, 100).beforeTheOpen());
+        market.cadence().refresh(TradingCalendar.of(TradingCalendar.CONTINUOUS), 0, today);
+
+        assertThat(symbols(sortedRowsCache.acquire(new RowQuery("", Sort.TURNOVER, true), 0)))
+                .containsExactly("S00003", "S00002", "S00001", "S00000");
     }
 
     @Test
