@@ -380,10 +380,12 @@ class ChartPanel {
     };
     const back = html`<button type="button" class="pill" @click=${reveal}>Back to now</button>`;
     const { showsSignals } = this;
+    // Only an exchange computes one-second bars by default.
+    const periods = this.periods.value.filter((period) => period !== '1s' || configuration.value.orderBooks);
     const pointed = chart.pointed.value ?? -1;
     render(
       html`<div class="toolbar chart-tools">
-          ${periodTools(choices, choose, this.periods.value)} ${styleTool(this.style)} ${studyTool(choices, choose)}
+          ${periodTools(choices, choose, periods)} ${styleTool(this.style)} ${studyTool(choices, choose)}
           ${comparisonTool(choices, choose)} ${this.drawingTool(bars.length === 0)}
           ${tool('signal', 'Signals', () => showsSignals.set(!showsSignals.value), { isPressed: showsSignals.value })}
           ${iconButton('bell', 'Add an alert', () => editAlert({ symbol: this.symbol, price: this.last() }))}

@@ -20,7 +20,7 @@ import './scanner.css';
 /** The least width of a bar, and the width of a title's letter, in digits. */
 const [BAR_WIDTH, TITLE_SIZE] = [9, 0.8];
 /** The percentages that have a direction. */
-const SIGNED = ['change', 'change_5m', 'gap', 'premarket_change', 'postmarket_change'];
+const SIGNED = ['change', 'change_5m', 'gap', 'session_change', 'premarket_change', 'postmarket_change'];
 
 const loadEditor = () => import('./editor.ts');
 
@@ -224,7 +224,9 @@ function textOf(name: string, unit: string, value: string | null | undefined): s
   } else if (unit === 'time') {
     return formatRecent(Number(value), marketTime());
   }
-  return unit === 'volume' && Number(value) >= 0 ? formatCompact(Number(value), 0) : formatPrice(value);
+  return (unit === 'volume' || name.endsWith('market_volume')) && Number(value) >= 0
+    ? formatCompact(Number(value), 0)
+    : formatPrice(value);
 }
 
 function headline(item: NewsItem | undefined): unknown {

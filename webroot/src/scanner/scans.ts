@@ -47,6 +47,7 @@ export const COLUMNS: Readonly<Record<string, readonly [title: string, meaning: 
   change_5m: ['5 min', '% in the last five minutes'],
   gap: ['Gap', '% from the previous close to the open'],
   premarket_change: ['Pre-market', '% from the previous close, before the open'],
+  premarket_volume: ['Pre. vol.', 'volume before the open'],
   postmarket_change: ['After hours', '% from the close, after hours'],
   relative_volume: ['Pace', 'volume of five minutes, in % of the usual at this time'],
   session_relative_volume: ['Rel. volume', 'volume today, in % of the usual by now'],

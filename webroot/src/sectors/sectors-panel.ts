@@ -57,7 +57,8 @@ export function mount(panel: Panel): void {
     [surface.width, surface.height, area.value, currency.value, stocks.size > 0, companies.value.size].join();
 
   function needsArranging(): boolean {
-    const isDue = feed.time - arranged.at > ARRANGE_EVERY || stocks.size > 1.1 * map.tiles.length;
+    const placed = map.tiles.filter(({ item }) => stocks.has(item.symbol)).length;
+    const isDue = feed.time - arranged.at > ARRANGE_EVERY || stocks.size > 1.1 * placed;
     return shape() !== arranged.shape || (isDue && !isHeld.value);
   }
 

@@ -62,8 +62,9 @@ function figures(row: MarketWindow, currency: string | undefined): unknown {
     first(columns.previousClose),
     first(columns.volume),
   ];
-  // The exchange's last trade can be ahead of the analysis.
-  const [low, high] = [Math.min(first(columns.low), last), Math.max(first(columns.high), last)];
+  // The exchange's last trade can be ahead of the analysis. A feed's can be outside the regular session.
+  const ahead = configuration.value.orderBooks ? [last] : [];
+  const [low, high] = [Math.min(first(columns.low), ...ahead), Math.max(first(columns.high), ...ahead)];
   const fraction = (last - before) / Math.abs(before);
   const change = formatSigned(last - before, decimals);
   return html`<strong class="instrument-price number" data-testid="instrument-last"

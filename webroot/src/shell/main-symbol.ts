@@ -110,9 +110,10 @@ function selectFirst(): void {
   during(
     companies,
     (known, until) => {
-      const query = { search: '', currency: currencies()[0] ?? '', sort: 'turnover', descending: true } as const;
-      if (known !== NOT_LOADED) {
-        closeOn(until, feed.rows({ ...query, offset: 0, limit: CANDIDATES }, select));
+      const query = { search: '', sort: 'turnover', descending: true } as const;
+      // The second query is for a main currency that has no ticks yet.
+      for (const currency of known === NOT_LOADED ? [] : [...currencies().slice(0, 1), '']) {
+        closeOn(until, feed.rows({ ...query, currency, offset: 0, limit: CANDIDATES }, select));
       }
     },
     selected.signal,

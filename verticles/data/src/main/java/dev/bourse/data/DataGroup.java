@@ -12,6 +12,8 @@ import dev.bourse.platform.launch.Group;
 import io.vertx.core.Future;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The data group. It reads ticks from feeds and sends them in batches to the state group. */
@@ -89,7 +91,10 @@ public final class DataGroup implements Group {
     @Override
     public Optional<String> announcement() {
         return Optional.ofNullable(running)
-                .flatMap(DataVerticle::feedProblem)
-                .map(problem -> "A feed does not work: " + problem);
+                .map(verticle -> Stream.concat(
+                                verticle.universeWarnings().stream(),
+                                verticle.feedProblem().map(problem -> "A feed does not work: " + problem).stream())
+                        .collect(Collectors.joining(System.lineSeparator())))
+                .filter(lines -> !lines.isEmpty());
     }
 }

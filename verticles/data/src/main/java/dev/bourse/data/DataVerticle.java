@@ -51,6 +51,8 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
     /** The symbols of the last list of instruments. */
     private Set<String> listed = Set.of();
 
+    private volatile List<String> universeWarnings = List.of();
+
     private volatile @Nullable RejectionFile rejectionFile;
     private long heartbeats;
 
@@ -158,9 +160,14 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
                 .mapEmpty();
     }
 
+    List<String> universeWarnings() {
+        return universeWarnings;
+    }
+
     private Future<Void> seed() {
-        return new UniverseSeed(node, options, Objects.requireNonNull(rejectionFile))
-                .seed(listed)
+        UniverseSeed seed = new UniverseSeed(node, options, Objects.requireNonNull(rejectionFile));
+        return seed.seed(listed)
+                .onSuccess(symbols -> universeWarnings = seed.warnings())
                 .onSuccess(symbols -> listed = symbols)
                 .onComplete(seeded -> claims.configure(options.feeds(), listed))
                 .compose(seeded -> claims.load());

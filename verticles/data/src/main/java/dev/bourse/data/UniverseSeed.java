@@ -4,6 +4,7 @@ import dev.bourse.data.feed.Feed;
 import dev.bourse.data.generator.GeneratedUniverse;
 import dev.bourse.data.universe.UniverseFile;
 import dev.bourse.files.record.RecordVerdict;
+import dev.bourse.files.record.Rejection;
 import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.InstrumentDraft;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -35,6 +37,7 @@ final class UniverseSeed {
     private final Node node;
     private final DataOptions options;
     private final RejectionFile rejections;
+    private final List<String> warnings = new CopyOnWriteArrayList<>();
 
     UniverseSeed(Node node, DataOptions options, RejectionFile rejections) {
         this.rejections = rejections;
@@ -61,6 +64,11 @@ final class UniverseSeed {
                 : Future.succeededFuture(before);
     }
 
+    /** The parts of the universe file that had no effect. */
+    List<String> warnings() {
+        return List.copyOf(warnings);
+    }
+
     private UniverseFile read(Path file) {
         try {
             UniverseFile universe = UniverseFile.read(file, rejections.of("universe"));
@@ -84,20 +92,14 @@ final class UniverseSeed {
 
     private void warnOfIgnored(Path file, UniverseFile universe) {
         if (!universe.ignoredColumns().isEmpty()) {
-            LOG.warn(
-                    "{}: ignoring the columns {}, expected any of {}",
-                    file,
-                    universe.ignoredColumns(),
-                    UniverseFile.COLUMNS);
+            warnings.add(file + ": ignoring the columns " + universe.ignoredColumns() + ", expected any of "
+                    + UniverseFile.COLUMNS);
         }
         if (!universe.report().rejected().isEmpty()) {
-            LOG.warn(
-                    "{}: rejected lines {}, such as {}",
-                    file,
-                    universe.report().rejected(),
-                    universe.report().newestRejections().stream()
-                            .limit(MAX_EXAMPLES)
-                            .toList());
+            List<Rejection> examples = universe.report().newestRejections().stream()
+                    .limit(MAX_EXAMPLES)
+                    .toList();
+            warnings.add(file + ": rejected " + universe.report().rejections() + " lines, such as " + examples);
         }
         Universe known = node.instruments().universe();
         List<String> fixed = universe.instruments().stream()
@@ -107,13 +109,11 @@ final class UniverseSeed {
                 .map(InstrumentDraft::symbol)
                 .toList();
         if (!fixed.isEmpty()) {
-            LOG.warn(
-                    "{}: {} existing instruments keep their decimals, tick size and lot size, such as {}. To change"
-                            + " these, start once without the instrument's line, which discards its state",
-                    file,
-                    fixed.size(),
-                    fixed.stream().limit(MAX_EXAMPLES).toList());
+            warnings.add(file + ": " + fixed.size() + " existing instruments keep their decimals and steps, such as "
+                    + fixed.stream().limit(MAX_EXAMPLES).toList()
+                    + ". To change these, start once without the instrument's line, which discards its state");
         }
+        warnings.forEach(warning -> LOG.warn("{}", warning));
     }
 
     private static boolean hasSameSteps(Instrument existing, InstrumentDraft draft) {

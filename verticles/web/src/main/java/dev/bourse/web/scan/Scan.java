@@ -61,7 +61,7 @@ public final class Scan {
         long steps = STEPS_OF_READING;
         ScanResult next;
         try {
-            ScanParser.Plan plan = ScanParser.parse(query.text(), table.columns());
+            ScanParser.Plan plan = ScanParser.parse(query.text(), table.columns(), table.volumeColumn());
             ScanResult.Matches matches = matches(plan, table);
             steps += (long) table.size() * (plan.steps() + STEPS_OF_RANKING)
                     + (long) STEPS_OF_VALUE

@@ -62,11 +62,11 @@ final class ScanParser extends FormulaParser<ScanParser.Term> {
     }
 
     /** @throws dev.bourse.market.formula.FormulaException with the place of the first error */
-    static Plan parse(String text, Map<String, ScanColumn> columns) {
-        return new ScanParser(text, columns).plan();
+    static Plan parse(String text, Map<String, ScanColumn> columns, String volumeColumn) {
+        return new ScanParser(text, columns).plan(volumeColumn);
     }
 
-    private Plan plan() {
+    private Plan plan(String volumeColumn) {
         Term condition = condition(expression());
         Term rank = constant(BigDecimal.ZERO);
         boolean isOrdered = skip("order");
@@ -80,15 +80,15 @@ final class ScanParser extends FormulaParser<ScanParser.Term> {
         boolean hasCapitals = !peek().text().equals(peek().text().toLowerCase(Locale.ROOT));
         String allowed = isOrdered ? "asc, desc or the end" : "and, or, order by or the end";
         expect("", hasCapitals ? allowed + ", in small letters" : allowed);
-        return new Plan(condition, rank, shown(), steps + stepsOfPatterns + STEPS_OF_COLUMN * named.size());
+        return new Plan(condition, rank, shown(volumeColumn), steps + stepsOfPatterns + STEPS_OF_COLUMN * named.size());
     }
 
-    private List<ScanColumn> shown() {
+    private List<ScanColumn> shown(String volumeColumn) {
         Set<String> names = new LinkedHashSet<>(List.of("last", "change"));
         names.addAll(named);
         names.remove("age");
         if (names.size() == 2) {
-            names.add("session_volume");
+            names.add(volumeColumn);
         }
         return names.stream()
                 .limit(MAX_SHOWN)

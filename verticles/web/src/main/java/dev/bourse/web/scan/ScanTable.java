@@ -20,6 +20,11 @@ import org.jspecify.annotations.Nullable;
  * state, in the order of their symbols, and none for derived topics. Used by one thread.
  */
 final class ScanTable {
+    private static final List<StateField> EXTENDED_HOURS = List.of(
+            StateField.PREMARKET_PRICE,
+            StateField.PREMARKET_VOLUME,
+            StateField.POSTMARKET_PRICE,
+            StateField.POSTMARKET_VOLUME);
 
     private final Map<String, double[]> values = new HashMap<>();
     private StateLayout layout = new StateLayout(List.of());
@@ -29,6 +34,7 @@ final class ScanTable {
     private long[][] records = {};
     private int size;
     private long newestTime;
+    private boolean isPremarket;
 
     /** Copies the states, so that a column that is read later belongs to the same moment. */
     void load(MarketView market) {
@@ -49,6 +55,28 @@ final class ScanTable {
                 add(instrument, state);
             }
         }
+        separateDays(market.cadence().dayStart());
+    }
+
+    /** A stock that has not traded today still has its last day's state, whose extended hours are over. */
+    private void separateDays(long dayStart) {
+        boolean hasOpened = false;
+        boolean hasPremarket = false;
+        for (int row = 0; row < size; row++) {
+            long[] record = records[row];
+            if (record[StateField.TIME.ordinal()] < dayStart) {
+                EXTENDED_HOURS.forEach(field -> record[field.ordinal()] = StateField.ABSENT);
+            } else {
+                hasOpened |= record[StateField.SESSION_OPEN.ordinal()] != StateField.ABSENT;
+                hasPremarket |= record[StateField.PREMARKET_VOLUME.ordinal()] != StateField.ABSENT;
+            }
+        }
+        isPremarket = hasPremarket && !hasOpened;
+    }
+
+    /** The volume column for a scan that names no other column. */
+    String volumeColumn() {
+        return isPremarket ? "premarket_volume" : "session_volume";
     }
 
     private void add(Instrument instrument, NewestState state) {

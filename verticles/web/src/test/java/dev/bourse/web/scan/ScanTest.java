@@ -2,6 +2,7 @@ package dev.bourse.web.scan;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
@@ -26,10 +27,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What scans mean. All instruments have opened at 100.00. */
 class ScanTest {
     private final MarketView market = new MarketView();
+    private final ConflatingBuffer updates = new ConflatingBuffer();
+    private final SignalLog log = new SignalLog();
 
     ScanTest() {
-        ConflatingBuffer updates = new ConflatingBuffer();
-        SignalLog log = new SignalLog();
         List<String> symbols = List.of("UP", "DOWN", "GAP", "BANK", "^INDEX", "NEVER");
         Universe universe = Universe.of(symbols.stream()
                 .map(symbol -> new Instrument(symbols.indexOf(symbol), symbol, 2, 0, 1, 1, 10_000))
@@ -69,6 +70,21 @@ class ScanTest {
         assertThat(((ScanResult.Matches) run(scan, 10))
                         .rows().stream().map(ScanResult.Match::symbol).collect(Collectors.joining(" ")))
                 .isEqualTo(symbols);
+    }
+
+    @Test
+    void beforeTheOpenOnlyTodaysPreMarketCountsAndItsVolumeIsShown() {
+        StateBatches states = new StateBatches().state(0, 50, 95_000, 12_000).beforeTheOpen();
+        updates.live(states.state(1, 50, 90_000_000, 12_000).beforeTheOpen().batch(), 0);
+        updates.drainTo(market, log);
+        market.cadence().refresh(TradingCalendar.of(TradingCalendar.CONTINUOUS), 0, 90_000_000);
+
+        assertThat(((ScanResult.Matches) run("premarket_volume > 0", 10)).rows())
+                .map(ScanResult.Match::symbol)
+                .containsExactly("DOWN");
+        assertThat(((ScanResult.Matches) run("last > 0", 10)).columns())
+                .map(ScanColumn::name)
+                .endsWith("premarket_volume");
     }
 
     @Test
