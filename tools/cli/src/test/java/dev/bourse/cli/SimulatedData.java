@@ -69,7 +69,8 @@ final class SimulatedData {
         for (Object row : request.getJsonArray("ticks")) {
             JsonArray values = (JsonArray) row;
             IndexTick tick = new IndexTick(values.getLong(1), values.getLong(2));
-            if (index.isEmpty() || tick.time() > index.getLast().time()) {
+            if (TickFlags.isTrade(values.getInteger(3))
+                    && (index.isEmpty() || tick.time() > index.getLast().time())) {
                 int instrument = values.getInteger(0);
                 int partition = node.partitions().of(instrument);
                 TickBatchBuilder ticks = new TickBatchBuilder(1);

@@ -3,6 +3,8 @@ package dev.bourse.state;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.bus.OwnerRequest;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
@@ -89,13 +91,26 @@ final class TopicPublisher {
                                 ask(Stage.STATES.query(partition), query).map(ClosesQuery::page))
                         .toList())
                 .compose(pages -> node.vertx().executeBlocking(() -> calculator.calculate(current, pages.list())))
-                .compose(ticks -> send(ticks, universe))
+                .compose(ticks -> send(withWatermarks(ticks, current), universe))
                 .onComplete(ended -> {
                     busy = false;
                     requests.clear();
                 })
                 .onSuccess(logged -> watermark(watermark))
                 .onFailure(failure -> LOG.error("state: cannot calculate the derived topics", failure));
+    }
+
+    /**
+     * Lets the bars of unchanged topics close. The data group drops the watermark of a topic with a value at that time.
+     */
+    private List<DerivedTick> withWatermarks(List<DerivedTick> ticks, DerivedTopics current) {
+        List<DerivedTick> all = new ArrayList<>(ticks);
+        long end = calculator.used() - calculator.used() % current.intervalMillis();
+        if (DataVersion.ofCluster() >= 4 && end > 0) {
+            current.symbols()
+                    .forEach(symbol -> all.add(new DerivedTick(symbol, end - 1, 0, TickFlags.TOPIC_WATERMARK)));
+        }
+        return all;
     }
 
     private Future<?> send(List<DerivedTick> ticks, Universe universe) {

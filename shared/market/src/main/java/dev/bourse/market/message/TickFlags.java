@@ -20,6 +20,9 @@ public final class TickFlags {
     /** Kind: a split. The price is the number of new shares for {@code size} old ones. Neither has decimals. */
     public static final int SPLIT = 4;
 
+    /** Kind, since version 4: a derived topic has no further value up to this time. The tick has sequence 0. */
+    public static final int TOPIC_WATERMARK = 5;
+
     /** Kind: a dividend. The price is the amount. A recording keeps those of its file apart from its ticks. */
     public static final int DIVIDEND = 6;
 
@@ -97,8 +100,8 @@ public final class TickFlags {
     private TickFlags() {}
 
     /**
-     * One of {@link #TRADE}, {@link #BID}, {@link #ASK}, {@link #CANCEL}, {@link #SPLIT}, {@link #DIVIDEND} and
-     * {@code BAR_OPENING}.
+     * One of {@link #TRADE}, {@link #BID}, {@link #ASK}, {@link #CANCEL}, {@link #SPLIT}, {@link #TOPIC_WATERMARK},
+     * {@link #DIVIDEND} and {@code BAR_OPENING}.
      */
     public static int kind(int flags) {
         return flags & KIND_MASK;

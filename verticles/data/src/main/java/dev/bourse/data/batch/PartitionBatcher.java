@@ -199,7 +199,8 @@ public final class PartitionBatcher {
     }
 
     private void add(int instrument, long firstSequence, long time, long price, long size, int flags, long nowNanos) {
-        pending.add(instrument, sequences.next(instrument, firstSequence), time, price, size, flags, nowNanos);
+        long sequence = flags == TickFlags.TOPIC_WATERMARK ? 0 : sequences.next(instrument, firstSequence);
+        pending.add(instrument, sequence, time, price, size, flags, nowNanos);
     }
 
     /** Merged ticks exist only while the batch is full, so they form the next batch. */

@@ -103,8 +103,9 @@ public final class BatchRows {
             shift = TickFlags.isBarPart(ticks.flags(i)) ? shift : 0;
             Instrument instrument = known.get(ticks.instrument(i));
             // Dividends are not recorded, because they change no recorded price. An invented past has not happened.
-            boolean recorded =
-                    TickFlags.kind(ticks.flags(i)) != TickFlags.DIVIDEND && !TickFlags.isInvented(ticks.flags(i));
+            boolean recorded = TickFlags.kind(ticks.flags(i)) != TickFlags.DIVIDEND
+                    && ticks.flags(i) != TickFlags.TOPIC_WATERMARK
+                    && !TickFlags.isInvented(ticks.flags(i));
             if (instrument != null && recorded && filter.isNew(instrument.symbol(), time)) {
                 addTick(instrument, time * MICROS, ticks.sequence(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             }

@@ -217,6 +217,10 @@ public final class StatePartition {
         boolean closesByTime = !requested.isEmpty() || stride > layout.firstIndicatorColumn();
         for (int i = 0; i < ticks.size(); i++) {
             int instrument = ticks.instrument(i);
+            if (ticks.flags(i) == TickFlags.TOPIC_WATERMARK) {
+                closeBarsOf(state(instrument), ticks.time(i) + 1, records);
+                continue;
+            }
             if (closesByTime) {
                 closeBarsOf(state(instrument), ticks.time(i), records);
             }
@@ -225,7 +229,9 @@ public final class StatePartition {
             if (changed != null) {
                 int at = records.add(changed, TickFlags.closesBar(ticks.flags(i)));
                 closes.add(changed, ticks.flags(i), records.values, at);
-                if (closesByTime) {
+                if (closesByOwnTicks(changed)) {
+                    closeBarsOf(changed, ticks.time(i) + 1, records);
+                } else if (closesByTime) {
                     changed.arrivedAt(watermark);
                     nextClose = Math.min(nextClose, changed.closingWatermark());
                 }
@@ -241,10 +247,18 @@ public final class StatePartition {
         return records.applied();
     }
 
+    /** A derived topic can be far behind the feeds' watermark, as in a replay or after a failover. */
+    private boolean closesByOwnTicks(InstrumentState state) {
+        return state.isDerived() && version >= 4;
+    }
+
     private void closeByWatermark(Records records) {
         if (nextClose <= watermark || timeStandsStill()) {
             nextClose = Long.MAX_VALUE;
             forEach(state -> {
+                if (closesByOwnTicks(state)) {
+                    return;
+                }
                 boolean complete = timeStandsStill() && state.isDerived();
                 closeBarsOf(state, complete ? watermark : watermark - state.delay(), records);
                 nextClose = Math.min(nextClose, state.closingWatermark());

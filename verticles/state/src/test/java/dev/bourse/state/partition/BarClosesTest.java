@@ -11,11 +11,13 @@ import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.checkpoint.StateCheckpoint;
 import dev.bourse.state.instrument.StateRules;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** In a running system, a bar closes when time has passed its end, and other partitions can read that close. */
@@ -77,7 +79,25 @@ class BarClosesTest {
     }
 
     @Test
-    void theBarOfADerivedTopicClosesWhenTheWatermarkStaysAtItsEndAsAfterAFile() {
+    void theBarOfADerivedTopicClosesByItsOwnWatermarkHoweverFarTheFeedsAreAhead() {
+        makeTopic(B);
+        assertThat(apply(900_000, new Tick(B, 58_999, 10))).containsExactly("B at 58999: 10, no average");
+        assertThat(apply(900_000)).isEmpty();
+        assertThat(apply(900_000)).isEmpty();
+
+        assertThat(apply(900_000, new Tick(B, 59_999, 0, TickFlags.TOPIC_WATERMARK)))
+                .containsExactly("B closes at 59999: 10, 10");
+    }
+
+    @AfterEach
+    void restoreVersion() {
+        DataVersion.setOfCluster(DataVersion.NEWEST);
+    }
+
+    @Test
+    void inVersion3TheBarOfADerivedTopicClosesWhenTheWatermarkStaysAtItsEndAsAfterAFile() {
+        DataVersion.setOfCluster(3);
+        partition = withInstruments();
         makeTopic(B);
         apply(60_000);
         apply(60_000, new Tick(B, 58_999, 10));
