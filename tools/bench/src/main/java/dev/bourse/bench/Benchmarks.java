@@ -3,6 +3,7 @@ package dev.bourse.bench;
 import dev.bourse.bench.analyse.AnalyseBench;
 import dev.bourse.bench.cluster.BrowsersBench;
 import dev.bourse.bench.cluster.EngineBench;
+import dev.bourse.bench.cluster.FeedBench;
 import dev.bourse.bench.core.CoreBench;
 import dev.bourse.bench.gateway.DayBench;
 import dev.bourse.bench.gateway.ProtocolsBench;
@@ -35,6 +36,7 @@ import picocli.CommandLine.ScopeType;
             BrowsersBench.class,
             PageBench.class,
             EngineBench.class,
+            FeedBench.class,
             AnalyseBench.class,
             SimulateBench.class
         })

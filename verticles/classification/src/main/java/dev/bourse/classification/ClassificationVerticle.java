@@ -276,6 +276,10 @@ final class ClassificationVerticle extends VerticleBase {
     }
 
     private void publish(StateBatch states, List<Signal> signals, List<Signal> made, Runnable action) {
+        if (states.isSeed()) {
+            signalPublisher.after(action);
+            return;
+        }
         explainer.add(states, made);
         engines.metrics().repeated(made.size() - signals.size());
         if (signals.isEmpty()) {

@@ -43,6 +43,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
     private final RunningFeeds feeds;
     private final RegistryInstruments instruments;
     private final SymbolClaims claims;
+    private final WarmStart warmStart;
     /** Acquisitions of partitions that have not completed. */
     private final Set<Future<?>> acquiring = new HashSet<>();
     /** The last change of the feeds. Partitions are neither acquired nor released meanwhile. */
@@ -64,6 +65,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
         this.lostLogDetector = new LostLogDetector(node, logMetrics);
         this.batchers = new PartitionBatchers(node.partitions(), () -> context.runOnContext(idle -> flush()));
         this.claims = new SymbolClaims(node);
+        this.warmStart = new WarmStart(node, pipelines.values());
         this.feeds = new RunningFeeds(node, batchers, claims, options.whenFull(), options.lateness());
         this.instruments = new RegistryInstruments(
                 node.instruments(),
@@ -212,6 +214,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
     private Future<Void> startPipeline(int partition, long epoch, PartitionRecovery recovery) {
         PartitionPipeline pipeline = new PartitionPipeline(
                 node, partition, epoch, options.with(feeds.all()), recovery, counters, logMetrics, this);
+        pipeline.batcher().seedHandler(() -> context.runOnContext(idle -> warmStart.wake()));
         pipelines.put(partition, pipeline);
         batchers.open(partition, pipeline.batcher());
         // Ticks may flow before receivers reach the sender, since receivers can read them from the log.
@@ -275,6 +278,7 @@ final class DataVerticle extends VerticleBase implements PartitionOwner, Partiti
     private void heartbeat() {
         instruments.retry();
         claims.save();
+        warmStart.poll();
         batchers.heartbeat(node.clock().nanos());
         if (++heartbeats % LOG_SIZE_HEARTBEATS == 0) {
             pipelines.values().forEach(PartitionPipeline::refreshLogSize);

@@ -105,6 +105,11 @@ final class FeedIntake implements TickIntake {
     }
 
     @Override
+    public boolean isSeeding() {
+        return batchers.isSeeding();
+    }
+
+    @Override
     public boolean owns(int instrument) {
         return batchers.batcherOf(instrument) != null;
     }

@@ -4,6 +4,7 @@ import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.history.query.HistoryDatabase;
+import dev.bourse.history.query.ImportedSeeds;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.market.calendar.TradingCalendar;
@@ -88,6 +89,7 @@ public final class HistoryGroup extends ServiceGroup {
                 new TradeCandleQueries(node, database, options.query(), calendar, recorders::tradesUntil);
 
         RecordedSignalQueries signals = new RecordedSignalQueries(node, database, options.query());
+        Future<?> seeds = serveSeeds(node, history, calendar);
         onStop(() -> Future.join(recorders.stop(), maintenance.stop()));
         onStop(() -> Future.join(bars.close(), tradeCandles.close(), signals.close()));
         QueryProcesses ofUsers = new QueryProcesses(vertx, history, options.processes());
@@ -104,11 +106,20 @@ public final class HistoryGroup extends ServiceGroup {
                     }
                     return true;
                 })
-                .compose(opened -> listen(vertx, node.clock(), options.address(), options.sessions(), server::router))
+                .compose(opened -> seeds)
+                .compose(served -> listen(vertx, node.clock(), options.address(), options.sessions(), server::router))
                 .onSuccess(listening -> {
                     recorders.start();
                     maintenance.start();
                     LOG.info("history: recording to {}", options.folder());
                 });
+    }
+
+    private Future<?> serveSeeds(Node node, HistoryFolder history, TradingCalendar calendar) {
+        ImportedSeeds seeds = new ImportedSeeds(history, calendar);
+        closeOnStop(node, seeds);
+        SeedQueries queries = new SeedQueries(node.vertx(), history, seeds);
+        onStop(queries::close);
+        return queries.registered();
     }
 }

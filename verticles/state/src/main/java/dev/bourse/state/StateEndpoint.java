@@ -75,7 +75,11 @@ final class StateEndpoint {
 
     /** A batch of states was sent to classification. */
     void sent(StateBatch states) {
-        observers.sent(states.withoutBars());
+        // Past prices must not trigger alerts.
+        observers.sent(
+                states.isSeed()
+                        ? new StateBatch(states.header(), states.layout(), new int[0], new long[0])
+                        : states.withoutBars());
     }
 
     /** The states are up to date, so observers can register. */

@@ -8,6 +8,7 @@ import dev.bourse.market.message.TickBatch;
 import dev.bourse.platform.bus.BatchReceiver;
 import dev.bourse.platform.bus.BatchSender;
 import dev.bourse.platform.bus.InstrumentGate;
+import dev.bourse.platform.bus.SeedRequest;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.flow.InboundSequence;
@@ -34,6 +35,8 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private static final int TURN_TICKS = 16_384;
     /** If classification takes no batch for so long, it probably waits at the close of a bar. */
     private static final long STALLED_MILLIS = 200;
+
+    private static final long SEED_RETRY_MILLIS = 1_000;
 
     /** How long ticks wait for an instrument that this process does not know yet. */
     private static final Duration INSTRUMENT_GRACE = Duration.ofSeconds(5);
@@ -98,6 +101,9 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         gate = new InstrumentGate(vertx, node.partitions(), INSTRUMENT_GRACE, this::knows, this::drain);
         node.instruments().universe().instruments().forEach(this::add);
         removeUnlistedLater();
+        if (restored.discarded()) {
+            requestSeeds();
+        }
         sender = new BatchSender<>(
                 vertx,
                 Stage.STATES,
@@ -134,6 +140,15 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         receiver.caughtUpHandler(this::caughtUp);
         return Future.all(sender.registered(), endpoint.registered(), receiver.registered())
                 .onSuccess(ready -> started = true);
+    }
+
+    /** Retries until the data group is up. */
+    private void requestSeeds() {
+        vertx.eventBus().request(SeedRequest.again(number), null).onFailure(absent -> {
+            if (!stopped) {
+                vertx.setTimer(SEED_RETRY_MILLIS, due -> requestSeeds());
+            }
+        });
     }
 
     private StateEndpoint createEndpoint(long sequence) {

@@ -1,6 +1,7 @@
 package dev.bourse.market.bar;
 
 import dev.bourse.market.message.TickFlags;
+import java.math.BigDecimal;
 import java.util.List;
 
 /** The four ticks that an OHLCV bar from a file or a feed becomes. Their time is the bar's last millisecond. */
@@ -40,6 +41,16 @@ public enum BarPrice {
     /** Whether a tick with these flags is the open of a bar. */
     public static boolean isOpen(int flags) {
         return TickFlags.isTrade(flags) && TickFlags.isBarPart(flags) && TickFlags.setsLast(flags);
+    }
+
+    /** This price of a bar. */
+    public BigDecimal of(Bar.Prices prices) {
+        return switch (this) {
+            case OPEN -> prices.open();
+            case HIGH -> prices.high();
+            case LOW -> prices.low();
+            case CLOSE -> prices.close();
+        };
     }
 
     /** The {@link TickFlags} of the tick. */

@@ -75,6 +75,11 @@ public final class StateBatch implements Batch {
         return bars.inputs().isEmpty() ? this : new StateBatch(header, layout, instruments, records);
     }
 
+    /** Whether the records come from imported history. They set the engines' classes, but cause no signals. */
+    public boolean isSeed() {
+        return size() > 0 && StateDecimals.isSeed(value(0, StateField.DECIMALS));
+    }
+
     long[] records() {
         return records;
     }

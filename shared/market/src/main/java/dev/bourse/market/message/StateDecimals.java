@@ -8,13 +8,14 @@ import java.math.BigInteger;
  * Packs the column {@link StateField#DECIMALS}, which tells how the decimals of a record differ from those of its
  * instrument. From the lowest byte on, it has the extra decimals of prices, those of sizes, the decimals that averages
  * lack, and the digits that were cut from the session's volume. The upper 32 bits hold the value of the digits that
- * were cut. Bit 23 marks the close of a bar.
+ * were cut. Bit 23 marks the close of a bar, and bit 22 a seed.
  */
 public final class StateDecimals {
     /** The maximum number of volume digits in the upper 32 bits. That is enough for 10^9 trades of the largest size. */
     private static final int REST_DIGITS = 9;
 
     private static final long CLOSE = 1L << 23;
+    private static final long SEED = 1L << 22;
 
     private StateDecimals() {}
 
@@ -26,6 +27,15 @@ public final class StateDecimals {
     /** See {@link #markClose}. */
     public static boolean isClose(long packed) {
         return (packed & CLOSE) != 0;
+    }
+
+    /** Marks a record as the result of a {@link TickFlags#SEED}. */
+    public static void markSeed(long[] record, int at) {
+        record[at + StateField.DECIMALS.ordinal()] |= SEED;
+    }
+
+    static boolean isSeed(long packed) {
+        return (packed & SEED) != 0;
     }
 
     /** The column for a state with this scale. */
@@ -44,7 +54,7 @@ public final class StateDecimals {
 
     /** The decimals that averages have in addition to those of prices. */
     public static int fineDigits(long packed) {
-        return StateField.FINE_DECIMALS - part(packed & ~CLOSE, 2);
+        return StateField.FINE_DECIMALS - part(packed & ~(CLOSE | SEED), 2);
     }
 
     /** Writes a session's volume of any size into a record that has its decimals already. */

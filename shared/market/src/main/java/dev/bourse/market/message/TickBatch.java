@@ -78,6 +78,20 @@ public final class TickBatch implements Batch {
         return instruments.length;
     }
 
+    /** Whether the batch consists of {@link TickFlags#SEED} ticks. */
+    public boolean isSeed() {
+        return flags.length > 0 && (flags[0] & TickFlags.SEED) != 0;
+    }
+
+    /** The index after the consecutive ticks that belong to the same instrument as tick {@code from}. */
+    public int endOfInstrument(int from) {
+        int end = from;
+        while (end < instruments.length && instruments[end] == instruments[from]) {
+            end++;
+        }
+        return end;
+    }
+
     public int instrument(int index) {
         return instruments[index];
     }

@@ -1,6 +1,7 @@
 package dev.bourse.market.message;
 
 import java.util.Arrays;
+import java.util.function.LongBinaryOperator;
 
 /** Collects ticks of one partition for a batch, up to its capacity. Used by one thread. */
 public final class TickBatchBuilder {
@@ -63,6 +64,13 @@ public final class TickBatchBuilder {
         columns[at + 2] = price;
         columns[at + 3] = tickSize;
         size++;
+    }
+
+    /** Replaces each sequence with a function of the instrument and that sequence, in tick order. */
+    public void renumber(LongBinaryOperator sequence) {
+        for (int i = 0; i < size; i++) {
+            columns[i * 4] = sequence.applyAsLong(instruments[i], columns[i * 4]);
+        }
     }
 
     /** Returns the collected ticks as a batch and empties the builder. */

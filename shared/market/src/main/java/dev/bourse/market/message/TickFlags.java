@@ -80,6 +80,12 @@ public final class TickFlags {
      */
     public static final int INVENTED = 1 << 14;
 
+    /**
+     * Imported history that seeds an instrument's state. It is not recorded again, and causes no signals. A batch has
+     * either only seeds or none. A seed with sequence 0 backfills an instrument that already has live ticks.
+     */
+    public static final int SEED = 1 << 15;
+
     /** Part of an intraday bar that is longer than a minute. */
     public static final int LONG_BAR = 1 << 26;
 

@@ -94,6 +94,7 @@ public final class ConnectionGuard {
         private Address client;
         private long sinceNanos = clock.monotonicNanos();
         private int requests;
+        private boolean processing;
 
         private Guarded(ChannelHandlerContext channel, Address peer) {
             this.channel = channel;
@@ -111,6 +112,11 @@ public final class ConnectionGuard {
             if (party instanceof Party.Named && connections.contains(this)) {
                 connections.put(this, party);
             }
+        }
+
+        /** Suspends the timeout until the response, for a request that has fully arrived and has its own timeout. */
+        public void processing() {
+            processing = true;
         }
 
         /** Ends the guard's limits for a connection that has become a WebSocket, which has limits of its own. */
@@ -220,7 +226,9 @@ public final class ConnectionGuard {
         http.values().stream()
                 .filter(connection -> {
                     Duration timeout = connection.requests == 0 ? limits.headTimeout() : limits.requestTimeout();
-                    return now - connection.sinceNanos > timeout.toNanos() && connections.contains(connection);
+                    return !connection.processing
+                            && now - connection.sinceNanos > timeout.toNanos()
+                            && connections.contains(connection);
                 })
                 .toList()
                 .forEach(connection -> close(connection, Reason.SLOW));
@@ -244,6 +252,7 @@ public final class ConnectionGuard {
     }
 
     private void end(Guarded connection, boolean forwarded) {
+        connection.processing = false;
         connection.requests--;
         connection.sinceNanos = clock.monotonicNanos();
         if (forwarded && connection.requests == 0 && connections.contains(connection)) {

@@ -5,6 +5,8 @@ import dev.bourse.cli.analyse.InputReport;
 import dev.bourse.files.Recording;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.HistoryImport;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.config.CalendarOptions;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
@@ -26,7 +28,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "import",
         description = {
-            "Adds files of trades, quotes or bars to the tables ticks, quotes, splits and bars.",
+            "Adds files of trades, quotes or bars to the tables ticks, quotes, splits and bars. They also"
+                    + " seed the previous close, indicators and usual volume of an external feed.",
             "The rows replace those of an earlier import for the same symbol and time. Bourse may run meanwhile."
                     + " The exit code is 3 if rows were dropped."
         })
@@ -46,15 +49,17 @@ final class HistoryImportCommand implements Callable<Integer> {
             names = "--calendar",
             paramLabel = "CALENDAR",
             description = "Trading calendar, which gives daily bars their hours (default: continuous).")
-    private @Nullable String calendar;
+    private String calendar = TradingCalendar.CONTINUOUS;
 
     @Override
     public Integer call() throws IOException {
         CommandLine command = Objects.requireNonNull(spec).commandLine();
         HistoryFolder history = new HistoryFolder(folder);
-        try (HistoryImport target = new HistoryImport(history);
+        // Reading the input reports an invalid calendar.
+        TradingCalendar dates = CalendarOptions.of(calendar, Path.of(""), fault -> {});
+        try (HistoryImport target = new HistoryImport(history, dates);
                 InputReport report = new InputReport(history.imported(), command);
-                Recording recording = input.read(calendar == null ? Map.of() : Map.of("calendar", calendar), report)) {
+                Recording recording = input.read(Map.of("calendar", calendar), report)) {
             int code = report.conclude(recording.report());
             recording.replay(tick -> target.add(
                     recording.universe().byId(tick.instrument).orElseThrow(),
@@ -85,6 +90,10 @@ final class HistoryImportCommand implements Callable<Integer> {
         if (result.leftOut() > 0) {
             out.printf(
                     Locale.ROOT, "left out  %,d rows, since the history has ticks of their times%n", result.leftOut());
+        }
+        if (result.leftOut() > 0 && result.ticks() == 0 && calendar.equals(TradingCalendar.CONTINUOUS)) {
+            out.println(
+                    "note      without --calendar, a daily bar covers a UTC day and can overlap another date's ticks");
         }
         if (result.madeFine()) {
             out.println("note      a price has more than 9 decimals, so prices now have 20 decimals in queries."

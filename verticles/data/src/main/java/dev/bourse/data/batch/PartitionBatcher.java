@@ -1,12 +1,16 @@
 package dev.bourse.data.batch;
 
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.resume.PartitionMark;
 import dev.bourse.data.resume.RecentRecords;
+import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
+import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the ticks of one partition into batches. Holds at most one batch, and with {@link OverflowPolicy#CONFLATE}
@@ -17,6 +21,9 @@ public final class PartitionBatcher {
 
     /** A batch may exceed its size by this many ticks, so that no quote or bar is split between two batches. */
     private static final int RECORD_TICKS = 5;
+
+    /** A seed batch takes no further instrument once it has this many ticks. */
+    private static final int SEED_TICKS = 8_192;
 
     private final BatchOutput output;
     private final int batchTicks;
@@ -37,6 +44,21 @@ public final class PartitionBatcher {
     private long sentWatermark;
     private boolean sentSinceHeartbeat;
 
+    private final SeedProgress seeds;
+    private Runnable seedHandler = () -> {};
+    private @Nullable Hold hold;
+
+    /**
+     * Holds the pending ticks back while other batches are sent ahead of them. Those batches carry the positions and
+     * the recent records from before the pending ticks, so the feeds resend these ticks after a crash.
+     */
+    private final class Hold {
+        private final Map<String, FeedPosition> positions = merged.isEmpty() ? output.positions() : heldPositions;
+        private final byte[] records = recent.toBytes();
+        private final ArrayDeque<TickBatchBuilder> ahead = new ArrayDeque<>();
+        private boolean hasSeeds;
+    }
+
     /**
      * Creates an empty batcher.
      *
@@ -50,6 +72,7 @@ public final class PartitionBatcher {
         this.pending = new TickBatchBuilder(batchTicks + RECORD_TICKS);
         this.sequences = new Sequences(partitions);
         this.counters = counters;
+        this.seeds = new SeedProgress(sequences);
         this.recent = new RecentRecords(partitions);
         this.watermarks = new long[feeds];
     }
@@ -74,10 +97,15 @@ public final class PartitionBatcher {
         inRecord = room && TickFlags.isContinued(flags);
         shed = false;
         if (room) {
+            if (seeds.add(instrument, time, size, flags) && hold == null) {
+                hold(nowNanos);
+                seedHandler.run();
+            }
             add(instrument, firstSequence, time, price, size, flags, nowNanos);
             return true;
         }
-        switch (mayBeLost(flags) && merged.hasRoom(instrument, size, flags) ? policy : OverflowPolicy.BLOCK) {
+        boolean lossy = hold == null && !seeds.isNew(instrument) && mayBeLost(flags);
+        switch (lossy && merged.hasRoom(instrument, size, flags) ? policy : OverflowPolicy.BLOCK) {
             case BLOCK -> {
                 counters.blocked();
                 return false;
@@ -100,7 +128,7 @@ public final class PartitionBatcher {
 
     /**
      * The last sequence of each instrument, by its slot in the partition. While a batch is being sent, that batch is
-     * included and merged ticks are not.
+     * included and waiting ticks are not.
      */
     public long[] sequences() {
         return sequences.last();
@@ -140,6 +168,79 @@ public final class PartitionBatcher {
         recent = recovered;
     }
 
+    /** What the next owner needs, including the batch that is being sent. */
+    public PartitionMark mark() {
+        return new PartitionMark(sequences(), hold == null ? recent.toBytes() : hold.records);
+    }
+
+    /** The instruments that need seeds. */
+    public SeedProgress seeds() {
+        return seeds;
+    }
+
+    /** Sets the handler that is called when more seeds can be fetched. It must not call the batcher synchronously. */
+    public void seedHandler(Runnable handler) {
+        seedHandler = handler;
+    }
+
+    /** Whether seeds are waiting to be sent. */
+    public boolean hasSeeds() {
+        return hold != null && hold.hasSeeds;
+    }
+
+    /**
+     * Queues seeds ahead of the waiting live ticks. An instrument's seeds share a batch, so they are logged atomically.
+     */
+    public void seed(TickBatch ticks, long nowNanos) {
+        for (int next = 0; next < ticks.size(); ) {
+            TickBatchBuilder batch = new TickBatchBuilder(ticks.size());
+            long firstSequence = seeds.isWaiting(ticks.instrument(next)) ? 1 : 0;
+            for (int end = ticks.endOfInstrument(Math.min(next + SEED_TICKS, ticks.size()) - 1); next < end; next++) {
+                batch.add(
+                        ticks.instrument(next),
+                        firstSequence,
+                        ticks.time(next),
+                        ticks.price(next),
+                        ticks.size(next),
+                        ticks.flags(next),
+                        nowNanos);
+            }
+            Hold held = hold == null ? hold(nowNanos) : hold;
+            held.ahead.add(batch);
+            held.hasSeeds = true;
+        }
+    }
+
+    private Hold hold(long nowNanos) {
+        Hold held = new Hold();
+        if (!pending.isEmpty()) {
+            held.ahead.add(pending);
+            pending = new TickBatchBuilder(batchTicks + RECORD_TICKS);
+            addMerged(nowNanos);
+        }
+        hold = held;
+        return held;
+    }
+
+    /** Sends the batches that are ahead of the pending ticks, and returns whether these can be sent now. */
+    private boolean sendAhead() {
+        Hold held = hold;
+        while (held != null && !held.ahead.isEmpty() && output.ready()) {
+            TickBatchBuilder batch = held.ahead.remove();
+            counters.sent(batch.size());
+            batch.renumber(this::nextSequence);
+            output.send(sentWatermark, batch.ingestedNanos(), held.positions, batch::build);
+            if (held.ahead.isEmpty()) {
+                held.hasSeeds = false;
+                seedHandler.run();
+            }
+        }
+        if (held != null && held.ahead.isEmpty() && !seeds.isWaiting()) {
+            hold = null;
+        }
+        return hold == null && output.ready();
+    }
+
     /** Whether the last offered tick was dropped. */
     public boolean wasShed() {
         return shed;
@@ -147,7 +248,7 @@ public final class PartitionBatcher {
 
     /** Whether ticks wait to be sent. */
     public boolean holdsTicks() {
-        return !pending.isEmpty() || !merged.isEmpty();
+        return !pending.isEmpty() || !merged.isEmpty() || hold != null;
     }
 
     /**
@@ -155,7 +256,7 @@ public final class PartitionBatcher {
      * the end of a minute.
      */
     public void flush(long nowNanos) {
-        while (!pending.isEmpty() && output.ready()) {
+        while (sendAhead() && !pending.isEmpty()) {
             send(nowNanos);
         }
         if (!holdsTicks() && watermark() / MINUTE > sentWatermark / MINUTE && output.ready()) {
@@ -166,7 +267,7 @@ public final class PartitionBatcher {
     /** Sends a batch, even without ticks, if none was sent since the last call. Called once per second. */
     public void heartbeat(long nowNanos) {
         flush(nowNanos);
-        if (!sentSinceHeartbeat && output.ready()) {
+        if (!sentSinceHeartbeat && sendAhead()) {
             send(nowNanos);
         }
         sentSinceHeartbeat = false;
@@ -178,7 +279,7 @@ public final class PartitionBatcher {
 
     /** Sends full batches, and returns whether a tick can be added then. */
     private boolean makeRoom(long nowNanos) {
-        while (pending.size() >= batchTicks && output.ready()) {
+        while (pending.size() >= batchTicks && sendAhead()) {
             send(nowNanos);
         }
         return pending.size() < batchTicks;
@@ -199,7 +300,7 @@ public final class PartitionBatcher {
     }
 
     private void add(int instrument, long firstSequence, long time, long price, long size, int flags, long nowNanos) {
-        long sequence = flags == TickFlags.TOPIC_WATERMARK ? 0 : sequences.next(instrument, firstSequence);
+        long sequence = flags == TickFlags.TOPIC_WATERMARK ? 0 : firstSequence;
         pending.add(instrument, sequence, time, price, size, flags, nowNanos);
     }
 
@@ -208,6 +309,8 @@ public final class PartitionBatcher {
         long watermark = watermark();
         int ticks = pending.size();
         long ingested = pending.isEmpty() ? nowNanos : pending.ingestedNanos();
+        pending.renumber(this::nextSequence);
+        seeds.sent();
         output.send(watermark, ingested, merged.isEmpty() ? output.positions() : heldPositions, pending::build);
         if (ticks > batchTicks) {
             pending = new TickBatchBuilder(batchTicks + RECORD_TICKS);
@@ -218,6 +321,11 @@ public final class PartitionBatcher {
         sentWatermark = watermark;
         sentSinceHeartbeat = true;
         counters.sent(ticks);
+    }
+
+    /** Ticks are numbered when they are sent, because seeds can overtake them. Those without a sequence keep 0. */
+    private long nextSequence(long instrument, long first) {
+        return first == 0 ? 0 : sequences.next((int) instrument, first);
     }
 
     private long watermark() {

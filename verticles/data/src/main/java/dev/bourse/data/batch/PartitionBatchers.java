@@ -2,6 +2,7 @@ package dev.bourse.data.batch;
 
 import dev.bourse.platform.partition.Partitions;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -44,6 +45,13 @@ public final class PartitionBatchers {
     /** The batcher of an instrument, null if another process owns its partition. */
     public @Nullable PartitionBatcher batcherOf(int instrument) {
         return batchers[partitions.of(instrument)];
+    }
+
+    /** Whether any partition is fetching or logging seeds. */
+    public boolean isSeeding() {
+        return Arrays.stream(batchers)
+                .anyMatch(batcher -> batcher != null
+                        && (batcher.hasSeeds() || batcher.seeds().isWaiting()));
     }
 
     /** The owned partitions. */

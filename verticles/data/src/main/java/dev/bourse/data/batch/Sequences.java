@@ -26,6 +26,12 @@ final class Sequences {
         return next;
     }
 
+    /** Whether the instrument has had a tick. */
+    boolean has(int instrument) {
+        int slot = partitions.slot(instrument);
+        return slot < last.length && last[slot] != 0;
+    }
+
     /** The last sequence of each instrument, by its slot in the partition. */
     long[] last() {
         return last.clone();

@@ -13,7 +13,6 @@ final class BodyIntake {
     private final NdjsonBody body;
     private final Promise<Boolean> done = Promise.promise();
     private final Runnable onRoom = this::resume;
-    private long timer = -1;
 
     private BodyIntake(LiveFeed feed, NdjsonBody body) {
         this.feed = feed;
@@ -29,7 +28,7 @@ final class BodyIntake {
     static Future<Boolean> take(LiveFeed feed, NdjsonBody body, long timeoutMillis) {
         BodyIntake intake = new BodyIntake(feed, body);
         if (timeoutMillis > 0) {
-            intake.timer = feed.context().node().vertx().setTimer(timeoutMillis, late -> intake.finish(false));
+            RequestTimeout.watch(feed.context(), timeoutMillis, intake.done.future(), () -> intake.finish(false));
         }
         intake.proceed(true);
         return intake.done.future();
@@ -55,7 +54,7 @@ final class BodyIntake {
 
     private void finish(boolean all) {
         feed.forget(onRoom);
-        feed.context().node().vertx().cancelTimer(timer);
+
         done.tryComplete(all);
     }
 }

@@ -127,6 +127,11 @@ public final class ExchangeFeed implements Feed {
     }
 
     @Override
+    public boolean continuesHistory() {
+        return false;
+    }
+
+    @Override
     public boolean waits() {
         return true;
     }

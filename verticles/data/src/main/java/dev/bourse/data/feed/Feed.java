@@ -32,6 +32,11 @@ public interface Feed {
         return false;
     }
 
+    /** Whether the ticks come from an outside market, whose imported history seeds their instruments. */
+    default boolean continuesHistory() {
+        return !needsInstruments();
+    }
+
     /** Whether the feed needs existing instruments, because it has no symbols of its own. */
     default boolean needsInstruments() {
         return false;

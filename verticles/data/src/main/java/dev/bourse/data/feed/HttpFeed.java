@@ -124,7 +124,6 @@ public final class HttpFeed extends LiveFeed {
 
     /** Completes when the ticks of a request are in the log, see {@link PendingRequests#await}. */
     Future<Boolean> awaitLogged(PendingRequests.Awaited awaited) {
-        return pendingRequests.await(
-                context().node().vertx(), awaited, limits.requestTimeout().toMillis());
+        return pendingRequests.await(context(), awaited, limits.requestTimeout().toMillis());
     }
 }

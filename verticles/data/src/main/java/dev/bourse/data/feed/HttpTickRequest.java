@@ -97,6 +97,7 @@ final class HttpTickRequest {
     }
 
     private void take(Vendor vendor, NdjsonBody body) {
+        connection.processing();
         long losses = vendor.losses();
         long localLosses = feed.localVendor().losses();
         BodyIntake.take(feed, body, roomMillis)

@@ -3,7 +3,6 @@ package dev.bourse.data.feed;
 import dev.bourse.data.vendor.Vendor;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import io.vertx.core.Vertx;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -35,13 +34,12 @@ final class PendingRequests {
     }
 
     /** True when all ticks are in the log. False if some may be lost, or after the timeout. */
-    Future<Boolean> await(Vertx vertx, Awaited awaited, long timeoutMillis) {
+    Future<Boolean> await(FeedContext context, Awaited awaited, long timeoutMillis) {
         Promise<Boolean> answer = Promise.promise();
         waiting.add(new Waiting(awaited, answer));
         check();
         if (!answer.future().isComplete()) {
-            long timer = vertx.setTimer(timeoutMillis, late -> answer.tryComplete(false));
-            answer.future().onComplete(answered -> vertx.cancelTimer(timer));
+            RequestTimeout.watch(context, timeoutMillis, answer.future(), () -> answer.tryComplete(false));
         }
         return answer.future();
     }

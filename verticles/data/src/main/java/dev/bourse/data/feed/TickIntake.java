@@ -43,6 +43,11 @@ public interface TickIntake {
     /** The feed will send no more ticks of this partition from before {@code time}, except late ones. */
     void watermark(int partition, long time);
 
+    /** Whether ticks are waiting behind seeds from the imported history. */
+    default boolean isSeeding() {
+        return false;
+    }
+
     /** Whether this process owns the partition of the instrument. */
     boolean owns(int instrument);
 }

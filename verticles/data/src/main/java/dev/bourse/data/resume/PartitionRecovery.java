@@ -93,7 +93,9 @@ public final class PartitionRecovery {
             for (int i = 0; i < ticks.size(); i++) {
                 raise(partitions.slot(ticks.instrument(i)), ticks.sequence(i));
             }
-            recent.add(ticks);
+            if (!ticks.isSeed()) {
+                recent.add(ticks);
+            }
             read = entry.sequence();
         }
     }

@@ -3,9 +3,11 @@ package dev.bourse.data.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.resume.FeedPosition;
+import dev.bourse.data.tick.LiveTick;
 import dev.bourse.market.bar.BarPrice;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
+import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
 import java.util.ArrayList;
@@ -80,6 +82,31 @@ final class PartitionBatcherTest {
         boolean taken = batcher.offer(policy, instrument, 1, 1_000, price, 10, TickFlags.TRADE, 5);
         offered += taken ? 1 : 0;
         return taken;
+    }
+
+    @Test
+    void batchesAheadOfAFirstTickDoNotCoverItSoThatACrashLosesNothing() {
+        batcher.resume(new long[] {5}, 0);
+        batcher.seeds().enable(true);
+        batcher.offer(OverflowPolicy.BLOCK, 0, 1, 1_000, 10, 1, 0, 0);
+        offered++;
+        byte[] records = batcher.mark().recent();
+        batcher.offer(OverflowPolicy.BLOCK, 1, 1, 1_000, 20, 1, 0, 0);
+        batcher.recent().add(new LiveTick(1, 1_000, 20, 1, 0));
+        offered++;
+        batcher.watermark(0, 2_000);
+
+        TickBatchBuilder seeds = new TickBatchBuilder(3);
+        List.of(17, 18, 19).forEach(price -> seeds.add(1, 0, price, price, 1, TickFlags.SEED, 0));
+        batcher.seed(seeds.build(new BatchHeader(0, 0, 1, 0, 0, 0)), 0);
+        batcher.heartbeat(0);
+        assertThat(batcher.mark().sequences()).startsWith(6, 3);
+        assertThat(batcher.mark().recent()).isEqualTo(records);
+
+        batcher.seeds().done(1);
+        batcher.flush(0);
+        assertThat(sent).containsExactly("0 [0#6@10x1]", "0 [1#1@17x1, 1#2@18x1, 1#3@19x1]", "2000 [1#4@20x1]");
+        assertThat(passed).containsExactly(1L, 1L, 2L);
     }
 
     @Test

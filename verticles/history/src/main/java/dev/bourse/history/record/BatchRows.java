@@ -85,7 +85,8 @@ public final class BatchRows {
     /** The times of all rows of a batch, in milliseconds. */
     public static LongStream times(Batch batch) {
         return switch (batch) {
-            case TickBatch ticks -> IntStream.range(0, ticks.size()).mapToLong(ticks::time);
+            case TickBatch ticks ->
+                IntStream.range(0, ticks.isSeed() ? 0 : ticks.size()).mapToLong(ticks::time);
             case SignalBatch signals ->
                 signals.signals().stream().mapToLong(signal -> signal.cause().time());
             case StateBatch states -> LongStream.empty();
@@ -93,6 +94,9 @@ public final class BatchRows {
     }
 
     private void addTicks(TickBatch ticks, Filter filter) {
+        if (ticks.isSeed()) {
+            return;
+        }
         long shift = 0;
         for (int i = 0; i < ticks.size(); i++) {
             // The ticks of a longer bar are recorded in its first minute, where an import puts the same bar.

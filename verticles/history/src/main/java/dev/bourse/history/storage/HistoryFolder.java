@@ -29,6 +29,7 @@ public record HistoryFolder(Path path) {
     private static final String DAY_OF_TYPES = "0001-01-01";
 
     private static final String COLUMNS = "columns";
+    private static final String REVISION = "revision";
     private static final String TICKS = HistoryTable.TICKS.wireName();
 
     /** The names of all tables with files. */
@@ -115,15 +116,52 @@ public record HistoryFolder(Path path) {
         return Files.exists(fineImports());
     }
 
-    /** Selects all ticks, recorded or imported. */
-    public String allTicks() {
-        HistoryFiles recorded = files(TICKS);
-        List<String> imported = names(imported().resolve(TICKS)).stream()
+    /**
+     * Identifies the latest completed import.
+     *
+     * @param number differs between imports, and is 0 if there was none
+     * @param end when its data ends, in milliseconds since 1970
+     */
+    public record ImportRevision(long number, long end) {}
+
+    /** The latest completed import. Release 0.3.0 wrote no revision, so its imports have number 1. */
+    public ImportRevision importRevision() throws IOException {
+        Path file = imported().resolve(REVISION);
+        if (!Files.exists(file)) {
+            return new ImportRevision(importedBarFiles().isEmpty() ? 0 : 1, 0);
+        }
+        String[] parts = Files.readString(file).strip().split(" ", 2);
+        return new ImportRevision(Long.parseLong(parts[0]), Long.parseLong(parts[1]));
+    }
+
+    void write(ImportRevision revision) throws IOException {
+        PrivateFiles.replace(imported().resolve(REVISION), revision.number() + " " + revision.end());
+    }
+
+    /** The absolute paths of the imported tick files. */
+    public List<String> importedTickFiles() {
+        return names(imported().resolve(TICKS)).stream()
                 .flatMap(name -> HistoryFiles.day(name).stream())
                 .map(this::importedTicks)
                 .filter(Files::exists)
                 .map(file -> file.toAbsolutePath().toString())
                 .toList();
+    }
+
+    /** The absolute paths of the imported bar files. */
+    public List<String> importedBarFiles() {
+        Path folder = imported().resolve(HistorySql.BARS);
+        return complete(
+                names(folder).stream()
+                        .filter(name -> name.endsWith(HistoryFiles.PARQUET))
+                        .toList(),
+                folder::resolve);
+    }
+
+    /** Selects all ticks, recorded or imported. */
+    public String allTicks() {
+        HistoryFiles recorded = files(TICKS);
+        List<String> imported = importedTickFiles();
         return ImportSql.withTicks(
                 HistorySql.rows(HistoryTable.TICKS, recorded), imported, recorded.hasTypes() || hasFineImports());
     }
@@ -132,14 +170,9 @@ public record HistoryFolder(Path path) {
     public String allBars() {
         HistoryFiles bars = barFiles(HistorySql.BARS);
         HistoryFiles ticks = files(TICKS);
-        Path folder = imported().resolve(HistorySql.BARS);
-        List<String> months = names(folder).stream()
-                .filter(name -> name.endsWith(HistoryFiles.PARQUET))
-                .toList();
+
         return ImportSql.withBars(
-                HistorySql.barsView(bars, ticks),
-                complete(months, folder::resolve),
-                ticks.hasTypes() || hasFineImports());
+                HistorySql.barsView(bars, ticks), importedBarFiles(), ticks.hasTypes() || hasFineImports());
     }
 
     /** The folder of a day. */

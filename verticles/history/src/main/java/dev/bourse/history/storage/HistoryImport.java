@@ -6,10 +6,13 @@ import dev.bourse.history.record.RowBuilder;
 import dev.bourse.history.table.HistorySql;
 import dev.bourse.history.table.HistoryTable;
 import dev.bourse.history.table.ImportSql;
+import dev.bourse.market.bar.RegularHours;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.PrivateFiles;
+import dev.bourse.platform.time.Clock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
@@ -41,6 +44,7 @@ public final class HistoryImport implements AutoCloseable {
     private static final int ATTEMPTS = 5;
 
     private final HistoryFolder history;
+    private final RegularHours hours;
     private final Path work;
     private final FolderLock lock;
     private final Connection connection;
@@ -51,6 +55,7 @@ public final class HistoryImport implements AutoCloseable {
     private final Map<Integer, OpenBar> openBars = new HashMap<>();
     private final SortedSet<String> months = new TreeSet<>();
     private long day = -1;
+    private long latestMicros;
     private long ticks;
     private long replaced;
     private long leftOut;
@@ -75,11 +80,14 @@ public final class HistoryImport implements AutoCloseable {
     }
 
     /** @throws FolderLock.InUse if another import is under way */
-    public HistoryImport(HistoryFolder history) throws IOException, SQLException {
+    public HistoryImport(HistoryFolder history, TradingCalendar calendar) throws IOException, SQLException {
         this.history = history;
+        this.hours = new RegularHours(calendar);
         history.requireColumns(HistoryTable.TICKS);
         this.lock = FolderLock.acquire(PrivateFiles.folder(history.imported()));
         this.fine = history.hasFineImports();
+        // Pins the revision, so that a running service does not seed from a partial first import.
+        history.write(history.importRevision());
         // Backups leave out names with this ending.
         this.work = history.imported().resolve("work.part");
         ParquetFiles.delete(work);
@@ -97,6 +105,7 @@ public final class HistoryImport implements AutoCloseable {
      * @param micros microseconds since 1970
      */
     public void add(Instrument instrument, long micros, long price, long size, int flags) {
+        latestMicros = Math.max(latestMicros, micros);
         try {
             if (TickFlags.opensBar(flags) || (TickFlags.isOfBar(flags) && !TickFlags.isQuote(flags))) {
                 addToBar(instrument, micros, price, size, flags);
@@ -129,12 +138,21 @@ public final class HistoryImport implements AutoCloseable {
         openBars.put(instrument.id(), bar);
         if (TickFlags.closesBar(flags)) {
             openBars.remove(instrument.id());
-            barLines.row(bar.start).put(micros + 1).put(instrument.symbol());
+            // A daily bar without an open has only its last moment, and would look like a minute bar.
+            boolean closeOnly = (flags & TickFlags.DAILY_BAR) != 0 && bar.start == micros;
+            barLines.row(closeOnly ? opening(micros) : bar.start)
+                    .put(micros + 1)
+                    .put(instrument.symbol());
             List.of(bar.open, bar.high, bar.low, price).forEach(value -> barLines.put(value.toPlainString()));
             barLines.put(size, instrument.sizeDecimals() + TickFlags.extraSizeDecimals(flags))
                     .end();
             flush(barLines, barText(), BUFFER_CHARACTERS);
         }
+    }
+
+    private long opening(long micros) {
+        RegularHours.Day date = hours.at(micros / 1_000);
+        return (date.open() < date.close() ? date.open() : date.start()) * 1_000;
     }
 
     /** Writes what is left, and the bars. */
@@ -147,6 +165,8 @@ public final class HistoryImport implements AutoCloseable {
         for (String month : months) {
             bars += finishMonth(month);
         }
+        long revision = Math.max(history.importRevision().number() + 1, Clock.SYSTEM.millis());
+        history.write(new HistoryFolder.ImportRevision(revision, latestMicros / 1_000 + 1));
         return new Result(ticks, bars, replaced, leftOut, madeFine);
     }
 

@@ -9,6 +9,7 @@ import dev.bourse.history.confine.LauncherApplication;
 import dev.bourse.history.query.QueryProcess.User;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.HistoryImport;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.process.ChildProcess;
@@ -184,7 +185,7 @@ class ConfinementIT {
     }
 
     private void seesTheRowsThatAreImportedWhileItRuns(QueryProcess process) throws Exception {
-        try (HistoryImport target = new HistoryImport(history())) {
+        try (HistoryImport target = new HistoryImport(history(), TradingCalendar.of(TradingCalendar.CONTINUOUS))) {
             target.add(new Instrument(0, "M&M 'B'", 2, 0, 1, 1, 0), 1_741_100_405_000_000L, 8_325, 2, TickFlags.BUY);
             target.finish();
         }

@@ -8,6 +8,7 @@ import dev.bourse.history.storage.HistoryImport;
 import dev.bourse.history.storage.Journal;
 import dev.bourse.history.storage.ParquetFiles;
 import dev.bourse.history.table.HistoryTable;
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.TickFlags;
 import java.io.IOException;
@@ -55,7 +56,7 @@ class ReplacedFileTest {
     @Test
     void aQueryIsRepeatedIfAnImportedFileIsReplaced() throws Exception {
         HistoryFolder history = new HistoryFolder(folder);
-        try (HistoryImport target = new HistoryImport(history)) {
+        try (HistoryImport target = new HistoryImport(history, TradingCalendar.of(TradingCalendar.CONTINUOUS))) {
             for (int i = 1; i <= 300; i++) {
                 target.add(new Instrument(0, "A", 0, 0, 1, 1, 0), TIME + i * 1_000L, i, 1, TickFlags.BUY);
             }

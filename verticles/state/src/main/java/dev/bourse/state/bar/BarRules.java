@@ -15,7 +15,7 @@ import java.util.stream.Collectors;
 public final class BarRules {
     /** Six sizes from a minute to a month, and no indicators. */
     public static final BarRules DEFAULT =
-            new BarRules(Map.of(), List.of()).plus(List.of("1m", "5m", "1h:240", "1d:120", "1w:60", "1mo:36"));
+            new BarRules(Map.of(), List.of()).plus(List.of("1m", "5m", "1h:240", "1d:260", "1w:60", "1mo:36"));
 
     private static final int USUALLY_KEPT = 300;
     private static final int MAX_KEPT = 1_000_000;

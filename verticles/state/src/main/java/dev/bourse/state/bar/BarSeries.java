@@ -23,7 +23,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
 
     private final BarSize size;
     private final int capacity;
-    private final @Nullable SeriesIndicators indicators;
+    private @Nullable SeriesIndicators indicators;
     private ClosedBars closed = new ClosedBars();
     private Scale scale;
     private @Nullable Consumer<Bar> evictions;
@@ -228,6 +228,13 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
             }
         }
         replaced();
+    }
+
+    /** Removes the kept bars, and continues after the evicted bars of this series or an equivalent one. */
+    final void restartAfter(BarSeries base) {
+        keptFrom = base.keptFrom;
+        indicators = base.indicators;
+        replace(List.of(), scale);
     }
 
     /** Makes the indicators start with the oldest kept bar at the next {@link #replace}. */

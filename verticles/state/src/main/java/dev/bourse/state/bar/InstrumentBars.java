@@ -267,6 +267,34 @@ public final class InstrumentBars {
         }
     }
 
+    /** The engine inputs that are being computed. */
+    public List<BarInput> requested() {
+        return requested.stream().map(RequestedSeries::input).toList();
+    }
+
+    /** Merges the time bars of imported history, which has the same series and the same scale. */
+    public void adopt(InstrumentBars past, long firstLiveTrade) {
+        flush();
+        past.flush();
+        TimeBars days = null;
+        for (int index = 0; index < ofTime.length; index++) {
+            TimeBars series = ofTime[index];
+            List<MutableBar> joined = List.of();
+            if (days != null && series.size().isOfDates() && !series.size().equals(BarSize.DAY)) {
+                // A week or a month can have both imported and live days.
+                TimeBars fromDays = new TimeBars(
+                        series.size(),
+                        BarRules.DEFAULT.only(List.of(series.size())),
+                        series.scale(),
+                        calendar,
+                        latenessMillis);
+                joined = fromDays.fillFrom(days) ? fromDays.unpack() : joined;
+            }
+            series.adopt(past.ofTime[index], joined, firstLiveTrade);
+            days = days == null && series.size().equals(BarSize.DAY) ? series : days;
+        }
+    }
+
     /** Removes all bars. */
     public void clear() {
         for (BarSeries series : all()) {

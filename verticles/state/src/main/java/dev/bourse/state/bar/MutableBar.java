@@ -158,6 +158,12 @@ final class MutableBar extends Ohlc {
                 && (!TickFlags.countsAsTrade(flags) || trades > 0);
     }
 
+    boolean hasMoreVolumeThan(MutableBar other) {
+        return volumeUpper == other.volumeUpper
+                ? Long.compareUnsigned(volume, other.volume) > 0
+                : volumeUpper > other.volumeUpper;
+    }
+
     /** Whether no trade counts in the bar. */
     boolean isEmpty() {
         return close == NO_PRICE && (trades | volume | volumeUpper) == 0;

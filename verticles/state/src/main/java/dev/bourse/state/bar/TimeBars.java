@@ -3,6 +3,7 @@ package dev.bourse.state.bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.message.Scale;
 import java.util.List;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,6 +73,36 @@ final class TimeBars extends BarSeries {
             }
         }
         return true;
+    }
+
+    /**
+     * Merges imported bars, and recomputes the indicators. An imported bar replaces one of an earlier import, and a
+     * live one that has less volume, because the feed missed part of it.
+     *
+     * @param joined bars that replace those of both series
+     */
+    void adopt(TimeBars past, List<MutableBar> joined, long firstLiveTrade) {
+        TreeMap<Long, MutableBar> bars = new TreeMap<>();
+        unpack().forEach(bar -> bars.put(bar.start, bar));
+        long forming = newest == null || newest.end <= firstLiveTrade ? Long.MAX_VALUE : newest.start;
+        for (MutableBar bar : past.unpack()) {
+            bars.merge(
+                    bar.start,
+                    bar,
+                    (own, imported) ->
+                            own.end <= firstLiveTrade || (own.start < forming && imported.hasMoreVolumeThan(own))
+                                    ? imported
+                                    : own);
+        }
+        joined.forEach(bar -> bars.put(bar.start, bar));
+        // Indicators continue from the evicted bars of whichever series reaches back further without a gap.
+        restartAfter(past.keptFrom() > Long.MIN_VALUE && keptFrom() <= past.newestEnd() * 1_000 ? past : this);
+        for (MutableBar part : bars.values()) {
+            MutableBar bar = part.start * 1_000 < keptFrom() ? null : barAt(part.start);
+            if (bar != null) {
+                bar.merge(part);
+            }
+        }
     }
 
     private long startAt(long time) {

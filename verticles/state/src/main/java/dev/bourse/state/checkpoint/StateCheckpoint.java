@@ -41,7 +41,7 @@ public final class StateCheckpoint {
         partition.closes().transfer(snapshot);
         snapshot.expect("the magic number of the states", MAGIC_OF_STATES);
         snapshot.expect("the version of the states", version);
-        snapshot.expect("the fingerprint of the rules", partition.rules().fingerprint());
+        partition.rules().transferFingerprint(snapshot);
         snapshot.expect("the partition", partition.partition());
         snapshot.expect("the number of partitions", partition.partitions().count());
         List<BarInput> loaded = new ArrayList<>();

@@ -31,6 +31,9 @@ public final class InstrumentState {
 
     private static final long INDEX_BASE = 1_000;
 
+    /** A seeded instrument that is quoted this long without a live trade takes its prices from the mids. */
+    private static final long QUOTES_ONLY_MILLIS = 60_000;
+
     private final int id;
     private final boolean derived;
     private Instrument instrument;
@@ -49,6 +52,13 @@ public final class InstrumentState {
     private long newestTrade = -1;
     private long missing;
     private long delay;
+
+    /** The time of the first trade that was not a seed, or 0 if it predates data version 4. */
+    private long firstLiveTrade = Long.MAX_VALUE;
+
+    /** The time of the first regular-session quote that followed the seeds without a live trade. */
+    private long quotesOnlySince = Long.MAX_VALUE;
+
     private boolean barsOnly;
     private int version = DataVersion.NEWEST;
 
@@ -240,6 +250,44 @@ public final class InstrumentState {
         return end > Long.MAX_VALUE - delay ? Long.MAX_VALUE : end + delay;
     }
 
+    /** Applies a seed that has no sequence. */
+    void applyUnsequenced(long time, long price, long size, int flags) {
+        if (isValid(time, price, size) && dispatch(time, price, size, flags).isApplied()) {
+            newestTime = Math.max(newestTime, time);
+            appliedTime = time;
+        }
+    }
+
+    /** A state of the same instrument with the same bar series, but without ticks. */
+    InstrumentState emptyCopy() {
+        InstrumentState copy = new InstrumentState(instrument, rules, calendar);
+        copy.bars.request(bars.requested(), copy.scale());
+        return copy;
+    }
+
+    /** Takes what this state lacks from an {@link #emptyCopy} with older ticks, which must not be used afterwards. */
+    void adopt(InstrumentState past) {
+        units.cover(past.units);
+        past.units.cover(units);
+        bars.adopt(past.bars, firstLiveTrade);
+        trades.session().adopt(past.trades.session(), firstLiveTrade);
+    }
+
+    /** The end of the latest tick's date. A state that only has mids cannot be continued with bars. */
+    long sessionEnd() {
+        if (source == Source.MIDS) {
+            return Long.MAX_VALUE;
+        }
+        return newestTime < 0 ? 0 : calendar.hours().at(newestTime).end();
+    }
+
+    /** The last price, or NaN if there is none. */
+    double approximatePrice() {
+        return trades.ticks().size() == 0
+                ? Double.NaN
+                : trades.ticks().newestPrice() / StrictMath.pow(10, scale().price());
+    }
+
     private static boolean isValid(long time, long price, long size) {
         return time >= 0
                 && time < END_OF_TIME
@@ -251,7 +299,7 @@ public final class InstrumentState {
 
     private TickOutcome dispatch(long time, long price, long size, int flags) {
         int kind = TickFlags.kind(flags);
-        if (kind == TickFlags.SPLIT && units.hasSplit(time, price, size)) {
+        if (kind == TickFlags.SPLIT && (units.hasSplit(time, price, size) || isSeededSplit(time, price, size))) {
             return TickOutcome.TOO_LATE;
         }
         if (isTooLate(kind, time) && (kind != TickFlags.TRADE || (flags & TickFlags.CORRECTION) == 0)) {
@@ -272,6 +320,14 @@ public final class InstrumentState {
             default -> TickOutcome.INVALID;
         };
         return units.wasRounded() && outcome.isApplied() ? TickOutcome.ROUNDED : outcome;
+    }
+
+    /** Whether the seeds had this split, which a file of daily bars places at the start of its date. */
+    private boolean isSeededSplit(long time, long after, long before) {
+        return newestTrade >= 0
+                && firstLiveTrade == Long.MAX_VALUE
+                && units.lastSplit()
+                        .equals(Optional.of(new Split(calendar.hours().at(time).start() * 1_000, after, before)));
     }
 
     private boolean isTooLate(int kind, long time) {
@@ -303,6 +359,9 @@ public final class InstrumentState {
             bars.add(time, price, size, flags);
         }
         newestTrade = Math.max(newestTrade, time);
+        if (time < firstLiveTrade && (flags & TickFlags.SEED) == 0) {
+            firstLiveTrade = version < 4 ? 0 : time;
+        }
         if (held) {
             return TickOutcome.HELD;
         }
@@ -317,16 +376,26 @@ public final class InstrumentState {
         if (!best.add(time, price, size, flags)) {
             return TickOutcome.HELD;
         }
-        if (newestTrade < 0 && TickFlags.setsLast(flags) && best.hasBothSides()) {
+        if (TickFlags.setsLast(flags) && best.hasBothSides() && usesMids(time)) {
             if (best.hasOddSpread()) {
                 units.refinePrices(scale().price() + 1);
             }
-            source = Source.MIDS;
+            source = newestTrade < 0 ? Source.MIDS : Source.TRADES;
             long mid = best.mid(1);
             bars.add(time, mid, 0, effective(time, TickFlags.NO_VOLUME));
             trades.add(time, mid, 0, effective(time, TickFlags.NO_VOLUME));
         }
         return TickFlags.isBarPart(flags) ? TickOutcome.HELD : TickOutcome.APPLIED;
+    }
+
+    private boolean usesMids(long time) {
+        if (newestTrade < 0 || firstLiveTrade != Long.MAX_VALUE) {
+            return newestTrade < 0;
+        }
+        if (time < quotesOnlySince && calendar.hours().contains(time, 0)) {
+            quotesOnlySince = time;
+        }
+        return time - QUOTES_ONLY_MILLIS >= quotesOnlySince;
     }
 
     private TickOutcome dividend(long amount) {
@@ -426,6 +495,12 @@ public final class InstrumentState {
         missing = snapshot.number("missing", missing);
         delay = snapshot.number("delay", delay);
         source = snapshot.value("source", source);
+        if (snapshot.since(4)) {
+            firstLiveTrade = snapshot.number("first live trade", firstLiveTrade);
+            quotesOnlySince = snapshot.number("quotes only since", quotesOnlySince);
+        } else if (snapshot.isLoading() && newestTrade >= 0) {
+            firstLiveTrade = 0;
+        }
         units.transfer(snapshot);
         trades.transfer(snapshot);
         bars.transfer(snapshot, units.scale());

@@ -35,6 +35,15 @@ final class PreviousClose {
         }
     }
 
+    /** Takes an imported close of a later session, or one that corrects an earlier import. */
+    void adopt(PreviousClose imported, boolean seeded) {
+        if (imported.start > start || (seeded && imported.start == start)) {
+            long pending = seeded ? dividends : 0;
+            follow(imported.prices, imported.start);
+            dividends = pending;
+        }
+    }
+
     /** Adds a trade from before the present session. */
     void add(long time, long price, int flags) {
         prices.add(time, price, flags);

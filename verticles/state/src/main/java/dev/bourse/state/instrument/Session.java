@@ -185,6 +185,19 @@ final class Session {
         }
     }
 
+    /** Takes the previous close and the usual volume from imported history, unless live trades give better ones. */
+    void adopt(Session past, long firstLiveTrade) {
+        if (day.equals(Day.NONE)) {
+            return;
+        }
+        if (past.day.end() <= day.start()) {
+            past.begin(day.start());
+        }
+        boolean firstLiveDate = firstLiveTrade >= day.start();
+        previous.adopt(past.previous, firstLiveDate);
+        relative.adopt(past.relative, firstLiveDate);
+    }
+
     private void begin(long time) {
         previous.follow(range, day.start());
         minutes.clear();

@@ -2,6 +2,8 @@ package dev.bourse.state.instrument;
 
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.message.StateLayout;
+import dev.bourse.market.snapshot.Snapshot;
+import dev.bourse.market.snapshot.SnapshotException;
 import dev.bourse.state.bar.BarRules;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,9 +72,14 @@ public record StateRules(
         return new StateRules(ticks, lookbacks, latenessMillis, shortTicks, longTicks, windowBuckets, calendar, others);
     }
 
-    /** A text that is equal for equal rules. Saved states contain it. */
-    public String fingerprint() {
-        return toString();
+    /** Saves a string that identifies the rules, or checks the saved one. Version 3 kept 120 daily bars by default. */
+    public void transferFingerprint(Snapshot snapshot) {
+        String name = "the fingerprint of the rules";
+        String expected = snapshot.since(4) ? toString() : toString().replaceFirst("\\b1d=260\\b", "1d=120");
+        String found = snapshot.value(name, expected);
+        if (!found.equals(expected) && !found.equals(toString())) {
+            throw new SnapshotException(name + " is " + found + ", it must be " + expected);
+        }
     }
 
     private static void check(List<String> faults, String field, long value, long min, long max) {

@@ -116,6 +116,13 @@ final class Units {
         admit(decimals - instrument.priceDecimals(), sizes.extra());
     }
 
+    /** Chooses decimals that also suit all values of another state of the instrument. */
+    void cover(Units other) {
+        price = other.prices.largest();
+        size = other.sizes.largest();
+        admit(other.prices.extra(), other.sizes.extra());
+    }
+
     Optional<Split> lastSplit() {
         return splitTime < 0 ? Optional.empty() : Optional.of(new Split(splitTime * 1_000, newShares, oldShares));
     }

@@ -15,6 +15,7 @@ import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.derived.ClosingPrices;
+import dev.bourse.state.instrument.Backfill;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
@@ -31,6 +32,9 @@ public final class StatePartition {
      * How long to wait for a derived topic, counted in the empty batches that the data group sends each idle second.
      */
     private static final int TOPIC_HEARTBEATS = (int) (InstrumentState.TOPIC_MILLIS / 1_000);
+
+    /** Engines see the last 64 bars of an instrument's seeds, so they begin the live feed in the right class. */
+    private static final int CLASSIFIED_SEED_TICKS = 4 * 64;
 
     private final int partition;
     private final Partitions partitions;
@@ -212,6 +216,9 @@ public final class StatePartition {
     /** Applies a batch of ticks whose batch of states has the given number. */
     public Applied apply(TickBatch ticks, long number) {
         raiseVersion(ticks.version());
+        if (ticks.isSeed()) {
+            return applySeeds(ticks, number);
+        }
         Records records = new Records(ticks.size(), number);
         long epoch = ticks.header().epoch();
         boolean closesByTime = !requested.isEmpty() || stride > layout.firstIndicatorColumn();
@@ -250,6 +257,44 @@ public final class StatePartition {
     /** A derived topic can be far behind the feeds' watermark, as in a replay or after a failover. */
     private boolean closesByOwnTicks(InstrumentState state) {
         return state.isDerived() && version >= 4;
+    }
+
+    private Applied applySeeds(TickBatch seeds, long number) {
+        Records records = new Records(0, number);
+        int from = 0;
+        while (from < seeds.size()) {
+            int to = seeds.endOfInstrument(from);
+            InstrumentState state = state(seeds.instrument(from));
+            if (state != null && seeds.sequence(from) != 0) {
+                seed(state, seeds, from, to, records);
+            } else if (state != null && Backfill.apply(state, seeds, from, to)) {
+                records.add(state, true);
+            }
+            from = to;
+        }
+        counts.publish(missing);
+        return records.applied();
+    }
+
+    private void seed(InstrumentState state, TickBatch seeds, int from, int to, Records records) {
+        for (int i = from; i < to; i++) {
+            int flags = seeds.flags(i);
+            boolean changed = change(
+                            seeds.header().epoch(),
+                            state.id(),
+                            seeds.sequence(i),
+                            seeds.time(i),
+                            seeds.price(i),
+                            seeds.size(i),
+                            flags)
+                    != null;
+            if (changed && to - i <= CLASSIFIED_SEED_TICKS) {
+                int at = records.add(state, false);
+                StateDecimals.markSeed(records.values, at);
+            }
+        }
+        state.arrivedAt(watermark);
+        nextClose = Math.min(nextClose, state.closingWatermark());
     }
 
     private void closeByWatermark(Records records) {

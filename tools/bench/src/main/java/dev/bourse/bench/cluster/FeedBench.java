@@ -1,0 +1,235 @@
+package dev.bourse.bench.cluster;
+
+import dev.bourse.bench.process.ChildJvm;
+import dev.bourse.bench.process.LauncherFlags;
+import dev.bourse.cli.Bourse;
+import dev.bourse.cli.cluster.GroupProcess;
+import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.platform.process.Program;
+import java.io.BufferedWriter;
+import java.io.IOException;
+import java.math.BigDecimal;
+import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.SplittableRandom;
+import java.util.concurrent.Callable;
+import java.util.stream.Stream;
+import org.agrona.IoUtil;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/**
+ * Imports daily bars, starts a signal service with its default settings, and posts one request of minute bars for each
+ * minute of a trading day. A minute is timed from its request until classification has evaluated all of its states.
+ */
+@Command(name = "feed", description = "A trading day of minute bars over HTTP, after a warm start.")
+public final class FeedBench implements Callable<Integer> {
+    private static final Instant OPEN = Instant.parse("2025-06-02T13:30:00Z");
+    private static final String CALENDAR = "--calendar=" + TradingCalendar.US_EQUITIES;
+    private static final Duration TIMEOUT = Duration.ofMinutes(10);
+    private static final String CLASSIFIED = "bourse_classification_states_total";
+    private static final int POLL_MILLIS = 25;
+    private static final int CLASSIFIED_SEED_BARS = 64;
+
+    @Option(names = "--symbols", paramLabel = "N", description = "Symbols, up to about 7,000 in one request.")
+    private int symbols = 5_000;
+
+    @Option(names = "--days", paramLabel = "N", description = "Daily bars of each symbol in the history.")
+    private int days = 252;
+
+    @Option(names = "--minutes", paramLabel = "N", description = "Minutes to send.")
+    private int minutes = 390;
+
+    @Option(names = "--pause", paramLabel = "MILLIS", description = "Idle time between two minutes.")
+    private int pause = 500;
+
+    @Option(names = "--heap", paramLabel = "SIZE", description = "Heap of the service.")
+    private String heap = "1g";
+
+    private final SplittableRandom random = new SplittableRandom(1);
+    private long[] cents = {};
+
+    @Override
+    public Integer call() throws IOException, InterruptedException {
+        if (symbols < 1 || days < 1 || minutes < 2) {
+            throw new IllegalArgumentException("--symbols and --days must be at least 1, and --minutes at least 2");
+        }
+        cents = random.longs(symbols, 1_000, 50_000).toArray();
+        Path folder = Files.createTempDirectory("bourse-feed");
+        try (HttpClient http =
+                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build()) {
+            importHistory(folder);
+            String address = "127.0.0.1:" + FreePorts.tcp();
+            GroupProcess service = start(folder, address);
+            try {
+                service.awaitUp();
+                measure(service, http, URI.create("http://" + address + "/v1/ticks"));
+            } finally {
+                service.kill();
+            }
+        } finally {
+            IoUtil.delete(folder.toFile(), true);
+        }
+        return 0;
+    }
+
+    private void importHistory(Path folder) throws IOException {
+        TradingCalendar calendar = TradingCalendar.of(TradingCalendar.US_EQUITIES);
+        List<LocalDate> dates = Stream.iterate(calendar.dateOf(OPEN).minusDays(1), date -> date.minusDays(1))
+                .filter(date -> calendar.day(date).isOpen())
+                .limit(days)
+                .toList();
+        Path file = folder.resolve("daily.csv");
+        try (BufferedWriter out = Files.newBufferedWriter(file)) {
+            out.write("date,symbol,open,high,low,close,volume\n");
+            for (LocalDate date : dates.reversed()) {
+                for (int symbol = 0; symbol < symbols; symbol++) {
+                    out.write(date + ",S" + symbol + "," + String.join(",", nextBar(symbol, 40, 3_900_000)) + "\n");
+                }
+            }
+        }
+        long began = System.nanoTime();
+        try (ChildJvm command = ChildJvm.start(
+                "1g",
+                Bourse.class,
+                "history",
+                "import",
+                file,
+                CALENDAR,
+                "--folder=" + folder.resolve("data/history"))) {
+            command.await("imported");
+        }
+        System.out.printf(
+                Locale.ROOT,
+                "import: %,d daily bars in %.1f s%n",
+                (long) symbols * days,
+                (System.nanoTime() - began) / 1e9);
+    }
+
+    private GroupProcess start(Path folder, String address) throws IOException {
+        List<String> command = JavaCommand.of(Bourse.class, LauncherFlags.of("run", heap));
+        command.addAll(List.of(
+                "run",
+                "--data.feed=http",
+                "--data.http.address=" + address,
+                CALENDAR,
+                "--log.console=true",
+                "--exchange.port=" + FreePorts.firstOf(NodePorts.OF_A_NODE)));
+        Stream.of("management", "web", "gateway", "history").forEach(server -> command.add("--" + server + ".port=0"));
+        return new GroupProcess(
+                "run",
+                new ProcessBuilder(command).directory(folder.toFile()),
+                Path.of("logs", "bench", "feed.log"),
+                line -> {});
+    }
+
+    private void measure(GroupProcess service, HttpClient http, URI feed) throws IOException, InterruptedException {
+        long[] millis = new long[minutes];
+        for (int minute = 0; minute < minutes; minute++) {
+            HttpRequest request = HttpRequest.newBuilder(feed)
+                    .timeout(TIMEOUT)
+                    .POST(HttpRequest.BodyPublishers.ofString(body(minute)))
+                    .build();
+            double bars = minute == 0 ? Math.min(days, CLASSIFIED_SEED_BARS) + 1 : 1;
+            double expected = service.metric(CLASSIFIED) + symbols * bars;
+            long began = System.nanoTime();
+            String receipt =
+                    http.send(request, HttpResponse.BodyHandlers.ofString()).body();
+            if (!receipt.contains("\"accepted\":" + symbols + ",")) {
+                throw new IllegalStateException("minute " + minute + " was not accepted: " + receipt);
+            }
+            awaitClassified(service, expected, began);
+            millis[minute] = (System.nanoTime() - began) / 1_000_000;
+            if (minute == 0) {
+                System.out.printf(
+                        Locale.ROOT,
+                        "first minute: %.1f s, with %,d new symbols and %,.0f seed ticks%n",
+                        millis[0] / 1e3,
+                        symbols,
+                        service.metric("bourse_data_seed_ticks_total"));
+            }
+            Pause.millis(pause);
+        }
+        long[] sorted = Arrays.stream(millis).skip(1).sorted().toArray();
+        System.out.printf(
+                Locale.ROOT,
+                "%d further minutes: classified after %d ms (median), %d ms (p99), %d ms (max), %d above 1 s%n"
+                        + "%,.0f signals, %,.0f MB of live heap with -Xmx%s%n",
+                sorted.length,
+                sorted[sorted.length / 2],
+                sorted[sorted.length * 99 / 100],
+                sorted[sorted.length - 1],
+                Arrays.stream(sorted).filter(time -> time > 1_000).count(),
+                service.metric("bourse_classification_signals_total"),
+                liveHeap(service) / (1 << 20),
+                heap);
+    }
+
+    private static void awaitClassified(GroupProcess service, double expected, long began) {
+
+        while (service.metric(CLASSIFIED) < expected) {
+            if (System.nanoTime() - began > TIMEOUT.toNanos()) {
+                throw new IllegalStateException("a minute was not classified within " + TIMEOUT);
+            }
+            Pause.millis(POLL_MILLIS);
+        }
+    }
+
+    private static double liveHeap(GroupProcess service) {
+        Program.run(
+                Path.of(System.getProperty("java.home"), "bin", "jcmd").toString(),
+                String.valueOf(service.process().pid()),
+                "GC.run");
+        return service.metric("jvm_memory_used_bytes{area=\"heap\"");
+    }
+
+    private String body(int minute) {
+        StringBuilder lines = new StringBuilder();
+        for (int symbol = 0; symbol < symbols; symbol++) {
+            List<String> bar = nextBar(symbol, 800, 10_000);
+            lines.append("""
+                    {"kind":"bar","symbol":"S%s","timestamp":%s,"period":"1m",\
+                    "open":%s,"high":%s,"low":%s,"close":%s,"volume":%s}
+                    """.formatted(
+                            symbol,
+                            OPEN.toEpochMilli() + minute * 60_000L,
+                            bar.get(0),
+                            bar.get(1),
+                            bar.get(2),
+                            bar.get(3),
+                            bar.get(4)));
+        }
+        return lines.toString();
+    }
+
+    /** The OHLCV values of a random walk whose step is up to the price divided by {@code divisor}. */
+    private List<String> nextBar(int symbol, int divisor, long maxVolume) {
+        long step = cents[symbol] / divisor + 1;
+        long open = cents[symbol] + random.nextLong(-1, 2);
+        long close = Math.max(100, open + random.nextLong(-step, step + 1));
+        cents[symbol] = close;
+        return List.of(
+                price(open),
+                price(Math.max(open, close) + random.nextLong(step)),
+                price(Math.min(open, close) - random.nextLong(step)),
+                price(close),
+                String.valueOf(random.nextLong(1, maxVolume)));
+    }
+
+    private static String price(long units) {
+        return BigDecimal.valueOf(units, 2).toPlainString();
+    }
+}

@@ -1,0 +1,303 @@
+package dev.bourse.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import dev.bourse.cli.cluster.GroupProcess;
+import dev.bourse.cli.cluster.LocalCluster;
+import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.history.query.HistoryDatabase;
+import dev.bourse.history.query.QueryLimits;
+import dev.bourse.history.storage.HistoryFolder;
+import dev.bourse.platform.config.SettingSources;
+import dev.bourse.platform.file.SharedData;
+import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.process.JavaCommand;
+import dev.bourse.platform.process.Program;
+import dev.bourse.platform.time.Polling;
+import dev.bourse.servers.EmbeddedRedis;
+import io.vertx.core.json.JsonObject;
+import java.io.IOException;
+import java.io.InputStream;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Assumptions;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Imports real daily bars, sends the following week's minute bars over HTTP, and kills all processes midweek. */
+@Tag("long")
+class RealWeekIT {
+    private static final String CALENDAR = "--calendar=us-equities";
+    private static final int PARTITIONS = 8;
+
+    /** Only the live system computes the index unasked. */
+    private static final String STOCKS = " WHERE symbol <> '^INDEX'";
+
+    private static final String KILL = "2013-10-08T12:00";
+    private static final String CHECK = "2013-10-11T09:35";
+    private static final long CHECK_MILLIS =
+            Instant.parse("2013-10-11T13:35:00Z").toEpochMilli() - 1;
+
+    /** Previous close, open, last, session volume and relative volume, computed independently from the files. */
+    private static final Map<String, String> SESSIONS = Map.of(
+            "AIG", "49.58 49.69 49.64 251982 121.1",
+            "BAC", "14.23 14.25 14.17 3940805 124.7",
+            "IBM", "184.77 185.28 184.89 230102 149.7",
+            "SPY", "169.24 168.9 168.88 2775883 88.8");
+
+    private static final List<String> AVERAGES = List.of("AIG,42.8834", "BAC,12.9868", "IBM,198.0664", "SPY,160.145");
+
+    /** The strength of each signal is the 200-day average. */
+    private static final String ENGINE = """
+            INPUTS = ["sma_200_1d", "previous_close"]
+            CLASSES = ["UP", "MIXED", "DOWN"]
+
+            def classify(state):
+                below = (state.last < state.sma_200_1d) + (state.last < state.previous_close)
+                return CLASSES[below], round(state.sma_200_1d, 4)
+            """;
+
+    @TempDir
+    private Path folder;
+
+    private final int feedPort = FreePorts.tcp();
+    private final int exchangePort = FreePorts.firstOf(NodePorts.OF_A_NODE);
+    private final Map<String, String> cluster = LocalCluster.isolated(List.of("127.0.0.1"));
+    private final Map<String, GroupProcess> processes = new TreeMap<>();
+    private final NavigableMap<String, String> minutes = new TreeMap<>();
+    private EmbeddedRedis redis;
+    private Path days;
+    private Path week;
+    private Path engine;
+
+    @FunctionalInterface
+    private interface Deployment {
+        void start() throws IOException;
+    }
+
+    @BeforeEach
+    void prepare() throws IOException {
+        redis = EmbeddedRedis.at(folder.resolve("redis"), FreePorts.tcp()).start();
+        Assumptions.assumeTrue(Program.run("python3", "-V").code() == 0, "python3 is missing");
+        days = SharedData.file("bars/us_days_20120601_20131003.csv");
+        week = SharedData.file("bars/us_minutes_20131004_20131011.csv.gz");
+        engine = Files.writeString(folder.resolve("trend.py"), ENGINE);
+        Command.bourse("engine", "put", "trend", engine.toString(), "--redis.url=" + redis.url());
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(week))) {
+            new String(in.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .skip(1)
+                    .map(line -> line.split(",", -1))
+                    .forEach(row -> minutes.merge(
+                            row[0],
+                            """
+                            {'kind':'bar','period':'1m','timestamp':'%s','symbol':'%s',\
+                            'open':%s,'high':%s,'low':%s,'close':%s,'volume':%s}
+                            """.formatted(row[0], row[1], row[2], row[3], row[4], row[5], row[6]),
+                            String::concat));
+        }
+    }
+
+    @AfterEach
+    void stop() {
+        killAll();
+        redis.close();
+    }
+
+    @Test
+    void oneProcessGivesTheSignalsOfAnalyse() throws IOException {
+        Command.bourse("history", "import", days.toString(), "--folder=" + history());
+        startOneProcess();
+        sendWeekAndCompare(this::startOneProcess);
+    }
+
+    @Test
+    void theFatJarsGiveTheSignalsOfAnalyse() throws IOException {
+        startJars();
+        Command.bourse("history", "import", days.toString(), CALENDAR, "--folder=" + history());
+        sendWeekAndCompare(this::startJars);
+    }
+
+    @Test
+    void anImportInTheMiddleOfTheWeekGivesTheSameValues() throws IOException {
+        startOneProcess();
+        awaitEngine();
+        send("", KILL);
+        Command.bourse("history", "import", days.toString(), "--folder=" + history());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> query("SELECT DISTINCT symbol FROM signals" + STOCKS + " AND engine = 'trend'")
+                                .size()
+                        == SESSIONS.size());
+        killAll();
+        startOneProcess();
+        sendRestAndCheckValues();
+    }
+
+    private void sendWeekAndCompare(Deployment deployment) throws IOException {
+        awaitEngine();
+        send("", KILL);
+        killAll();
+        deployment.start();
+        sendRestAndCheckValues();
+
+        List<String> expected = analysedSignals();
+        String recorded = "SELECT epoch_ms(time), symbol, sequence, engine, class, strength FROM signals" + STOCKS;
+        await().pollInterval(Polling.SLOW)
+                .untilAsserted(() -> assertThat(query(recorded)).containsExactlyInAnyOrderElementsOf(expected));
+        await().pollInterval(Polling.SLOW)
+                .untilAsserted(() -> assertThat(query("SELECT count(*) FROM bars" + STOCKS))
+                        .containsExactly(String.valueOf(13_429 + 1_348)));
+    }
+
+    private void sendRestAndCheckValues() {
+        // The vendor resends the minutes before the crash.
+        send("2013-10-08T11:55", CHECK);
+        MarketApi api = new MarketApi(process("web").awaitPage());
+        SESSIONS.forEach((symbol, values) -> {
+            JsonObject state = await().pollInterval(Polling.SLOW)
+                    .until(
+                            () -> api.get("analysis/states/" + symbol),
+                            found -> found.getLong("time", 0L) == CHECK_MILLIS * 1_000);
+            assertThat(values(state.getJsonObject("session"))).as(symbol).isEqualTo(values);
+        });
+        send(CHECK, "2014");
+        String averages = "SELECT DISTINCT symbol, strength FROM signals WHERE engine = 'trend'"
+                + " AND time BETWEEN '2013-10-11 08:00' AND '2013-10-11 19:59' ORDER BY symbol";
+        await().pollInterval(Polling.SLOW)
+                .untilAsserted(() -> assertThat(query(averages)).isEqualTo(AVERAGES));
+    }
+
+    private static String values(JsonObject session) {
+        return Stream.of("previousClose", "open", "last", "volume")
+                        .map(name -> plain(session.getString(name)))
+                        .collect(Collectors.joining(" "))
+                + " " + new BigDecimal(session.getString("relativeVolume")).setScale(1, RoundingMode.HALF_EVEN);
+    }
+
+    /** The signals from the first minute bar on. Seeds cause none. */
+    private List<String> analysedSignals() throws IOException {
+        Path result = folder.resolve("result");
+        Command.bourse(
+                "analyse",
+                days.toString(),
+                week.toString(),
+                CALENDAR,
+                "--engines=range,crossover,reversion," + engine,
+                // Averages are rounded relative to the decimals of prices, and a feed registers symbols with eight.
+                "--price-decimals=8",
+                "--out=" + result);
+        long start = Instant.parse(minutes.firstKey()).toEpochMilli();
+        return Files.readAllLines(result.resolve("signals.csv")).stream()
+                .skip(1)
+                .map(line -> line.split(",", -1))
+                .filter(row -> Long.parseLong(row[0]) >= start)
+                .map(row -> String.join(",", row[0], row[1], row[2], row[3], row[5], plain(row[6])))
+                .toList();
+    }
+
+    /** Sends an hour of bars per request. */
+    private void send(String from, String until) {
+        Map<String, String> hours = new TreeMap<>();
+        minutes.subMap(from, until)
+                .forEach((time, bars) -> hours.merge(time.substring(0, time.indexOf(':')), bars, String::concat));
+        MarketApi feed = new MarketApi("http://127.0.0.1:" + feedPort);
+        for (String body : hours.values()) {
+            HttpResponse<String> response =
+                    await().until(() -> feed.send("POST", "ticks", body), sent -> sent.statusCode() != 503);
+            assertThat(new JsonObject(response.body()).getLong("rejected"))
+                    .as(response.body())
+                    .isZero();
+        }
+    }
+
+    private void startOneProcess() throws IOException {
+        List<String> command = JavaCommand.of(Bourse.class, JavaCommand.quick("-Xmx1g"));
+        command.addAll(List.of("run", "--log.console=true", "--exchange.port=" + exchangePort, "--gateway.port=0"));
+        Stream.of("data", "classification", "web", "history")
+                .map(this::settings)
+                .forEach(command::addAll);
+        start("run", command).awaitUp();
+    }
+
+    private void startJars() throws IOException {
+        cluster.remove("log.folder");
+        cluster.put("cluster.partitions", String.valueOf(PARTITIONS));
+        for (String group : List.of("history", "state", "classification", "web", "data")) {
+            List<String> command = new ArrayList<>(List.of(Command.jar(group, settings(group))));
+            command.addAll(SettingSources.asArguments(cluster));
+            start(group, command).awaitJoined();
+        }
+        processes.values().forEach(GroupProcess::awaitUp);
+    }
+
+    private List<String> settings(String group) {
+        return switch (group) {
+            case "data" -> List.of("--data.feed=http", "--data.http.address=127.0.0.1:" + feedPort);
+            case "classification" -> List.of("--classification.python-engines=true", "--redis.url=" + redis.url());
+            case "web" -> List.of("--web.port=0");
+            case "history" -> List.of("--history.port=0", "--trading.enabled=false");
+            default -> List.of();
+        };
+    }
+
+    private GroupProcess start(String name, List<String> command) throws IOException {
+        command.addAll(List.of(CALENDAR, "--management.port=0"));
+        ProcessBuilder builder =
+                Command.prepare(Map.of(), command.toArray(String[]::new)).directory(folder.toFile());
+        GroupProcess started = new GroupProcess(name, builder, folder.resolve(name + ".log"), line -> {});
+        processes.put(name, started);
+        return started;
+    }
+
+    private GroupProcess process(String group) {
+        return processes.getOrDefault(group, processes.values().iterator().next());
+    }
+
+    private void awaitEngine() {
+        await().pollInterval(Polling.SLOW)
+                .until(() ->
+                        process("classification").metric("bourse_classification_registry_changes_total") >= PARTITIONS);
+    }
+
+    private void killAll() {
+        processes.values().forEach(GroupProcess::kill);
+        processes.values().forEach(process -> process.ended().join());
+    }
+
+    private Path history() {
+        return folder.resolve("data/history");
+    }
+
+    private List<String> query(String sql) throws IOException {
+        List<String> rows = new ArrayList<>();
+        try (HistoryDatabase database = new HistoryDatabase(new HistoryFolder(history()))) {
+            database.scan(
+                    sql,
+                    new QueryLimits(Duration.ofMinutes(1), 256, 1, 0),
+                    row -> rows.add(row.stream().map(String::valueOf).collect(Collectors.joining(","))));
+        }
+        return rows;
+    }
+
+    private static String plain(String number) {
+        return new BigDecimal(number).stripTrailingZeros().toPlainString();
+    }
+}
