@@ -9,6 +9,7 @@ import dev.bourse.classification.partition.RegistryClasses;
 import dev.bourse.classification.partition.StateClassifier;
 import dev.bourse.classification.serving.EngineCalls;
 import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
@@ -23,6 +24,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -45,6 +47,8 @@ final class AsyncEngines {
     private final OrderedResults results;
     private final RegistryClasses registry = new RegistryClasses();
     private List<EngineOffer> offers = List.of();
+    private long lastPublished;
+    private Supplier<Future<List<SignalBatch>>> published = () -> Future.succeededFuture(List.of());
     private long batchAtBarrier = -1;
     private int staleOffers;
     private boolean ended;
@@ -60,6 +64,13 @@ final class AsyncEngines {
         this.heavy = heavy;
         this.calls = new EngineCalls(node.vertx(), node.partitions());
         this.results = new OrderedResults(failed);
+    }
+
+    /** Continues after a previous owner. */
+    void restore(ClassificationHistory.Restored restored, ClassificationHistory history) {
+        registry.restore(restored.classes().registry());
+        lastPublished = restored.progress().heavy();
+        published = () -> history.sinceCheckpoint(restored);
     }
 
     boolean isEmpty() {
@@ -221,20 +232,38 @@ final class AsyncEngines {
             Map<EngineVersion, EngineCalls.Outcome> outcomes,
             ClassificationCheckpointer checkpointer,
             Runnable action) {
-        boolean suspends = false;
+        long sequence = states.header().sequence();
+        List<String> suspended = new ArrayList<>();
         for (EngineVersion version : registry.active()) {
             if (outcomes.get(version) instanceof EngineCalls.Suspended(String reason)) {
-                registry.setGap(
-                        version, EngineGap.opened(reason, states.header().sequence()));
-                suspends = true;
+                registry.setGap(version, EngineGap.opened(reason, Math.max(sequence, lastPublished + 1)));
+                suspended.add(version.engine());
             }
         }
-        if (suspends) {
-            OrderedResults.Result stored = results.first();
-            checkpointer.suspend(registry.checkpoint(), () -> stored.done(action));
-        } else {
+        if (suspended.isEmpty()) {
             action.run();
+            return;
         }
+        OrderedResults.Result stored = results.first();
+        Future<?> current = sequence > lastPublished ? Future.succeededFuture() : adoptPublished(suspended);
+        current.onComplete(done -> checkpointer.suspend(registry.checkpoint(), () -> stored.done(action)));
+    }
+
+    /** An engine that is suspended during a replay cannot recompute its classes, so they come from the signal log. */
+    private Future<?> adoptPublished(List<String> suspended) {
+        return published
+                .get()
+                .map(batches -> {
+                    batches.stream()
+                            .flatMap(batch -> batch.signals().stream())
+                            .filter(signal -> suspended.contains(signal.source().engine()))
+                            .forEach(signal -> registry.changes(signal.source().engine(), List.of(signal)));
+                    return batches;
+                })
+                .onFailure(failure -> LOG.warn(
+                        "classification: cannot read the signal log, so {} may resume with older classes",
+                        suspended,
+                        failure));
     }
 
     private List<Signal> signals(

@@ -73,6 +73,12 @@ final class ClassificationHistory {
         return older(head, head.last(), FIRST_STEP, new ArrayList<>());
     }
 
+    /** The signals that previous owners published after the restored checkpoint, oldest first. */
+    Future<List<SignalBatch>> sinceCheckpoint(Restored restored) {
+        long after = Math.max(restored.log().first() - 1, restored.classes().signals());
+        return between(after, restored.log().last(), new ArrayList<>());
+    }
+
     /** Stores the classes after a batch of states. The previous checkpoint is kept, too. */
     Future<Void> store(long epoch, long sequence, ClassificationCheckpoint classes) {
         assert sequence >= storedUpTo : "the checkpoints of an owner never go back";

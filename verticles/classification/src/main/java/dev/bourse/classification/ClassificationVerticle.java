@@ -163,7 +163,7 @@ final class ClassificationVerticle extends VerticleBase {
         classified = restored.sequence();
         watermark = classes.watermark();
         List<EngineIdentity> fresh = classifiers.restore(classes);
-        later.registry().restore(classes.registry());
+        later.restore(restored, history);
         deduplicator = new SignalDeduplicator(
                 restored.progress(), fresh.stream().map(EngineIdentity::id).toList());
         for (EngineIdentity engine : fresh) {

@@ -126,6 +126,7 @@ class EngineContainmentIT {
             deploy(first, "range", "1m");
             connect(front, 1);
             store(first);
+            send(90);
             first.kill();
             faulty.onLoad = loads
                     ? faulty.stopsHanging::join
@@ -142,10 +143,13 @@ class EngineContainmentIT {
                     front.node().vertx().setTimer(2_500, due -> faulty.stopsHanging.complete(true));
                 } else {
                     awaitStatus("suspended in ", "a library is missing", "skipped 1 state ");
+                    faulty.onLoad = () -> {};
+                    registry.resume(FaultyEngine.ID);
+                    awaitRollout(second);
                 }
-                send();
+                send(90);
 
-                assertThat(signals("faulty")).isEqualTo(loads ? List.of("HIGH 1") : List.of());
+                assertThat(signals("faulty")).isEqualTo(loads ? List.of("LOW 1", "HIGH 2", "LOW 3") : List.of("LOW 1"));
             }
         }
     }
