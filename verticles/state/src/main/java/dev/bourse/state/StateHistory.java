@@ -123,7 +123,7 @@ final class StateHistory {
                     // Starting from scratch would overwrite the checkpoint of a newer release.
                     throw newer;
                 } catch (IllegalArgumentException unreadable) {
-                    // Usually the settings have changed. New states need no earlier ticks, so none count as lost.
+                    // Usually the time zone has changed. New states need no earlier ticks, so none count as lost.
                     beginAfter = head.first() - 1;
                     metrics.checkpointUnreadable();
                     LOG.error(

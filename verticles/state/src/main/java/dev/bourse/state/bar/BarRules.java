@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** The bars and indicators that each instrument has. Immutable. */
@@ -52,6 +53,20 @@ public final class BarRules {
         return new BarRules(all, indicators);
     }
 
+    /** The reverse of {@link #toString}. */
+    public static BarRules parse(String text) {
+        Map<Boolean, List<String>> entries = Pattern.compile("[^{}\\[\\], ]+")
+                .matcher(text)
+                .results()
+                .map(entry -> entry.group().replace('=', ':'))
+                .collect(Collectors.partitioningBy(entry -> entry.contains("@")));
+        return new BarRules(Map.of(), List.of())
+                .plus(entries.getOrDefault(false, List.of()))
+                .with(entries.getOrDefault(true, List.of()).stream()
+                        .map(BarIndicator::parse)
+                        .toList());
+    }
+
     private static int count(String entry, String number) {
         int count = number.matches("\\d{1,7}") ? Integer.parseInt(number) : 0;
         if (count < 2 || count > MAX_KEPT) {
@@ -81,6 +96,12 @@ public final class BarRules {
     /** The indicators in the order of their columns. */
     public List<BarIndicator> indicators() {
         return indicators;
+    }
+
+    List<BarIndicator> indicators(BarSize size) {
+        return indicators.stream()
+                .filter(indicator -> indicator.size().equals(size))
+                .toList();
     }
 
     /** A calculator of the indicators of a size, if it has any. It is shared, so add bars only to a copy. */

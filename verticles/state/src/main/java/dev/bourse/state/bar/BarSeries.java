@@ -76,6 +76,15 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         return keptFrom;
     }
 
+    /** Notes that bars before this microsecond may be missing. */
+    final void lacksBarsBefore(long start) {
+        keptFrom = Math.max(keptFrom, start);
+    }
+
+    final boolean isClosedAt(long time) {
+        return closed.size() > 0 && time < closed.newestEnd();
+    }
+
     /** The end of the newest bar, 0 if there is none. */
     final long newestEnd() {
         return open.isEmpty() ? closed.newestEnd() : open.getLast().end;

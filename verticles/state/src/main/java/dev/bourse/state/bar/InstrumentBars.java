@@ -23,6 +23,7 @@ public final class InstrumentBars {
     private static final int COUNTS_FOR_NOTHING = TickFlags.NO_HIGH_LOW | TickFlags.NO_LAST | TickFlags.NO_VOLUME;
 
     private final Instrument instrument;
+    private final BarRules rules;
     private final MarketCalendar calendar;
     private final long latenessMillis;
     private final List<BarSeries> ofRules;
@@ -55,6 +56,7 @@ public final class InstrumentBars {
     public InstrumentBars(Instrument instrument, BarRules rules, MarketCalendar calendar, long latenessMillis) {
         Scale scale = Scale.of(instrument);
         this.instrument = instrument;
+        this.rules = rules;
         this.calendar = calendar;
         this.latenessMillis = latenessMillis;
         this.ofRules = rules.kept().keySet().stream()
@@ -64,10 +66,10 @@ public final class InstrumentBars {
         arrange();
     }
 
-    private BarSeries series(BarSize size, BarRules rules, Scale scale) {
+    private BarSeries series(BarSize size, BarRules ofSeries, Scale scale) {
         return size.isTime()
-                ? new TimeBars(size, rules, scale, calendar, latenessMillis)
-                : new ActivityBars(size, rules, scale, calendar);
+                ? new TimeBars(size, ofSeries, scale, calendar, latenessMillis)
+                : new ActivityBars(size, ofSeries, scale, calendar);
     }
 
     private void arrange() {
@@ -99,18 +101,22 @@ public final class InstrumentBars {
 
     private RequestedSeries begin(BarInput input, Scale scale) {
         BarSeries series = series(input.size(), RequestedSeries.rules(input), scale);
-        if (series instanceof TimeBars empty) {
-            List<TimeBars> sources = Arrays.stream(ofTime)
-                    .filter(source -> ofRules.contains(source) && hasSameTrades(source.size(), input.size()))
-                    .sorted(Comparator.comparingLong(TimeBars::keptFrom))
-                    .toList();
-            for (TimeBars source : sources) {
-                if (empty.fillFrom(source)) {
-                    break;
-                }
+        fill(series, ofRules);
+        return new RequestedSeries(input, series);
+    }
+
+    /** Returns the microsecond from which the filled series is complete. */
+    private static long fill(BarSeries series, List<BarSeries> kept) {
+        List<BarSeries> sources = kept.stream()
+                .filter(source -> hasSameTrades(source.size(), series.size()))
+                .sorted(Comparator.comparingLong(BarSeries::keptFrom))
+                .toList();
+        for (BarSeries source : sources) {
+            if (series instanceof TimeBars empty && source instanceof TimeBars parts && empty.fillFrom(parts)) {
+                return parts.keptFrom();
             }
         }
-        return new RequestedSeries(input, series);
+        return Long.MIN_VALUE;
     }
 
     /**
@@ -390,11 +396,34 @@ public final class InstrumentBars {
         }
     }
 
-    /** Saves or loads all bars, whose numbers have this scale. */
-    public void transfer(Snapshot snapshot, Scale scale) {
-        for (BarSeries series : all()) {
-            series.transfer(snapshot, scale);
+    /** Loads the series of other rules. A series with a new size or other indicators is filled from the loaded bars. */
+    private void convert(Snapshot snapshot, Scale scale, BarRules saved) {
+        List<BarSeries> loaded = saved.kept().keySet().stream()
+                .map(size -> find(size)
+                        .filter(own -> saved.indicators(size).equals(rules.indicators(size)))
+                        .orElseGet(() -> series(size, saved, scale)))
+                .toList();
+        loaded.forEach(series -> series.transfer(snapshot, scale));
+        for (BarSeries series : ofRules) {
+            if (!loaded.contains(series)) {
+                series.replace(List.of(), scale);
+                series.lacksBarsBefore(fill(series, loaded));
+            }
         }
+    }
+
+    void transfer(Snapshot snapshot, Scale scale) {
+        transfer(snapshot, scale, rules);
+    }
+
+    /** Saves or loads all bars, whose numbers have this scale and whose series are those of {@code saved}. */
+    public void transfer(Snapshot snapshot, Scale scale, BarRules saved) {
+        if (saved.equals(rules)) {
+            ofRules().forEach(series -> series.transfer(snapshot, scale));
+        } else {
+            convert(snapshot, scale, saved);
+        }
+        requested.forEach(input -> input.series().transfer(snapshot, scale));
         closedUntil = snapshot.number("closed until", closedUntil);
         if (snapshot.since(4)) {
             latestExtended = snapshot.number("latest extended-hours trade", latestExtended);

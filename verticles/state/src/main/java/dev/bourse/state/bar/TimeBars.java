@@ -25,6 +25,11 @@ final class TimeBars extends BarSeries {
     void add(long time, long price, long tickSize, int flags) {
         MutableBar bar = newest;
         if (bar == null || time < bar.start || time >= bar.end) {
+            if (isClosedAt(time)) {
+                // The lateness was shorter before a restart.
+                insert(new ScaledTrade(time, price, tickSize, flags), (range, from, until) -> false);
+                return;
+            }
             bar = barAt(time);
         }
         if (bar != null) {

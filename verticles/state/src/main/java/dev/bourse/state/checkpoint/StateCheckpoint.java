@@ -3,6 +3,7 @@ package dev.bourse.state.checkpoint;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.snapshot.ByteSnapshot;
+import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.partition.StatePartition;
 import java.nio.ByteOrder;
 import java.util.ArrayDeque;
@@ -24,6 +25,7 @@ public final class StateCheckpoint {
     private final ByteSnapshot snapshot;
     private final ArrayDeque<Instrument> unsaved = new ArrayDeque<>();
     private final long watermark;
+    private final BarRules savedBars;
     private int instrumentsLeft;
 
     /** Starts a checkpoint of the current state. */
@@ -41,7 +43,7 @@ public final class StateCheckpoint {
         partition.closes().transfer(snapshot);
         snapshot.expect("the magic number of the states", MAGIC_OF_STATES);
         snapshot.expect("the version of the states", version);
-        partition.rules().transferFingerprint(snapshot);
+        savedBars = partition.rules().transferFingerprint(snapshot);
         snapshot.expect("the partition", partition.partition());
         snapshot.expect("the number of partitions", partition.partitions().count());
         List<BarInput> loaded = new ArrayList<>();
@@ -69,7 +71,7 @@ public final class StateCheckpoint {
             if (snapshot.isLoading()) {
                 partition.add(instrument);
             }
-            partition.require(instrument.id()).transfer(snapshot);
+            partition.require(instrument.id()).transfer(snapshot, savedBars);
         }
         return instrumentsLeft == 0;
     }

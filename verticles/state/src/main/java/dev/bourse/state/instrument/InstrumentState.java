@@ -10,6 +10,7 @@ import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.BarCorrection;
+import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.bar.InstrumentBars;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.bar.ScaledTrade;
@@ -483,6 +484,11 @@ public final class InstrumentState {
 
     /** Saves the state, or loads it into a new object. */
     public void transfer(Snapshot snapshot) {
+        transfer(snapshot, rules.bars());
+    }
+
+    /** Like {@link #transfer(Snapshot)}, for a state that was saved with these bars and indicators. */
+    public void transfer(Snapshot snapshot, BarRules saved) {
         if (snapshot.isLoading()) {
             useVersion(snapshot.versionInUse());
         }
@@ -503,7 +509,7 @@ public final class InstrumentState {
         }
         units.transfer(snapshot);
         trades.transfer(snapshot);
-        bars.transfer(snapshot, units.scale());
+        bars.transfer(snapshot, units.scale(), saved);
         if (snapshot.flag("whether there are quotes", quotes != null)) {
             quotes().transfer(snapshot);
         }

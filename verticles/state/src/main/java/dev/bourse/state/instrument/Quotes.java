@@ -56,7 +56,7 @@ final class Quotes {
         }
         bid = nextBid;
         bidSize = nextBidSize;
-        while (recent.size() == capacity
+        while (recent.size() >= capacity
                 || (recent.size() > 1 && recent.get(recent.first() + 1, TIME) <= time - latenessMillis)) {
             recent.removeFirst();
         }

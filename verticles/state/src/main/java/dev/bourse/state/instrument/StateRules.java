@@ -5,8 +5,11 @@ import dev.bourse.market.message.StateLayout;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.market.snapshot.SnapshotException;
 import dev.bourse.state.bar.BarRules;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * Defines how states are computed. The same rules and the same ticks give the same state.
@@ -34,6 +37,8 @@ public record StateRules(
     /** The defaults: 256 ticks, lookback 20, 5 s of lateness, averages of 12 and 26 ticks, 60 buckets, days in UTC. */
     public static final StateRules DEFAULT = new StateRules(
             256, List.of(20), 5_000, 12, 26, 60, TradingCalendar.of(TradingCalendar.CONTINUOUS), BarRules.DEFAULT);
+
+    private static final Pattern FINGERPRINT = Pattern.compile("windowBuckets=(\\d+), calendar=(.*), bars=(.*)]$");
 
     /** @throws IllegalArgumentException with every invalid value and what is allowed */
     public StateRules {
@@ -72,14 +77,32 @@ public record StateRules(
         return new StateRules(ticks, lookbacks, latenessMillis, shortTicks, longTicks, windowBuckets, calendar, others);
     }
 
-    /** Saves a string that identifies the rules, or checks the saved one. Version 3 kept 120 daily bars by default. */
-    public void transferFingerprint(Snapshot snapshot) {
+    /**
+     * Saves a string that identifies the rules, or checks the saved one. States survive a change of settings, holidays
+     * or trading hours, but not a change of the dates' boundaries.
+     *
+     * @return the bars that the saved states have
+     * @throws IllegalArgumentException if the saved states cannot continue under these rules
+     */
+    public BarRules transferFingerprint(Snapshot snapshot) {
         String name = "the fingerprint of the rules";
+        // Version 3 kept 120 daily bars by default.
         String expected = snapshot.since(4) ? toString() : toString().replaceFirst("\\b1d=260\\b", "1d=120");
         String found = snapshot.value(name, expected);
-        if (!found.equals(expected) && !found.equals(toString())) {
+        if (found.equals(expected)) {
+            return bars;
+        }
+        Matcher saved = FINGERPRINT.matcher(found);
+        if (!saved.find() || Integer.parseInt(saved.group(1)) != windowBuckets || !hasSameDates(saved.group(2))) {
             throw new SnapshotException(name + " is " + found + ", it must be " + expected);
         }
+        return BarRules.parse(saved.group(3));
+    }
+
+    private boolean hasSameDates(String definition) {
+        TradingCalendar other = TradingCalendar.parse("of the checkpoint", definition.replace("; ", "\n"));
+        return other.zone().equals(calendar.zone())
+                && other.bounds(LocalDate.EPOCH).equals(calendar.bounds(LocalDate.EPOCH));
     }
 
     private static void check(List<String> faults, String field, long value, long min, long max) {

@@ -4,6 +4,7 @@ import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.state.bar.Ohlc;
 import dev.bourse.state.bar.ScaledTrade;
+import java.util.function.LongConsumer;
 
 /**
  * The last ticks of one instrument in the order of their event times. Ticks with the same time are in the order of
@@ -215,13 +216,18 @@ final class TickRing {
         ring.set(position, SIZE, tickSize);
     }
 
-    void transfer(Snapshot snapshot) {
+    /** @param excess receives the prices of loaded ticks that are dropped, because the capacity is lower now */
+    void transfer(Snapshot snapshot, LongConsumer excess) {
         ring.transfer(snapshot);
         dropped.transfer(snapshot);
         droppedMinute = snapshot.number("dropped minute", droppedMinute);
         newestDropped = snapshot.number("newest dropped", newestDropped);
         droppedIsExact = snapshot.number("dropped is exact", droppedIsExact ? 1 : 0) == 1;
         if (snapshot.isLoading()) {
+            for (; size() > capacity; ring.removeFirst()) {
+                excess.accept(price(first()));
+                drop(time(first()), price(first()), flags(first()));
+            }
             copyNewest();
         }
     }

@@ -9,6 +9,7 @@ import dev.bourse.state.bar.KnownPrices;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.bar.Ohlc;
 import dev.bourse.state.bar.ScaledTrade;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -202,15 +203,17 @@ final class TradeStatistics implements KnownPrices {
     }
 
     void transfer(Snapshot snapshot) {
-        ticks.transfer(snapshot);
+        List<Long> excess = new ArrayList<>();
+        ticks.transfer(snapshot, excess::add);
         if (snapshot.flag("whether there are conditional trades", conditional != null)) {
-            ringOf(TickFlags.NO_LAST).transfer(snapshot);
+            ringOf(TickFlags.NO_LAST).transfer(snapshot, price -> {});
         }
         windows.transfer(snapshot);
         shortAverage.transfer(snapshot);
         longAverage.transfer(snapshot);
         session.transfer(snapshot);
         if (snapshot.isLoading()) {
+            excess.forEach(this::forget);
             rebuild();
         }
     }

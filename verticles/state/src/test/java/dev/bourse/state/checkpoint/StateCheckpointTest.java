@@ -3,6 +3,9 @@ package dev.bourse.state.checkpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.indicator.BarIndicator;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BatchCodec;
 import dev.bourse.market.message.BatchHeader;
@@ -11,6 +14,7 @@ import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.partition.Partitions;
+import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.partition.StatePartition;
 import java.io.IOException;
@@ -90,6 +94,41 @@ class StateCheckpointTest {
                 .usingElementComparator(Arrays::compare)
                 .isEqualTo(original.sent.subList(point, BATCHES));
         assertThat(successor.checkpoint()).isEqualTo(original.checkpoint());
+    }
+
+    @Test
+    void statesSurviveARestartWithOtherIndicatorsBarsLookbacksLatenessAndHolidays() {
+        TradingCalendar edited =
+                TradingCalendar.parse("test", "zone UTC\ndays monday-sunday\nsession 00:00-24:00\nholiday 2030-01-01");
+        BarRules bars =
+                BarRules.DEFAULT.plus(List.of("2m", "1h:500")).with(List.of(BarIndicator.parse("bollinger:3:2.5@1m")));
+        StateRules changed = new StateRules(25, List.of(5, 20), 600_000, 12, 26, 60, edited, bars);
+        StatePartition allAlong = new StatePartition(0, new Partitions(1), changed);
+        Run before = Run.empty();
+        before.partition.forEach(state -> allAlong.add(state.instrument()));
+        for (int minute = 0; minute < 30; minute++) {
+            TickBatch batch = trade(minute + 1, START + minute * 60_000L, 100 + minute % 7);
+            before.apply(batch);
+            allAlong.apply(batch);
+        }
+
+        StatePartition restarted = new StatePartition(0, new Partitions(1), changed);
+        StateCheckpoint.restore(before.checkpoint(), restarted);
+
+        TickBatch late = trade(31, START + 22 * 60_000L + 1, 101);
+        assertThat(restarted.apply(late).records())
+                .isEqualTo(allAlong.apply(late).records());
+        for (BarSize size : bars.kept().keySet()) {
+            assertThat(restarted.require(0).bars().newest(size, 100))
+                    .isEqualTo(allAlong.require(0).bars().newest(size, 100));
+        }
+        assertThat(BarRules.parse(bars.toString())).isEqualTo(bars);
+    }
+
+    private static TickBatch trade(int sequence, long time, long price) {
+        TickBatchBuilder builder = new TickBatchBuilder(1);
+        builder.add(0, sequence, time, price, 1, TickFlags.TRADE, 0);
+        return builder.build(new BatchHeader(0, 1, sequence, 0, 0, 0));
     }
 
     @Test

@@ -3,6 +3,7 @@ package dev.bourse.state.partition;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.StateBatch;
@@ -11,7 +12,6 @@ import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.partition.Partitions;
-import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.checkpoint.StateCheckpoint;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
@@ -56,13 +56,23 @@ class StatePartitionTest {
     }
 
     @Test
-    void snapshotsWithOtherRulesAndTruncatedOnesAreRejected() {
+    void snapshotsOfAnotherTimeZoneAndTruncatedOnesAreRejected() {
         StatePartition original = partition(5);
         original.apply(batch(ticks(100, 5), 1));
         byte[] bytes = checkpoint(original);
 
-        StatePartition otherRules =
-                new StatePartition(0, new Partitions(1), RULES.with(BarRules.DEFAULT.plus(List.of("9t"))));
+        StatePartition otherRules = new StatePartition(
+                0,
+                new Partitions(1),
+                new StateRules(
+                        256,
+                        List.of(20),
+                        5_000,
+                        12,
+                        26,
+                        RULES.windowBuckets(),
+                        TradingCalendar.of(TradingCalendar.US_FUTURES),
+                        RULES.bars()));
         assertThatThrownBy(() -> StateCheckpoint.restore(bytes, otherRules))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("the fingerprint of the rules is");
