@@ -43,7 +43,7 @@ describe('a newcomer', () => {
     const { page } = await open({ path: '?panels=transfers,keys', user });
 
     await button(page, 'Withdraw').press('Enter');
-    await enter(page.getByRole('dialog').getByLabel('Amount'), '30,000');
+    await enter(page.getByRole('dialog').getByLabel('Amount'), '30,000.00');
     await expect(page.getByRole('row', { name: '12-345' })).toContainText(/30,000.00.*requested/s);
     await expect(page.getByRole('dialog')).toBeHidden();
 
