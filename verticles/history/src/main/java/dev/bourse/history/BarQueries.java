@@ -22,9 +22,12 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -41,6 +44,7 @@ final class BarQueries {
     private static final int MAX_MINUTES = 100_000;
 
     private static final long MINUTE_MILLIS = 60_000;
+    private static final long DAY_MILLIS = 1_440 * MINUTE_MILLIS;
 
     private final Vertx vertx;
     private final HistoryDatabase database;
@@ -100,6 +104,8 @@ final class BarQueries {
             }
             if (request.period().isOfDates()) {
                 minutes = ofRegularSessions(minutes, since, request);
+            } else if (request.period().nominalMillis() < DAY_MILLIS) {
+                minutes = withoutDailyBars(minutes, request.before());
             }
             if (kinds.contains(List.of("split"))) {
                 String ticks = quotesOnly ? TickSql.mids(request.symbol()) : "FROM " + TickSql.RAW + since;
@@ -107,17 +113,18 @@ final class BarQueries {
             }
         }
         BarJoin join = new BarJoin(calendar, request.period());
-        minutes.reversed().forEach(join::add);
+        minutes.reversed().stream()
+                .filter(minute -> request.before() == BarRequest.NOW || minute.start() / 1_000 < request.before())
+                .forEach(join::add);
         return new JsonObject().put("bars", BarJson.encode(join.newest(request.limit(), completeFrom)));
     }
 
     /** Leaves out extended hours, but keeps the closing prints after the bell. Both lists are newest first. */
     private List<Bar> ofRegularSessions(List<Bar> minutes, String where, BarRequest request) throws IOException {
-        RegularHours hours = new RegularHours(calendar);
         List<Bar> regular = new ArrayList<>();
-        minutes.stream()
-                .collect(Collectors.groupingBy(minute -> hours.at(minute.start() / 1_000)))
-                .forEach((day, rows) -> regular.addAll(overlappingSession(day, rows)));
+        byDate(minutes)
+                .forEach((day, rows) -> regular.addAll(
+                        isDailyBar(day, rows) ? List.of(onItsDate(rows.getFirst())) : overlappingSession(day, rows)));
         if (regular.size() < minutes.size()) {
             Set<Long> known = regular.stream().map(Bar::start).collect(Collectors.toSet());
             String marked = TickSql.standing("FROM " + TickSql.RAW + where) + " AND flags & " + TickFlags.REGULAR_HOURS
@@ -130,10 +137,41 @@ final class BarQueries {
         return regular;
     }
 
-    /**
-     * A vendor's bar is stored in its first minute, without a trade count. Its length is taken from the spacing of the
-     * date's rows, and a single one is a daily bar.
-     */
+    private List<Bar> withoutDailyBars(List<Bar> minutes, long before) {
+        return byDate(minutes).entrySet().stream()
+                .filter(date -> !(isDailyBar(date.getKey(), date.getValue())
+                        && (before == BarRequest.NOW || date.getKey().close() <= before)))
+                .flatMap(date -> date.getValue().stream())
+                .toList();
+    }
+
+    private Map<RegularHours.Day, List<Bar>> byDate(List<Bar> minutes) {
+        RegularHours hours = new RegularHours(calendar);
+        return minutes.stream()
+                .collect(Collectors.groupingBy(
+                        minute -> hours.at(minute.start() / 1_000), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    /** A vendor's bar is stored in its first minute, without a trade count or a length. */
+    private static boolean isDailyBar(RegularHours.Day day, List<Bar> rows) {
+        long start = rows.getFirst().start() / 1_000;
+        return rows.size() == 1
+                && rows.getFirst().totals().trades() == 0
+                && (start == day.start() || start == day.open() || start % DAY_MILLIS == 0);
+    }
+
+    /** An import without a calendar stores a daily bar at midnight UTC, which can be on the previous local date. */
+    private Bar onItsDate(Bar daily) {
+        if (daily.start() / 1_000 % DAY_MILLIS != 0) {
+            return daily;
+        }
+        long start = calendar.bounds(LocalDate.ofEpochDay(daily.start() / 1_000 / DAY_MILLIS))
+                .start()
+                .toEpochMilli();
+        return new Bar(start * 1_000, (start + MINUTE_MILLIS) * 1_000, daily.prices(), daily.totals());
+    }
+
+    /** The length of a vendor's bars is taken from the spacing of the date's rows. */
     private static List<Bar> overlappingSession(RegularHours.Day day, List<Bar> rows) {
         OptionalLong spacing = IntStream.range(1, rows.size())
                 .mapToLong(
@@ -144,7 +182,7 @@ final class BarQueries {
                     long start = row.start() / 1_000;
                     boolean ofVendor = row.totals().trades() == 0;
                     long end = start + Math.max(MINUTE_MILLIS, ofVendor ? spacing.orElse(0) : 0);
-                    return (ofVendor && spacing.isEmpty()) || (start < day.close() && end > day.open());
+                    return start < day.close() && end > day.open();
                 })
                 .toList();
     }

@@ -244,7 +244,7 @@ class HistoryQueryTest {
 
     @Test
     void aDailyCandleHasTheClosingPrintAndAVendorsDailyBarButNoExtendedHours() throws IOException, SQLException {
-        add(-31 * 3_600, 50, 100, BarPrice.CLOSE.flags());
+        add(-36 * 3_600, 50, 100, BarPrice.CLOSE.flags());
         add(0, 900, 1, TickFlags.TRADE);
         add(3 * 3_600, 100, 2, TickFlags.TRADE);
         add(9 * 3_600 + 1, 101, 4, TickFlags.REGULAR_HOURS);
@@ -254,6 +254,10 @@ class HistoryQueryTest {
         assertEquals(
                 List.of("0.500000 0.500000 0.500000 100", "1.000000 1.010000 1.010000 6"),
                 openHighCloseAndVolume(TradingCalendar.US_EQUITIES, BarSize.DAY));
+        assertEquals(
+                3,
+                openHighCloseAndVolume(TradingCalendar.US_EQUITIES, BarSize.MINUTE)
+                        .size());
     }
 
     private List<String> openHighCloseAndVolume() throws IOException {
