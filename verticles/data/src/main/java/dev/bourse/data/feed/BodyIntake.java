@@ -48,7 +48,7 @@ final class BodyIntake {
             case DONE -> finish(true);
             case NO_ROOM -> feed.whenRoom(onRoom);
             case NEW_SYMBOL ->
-                feed.context().instruments().addAll(body.newSymbols()).onComplete(added -> proceed(added.succeeded()));
+                feed.context().instruments().addAll(body::newSymbols).onComplete(added -> proceed(added.succeeded()));
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,6 +29,7 @@ public final class RegistryInstruments implements InstrumentDirectory {
     private volatile int max;
     private final Counter failures;
     private volatile int version;
+    private volatile Future<?> batch = Future.succeededFuture();
     private final AtomicBoolean retrying = new AtomicBoolean();
     private volatile @Nullable Missing missing;
 
@@ -91,9 +93,18 @@ public final class RegistryInstruments implements InstrumentDirectory {
 
     /**
      * Adds as many symbols as the limit allows, with the default decimals. They are added together, because each change
-     * takes the cluster's lock, rebuilds the universe and causes an fsync.
+     * takes the cluster's lock, rebuilds the universe and causes an fsync. If a batch is already being added, this only
+     * waits for it, and the caller then looks up its symbols again.
      */
-    public Future<?> addAll(Collection<String> symbols) {
+    public Future<?> addAll(Supplier<Collection<String>> symbols) {
+        // A vendor that retries a slow request must not queue the same work again.
+        if (batch.isComplete()) {
+            batch = addBatch(symbols.get());
+        }
+        return batch;
+    }
+
+    private Future<?> addBatch(Collection<String> symbols) {
         List<InstrumentDraft> drafts = symbols.stream()
                 .limit(adding ? Math.max(0, max - registry.universe().size()) : 0)
                 .map(symbol -> draft(symbol, VendorFields.DECIMALS, VendorFields.DECIMALS))

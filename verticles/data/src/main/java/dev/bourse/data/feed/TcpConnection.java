@@ -132,7 +132,7 @@ final class TcpConnection implements TcpAnswers {
                 pauseReading();
                 feed.context()
                         .instruments()
-                        .addAll(session.newSymbols())
+                        .addAll(session::newSymbols)
                         .onComplete(added -> proceed(added.succeeded()));
             }
             case CLOSED -> {}
