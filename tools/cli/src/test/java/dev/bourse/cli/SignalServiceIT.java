@@ -3,8 +3,10 @@ package dev.bourse.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import dev.bourse.exchange.client.NodePorts;
+import dev.bourse.platform.process.DocumentExamples;
 import dev.bourse.platform.process.FreePorts;
 import dev.bourse.platform.time.Polling;
 import io.vertx.core.json.JsonObject;
@@ -34,6 +36,29 @@ class SignalServiceIT {
     @AfterEach
     void kill() {
         started.forEach(service -> StandaloneProcess.kill(service.process()));
+    }
+
+    @Test
+    void theTutorialLeadsFromCsvFilesToTheSignalsOfAPythonEngine() throws Exception {
+        assumeTrue(Command.run(Map.of(), "sh", "-c", "command -v python3").code() == 0, "there is no python3");
+        List<String> steps = DocumentExamples.of("start/signals.md", "bash");
+        String run = DocumentExamples.of("start/signals.md", "sh").getFirst();
+
+        shell(String.join("", steps.subList(0, 3)));
+        start(run.replace("./bourse run", "").strip().split(" "));
+        shell(steps.get(3));
+        await().pollInterval(Polling.SLOW)
+                .untilAsserted(() ->
+                        assertThat(shell("./bourse engine list")).containsPattern("(?i)breakout.*(running|warming)"));
+        String send = steps.get(4).replace("time.sleep(0.5)", "");
+
+        assertThat(shell(send).lines()).hasSize(30).allMatch(line -> line.endsWith("2 accepted, 0 repeated"));
+        assertThat(shell(send).lines()).hasSize(30).allMatch(line -> line.endsWith("0 accepted, 2 repeated"));
+        await().pollInterval(Polling.SLOW)
+                .untilAsserted(() -> assertThat(new JsonObject(shell(steps.get(5))).getJsonArray("signals"))
+                        .map(JsonObject.class::cast)
+                        .map(signal -> signal.getString("symbol") + " " + signal.getString("class"))
+                        .containsExactlyInAnyOrder("ACME ABOVE", "TULIP BELOW"));
     }
 
     @Test
@@ -93,6 +118,11 @@ class SignalServiceIT {
                 .until(() -> operator.rows("alerts", "firings").size() == 1);
 
         kill();
+        assertRejected(
+                "data.feed: is the generator, but",
+                "--trading.enabled=false",
+                "--log.folder=data/analysis",
+                "--cluster.partitions=8");
         assertRejected("cannot become a real market", HTTP, "--market.simulated=false");
     }
 
@@ -107,7 +137,7 @@ class SignalServiceIT {
 
     private MarketApi start(String... options) throws IOException {
         List<String> all = new ArrayList<>(List.of(options));
-        all.addAll(List.of("--data.http.address=" + feed, "--history.retention=36500d"));
+        all.add("--data.http.address=" + feed);
         started.add(StandaloneProcess.start(folder, exchangePort, all.toArray(String[]::new)));
         return new MarketApi(started.getLast().page());
     }
