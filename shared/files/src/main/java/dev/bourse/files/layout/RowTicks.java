@@ -2,9 +2,9 @@ package dev.bourse.files.layout;
 
 import dev.bourse.files.format.Digits;
 import dev.bourse.files.record.RecordVerdict;
-import dev.bourse.market.bar.BarPrice;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.PriceRules;
 import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;

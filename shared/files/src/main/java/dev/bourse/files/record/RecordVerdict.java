@@ -1,5 +1,9 @@
 package dev.bourse.files.record;
 
+import dev.bourse.market.message.PriceRules;
+import java.math.BigDecimal;
+import java.util.List;
+
 /**
  * The result of a line or message that a feed has read. Each record has exactly one verdict, so the counts add up to
  * the number of records.
@@ -130,5 +134,15 @@ public enum RecordVerdict {
 
     public boolean rejected() {
         return kind == Kind.REJECTED;
+    }
+
+    /** Applies the {@link PriceRules} to a live bar. */
+    public static RecordVerdict ofBar(BigDecimal open, BigDecimal high, BigDecimal low, BigDecimal close) {
+        List<BigDecimal> prices = List.of(open, high, low, close);
+        long zeros = prices.stream().filter(price -> price.signum() == 0).count();
+        if (PriceRules.lacksPrice(zeros, prices.size(), low.signum() < 0)) {
+            return NO_PRICE;
+        }
+        return PriceRules.isConsistent(open, high, low, close) ? ACCEPTED : PRICE_RANGE;
     }
 }

@@ -1,6 +1,6 @@
 package dev.bourse.data.batch;
 
-import dev.bourse.market.bar.BarPrice;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.DataVersion;
 import java.util.BitSet;

@@ -2,7 +2,7 @@ package dev.bourse.data.resume;
 
 import dev.bourse.data.tick.LiveTick;
 import dev.bourse.files.record.RecordVerdict;
-import dev.bourse.market.bar.BarPrice;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.ByteSnapshot;

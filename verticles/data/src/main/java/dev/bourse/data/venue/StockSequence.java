@@ -1,16 +1,15 @@
 package dev.bourse.data.venue;
 
 import dev.bourse.data.tick.LiveTick;
-import dev.bourse.data.vendor.VendorFields;
 import dev.bourse.data.venue.StockEvent.MinuteBar;
 import dev.bourse.data.venue.StockEvent.Sale;
 import dev.bourse.data.venue.VenueEvent.Level;
 import dev.bourse.files.record.RecordCounters;
 import dev.bourse.files.record.RecordVerdict;
-import dev.bourse.market.bar.BarPrice;
 import dev.bourse.market.calendar.DayPhase;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.TickFlags;
 import java.math.BigDecimal;
 import java.time.Instant;
@@ -291,7 +290,7 @@ public final class StockSequence {
         int auction =
                 HOURS.at(Instant.EPOCH.plusNanos(bar.start())).phase() == DayPhase.CLOSED ? TickFlags.REGULAR_HOURS : 0;
         BigDecimal close = bar.closeAndVolume().price();
-        RecordVerdict verdict = VendorFields.checkBar(bar.open(), bar.high(), bar.low(), close);
+        RecordVerdict verdict = RecordVerdict.ofBar(bar.open(), bar.high(), bar.low(), close);
         boolean valid = verdict == RecordVerdict.ACCEPTED;
         if (!valid) {
             ticks.count(verdict, symbol + " " + bar);

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.data.resume.FeedPosition;
 import dev.bourse.data.tick.LiveTick;
-import dev.bourse.market.bar.BarPrice;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;

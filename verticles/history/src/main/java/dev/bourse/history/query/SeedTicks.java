@@ -1,11 +1,11 @@
 package dev.bourse.history.query;
 
 import dev.bourse.market.bar.Bar;
-import dev.bourse.market.bar.BarPrice;
 import dev.bourse.market.bar.RegularHours;
 import dev.bourse.market.bar.Split;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.bus.SeedRequest;

@@ -1,10 +1,10 @@
 package dev.bourse.history.record;
 
-import dev.bourse.market.bar.BarPrice;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Decimals;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.Batch;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;

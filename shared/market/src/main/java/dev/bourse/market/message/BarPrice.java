@@ -1,6 +1,6 @@
-package dev.bourse.market.bar;
+package dev.bourse.market.message;
 
-import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.bar.Bar;
 import java.math.BigDecimal;
 import java.util.List;
 
