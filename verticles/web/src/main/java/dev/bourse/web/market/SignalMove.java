@@ -111,6 +111,10 @@ record SignalMove(double price, double change, double volume) {
                 }
             }
         }
+        if (low > high) {
+            // A feed of daily bars has no minute bars that could contradict the move.
+            return true;
+        }
         double before = price / (1 + change);
         double rounding = MIN_CHANGE * before;
         return Math.min(before, price) >= low - rounding && Math.max(before, price) <= high + rounding;

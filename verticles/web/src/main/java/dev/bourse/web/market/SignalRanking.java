@@ -2,6 +2,7 @@ package dev.bourse.web.market;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -131,6 +132,10 @@ public final class SignalRanking {
     }
 
     void add(Signal signal, MarketView market, int slot) {
+        // A derived topic is never corrected, so a cancelled trade would stay in the ranking through the index.
+        if (Instrument.isDerived(signal.symbol())) {
+            return;
+        }
         // States and signals travel separately. On a slow feed, the previous state is too old to measure a signal.
         if (market.value(slot, RowColumn.TIME) < signal.cause().time() && early.size() < MAX_EARLY) {
             early.add(signal);

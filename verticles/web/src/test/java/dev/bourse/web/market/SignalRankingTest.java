@@ -157,6 +157,17 @@ class SignalRankingTest {
     }
 
     @Test
+    void aMoveWithoutMinuteBarsIsRankedButADerivedTopicIsNot() {
+        bars();
+        signal(1, "own", 1_100, 0);
+        state(2, 1_500);
+        Signal.Source source = new Signal.Source("own", "1");
+        log.append(new Signal(2, "^INDEX", source, "UP", 0, new Signal.Cause(2, now), List.of()), market);
+
+        assertThat(after(0)).containsExactly("S1");
+    }
+
+    @Test
     void aMoveThatBeganAtACancelledPrintIsDropped() {
         after(60_000);
         signal(1, "own", 100, 0);
