@@ -13,6 +13,7 @@ import dev.bourse.state.checkpoint.CheckpointSchedule;
 import dev.bourse.state.checkpoint.StateCheckpoint;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.json.JsonObject;
@@ -30,6 +31,9 @@ final class StateCheckpointer {
     private static final Logger LOG = LoggerFactory.getLogger(StateCheckpointer.class);
     /** Bytes written in one step, which takes about a millisecond. */
     private static final int STEP_BYTES = 1 << 19;
+
+    /** Checkpoints above this size take {@link CheckpointTurns}. */
+    private static final int LARGE_BYTES = 4 << 20;
 
     private static final long TIMEOUT_MILLIS = 10_000;
 
@@ -52,6 +56,8 @@ final class StateCheckpointer {
 
     private Future<?> storing = Future.succeededFuture();
     private Future<?> trimming = Future.succeededFuture();
+    private Promise<Void> attempt = Promise.promise();
+    private boolean large;
     private boolean writing;
     private boolean inProgress;
     private boolean stopped;
@@ -98,6 +104,7 @@ final class StateCheckpointer {
 
     /** Continues after a restored checkpoint. Classification may not have confirmed it yet. */
     void restored(Checkpoint checkpoint) {
+        large = checkpoint.bytes().length > LARGE_BYTES;
         schedule.taken(checkpoint.bytes().length, clock.monotonicMillis());
         inProgress = true;
         confirmed = checkpoint.sequence();
@@ -144,14 +151,29 @@ final class StateCheckpointer {
     private void begin() {
         assert !inProgress && lastApplied > confirmed : "a checkpoint follows the confirmation of the one before";
         inProgress = true;
+        if (large) {
+            CheckpointTurns.take(vertx, partition, this::write);
+        } else {
+            write();
+        }
+    }
+
+    /** Completes after the first attempt to store the checkpoint. */
+    private Future<Void> write() {
+        if (stopped) {
+            return Future.succeededFuture();
+        }
+        attempt = Promise.promise();
         writing = true;
         hurried = false;
         step(actions.begin(), lastApplied, clock.monotonicNanos());
+        return attempt.future();
     }
 
     /** Stores no further checkpoint. Completes when no write is in flight. */
     Future<?> stop() {
         stopped = true;
+        attempt.tryComplete();
         return Future.join(storing.otherwiseEmpty(), trimming.otherwiseEmpty());
     }
 
@@ -164,6 +186,7 @@ final class StateCheckpointer {
             return;
         }
         byte[] bytes = checkpoint.bytes();
+        large = bytes.length > LARGE_BYTES;
         schedule.taken(bytes.length, clock.monotonicMillis());
         writing = false;
         store(new Checkpoint(sequence, bytes), startedNanos);
@@ -175,6 +198,7 @@ final class StateCheckpointer {
         long before = confirmed;
         storing = vertx.executeBlocking(() -> store.store(partition, epoch, checkpoint, before), false)
                 .compose(stored -> stored)
+                .andThen(done -> attempt.tryComplete())
                 .onComplete(
                         stored -> {
                             metrics.checkpointed(checkpoint.bytes().length, clock.monotonicNanos() - startedNanos);

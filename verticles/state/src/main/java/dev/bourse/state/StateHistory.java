@@ -69,6 +69,12 @@ final class StateHistory {
      * {@link ReplayLog.Fenced} if a later term has started.
      */
     Future<Restored> open(long epoch, long limit) {
+        return checkpoints.staysInMemory()
+                ? load(epoch, limit)
+                : CheckpointTurns.take(vertx, partition, () -> load(epoch, limit));
+    }
+
+    private Future<Restored> load(long epoch, long limit) {
         return checkpoints
                 .open(partition, epoch)
                 .compose(found -> ticks.head(partition)

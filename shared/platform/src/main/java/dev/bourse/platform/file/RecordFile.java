@@ -2,12 +2,15 @@ package dev.bourse.platform.file;
 
 import java.io.Closeable;
 import java.io.IOException;
+import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import java.util.zip.CRC32C;
 
 /**
@@ -46,17 +49,36 @@ public final class RecordFile implements Closeable {
                 read = channel.read(all);
             }
             all.flip();
-            while (hasRecord(all)) {
-                int length = all.getInt();
-                reader.accept(all.slice(all.position() + Integer.BYTES, length));
-                all.position(all.position() + Integer.BYTES + length);
-            }
+            readRecords(all, reader);
             channel.truncate(all.position());
             channel.position(all.position());
             return new RecordFile(path, /* durable= */ true, channel, all.position());
         } catch (IOException | RuntimeException failure) {
             channel.close();
             throw failure;
+        }
+    }
+
+    private static void readRecords(ByteBuffer all, Consumer<ByteBuffer> reader) {
+        while (hasRecord(all)) {
+            int length = all.getInt();
+            reader.accept(all.slice(all.position() + Integer.BYTES, length));
+            all.position(all.position() + Integer.BYTES + length);
+        }
+    }
+
+    /**
+     * Replaces a file's records with a function of them, as {@link #create} does. The old records are mapped, so large
+     * ones take no heap. They are invalid after the call.
+     */
+    public static void rewrite(Path path, UnaryOperator<List<ByteBuffer>> change, boolean durable) throws IOException {
+        try (Arena arena = Arena.ofConfined();
+                FileChannel old = PrivateFiles.open(
+                        path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE)) {
+            List<ByteBuffer> records = new ArrayList<>();
+            readRecords(
+                    old.map(FileChannel.MapMode.READ_ONLY, 0, old.size(), arena).asByteBuffer(), records::add);
+            createFrom(path, change.apply(records), durable).close();
         }
     }
 
@@ -68,7 +90,7 @@ public final class RecordFile implements Closeable {
     /** Appends a record. After a failure, the file is as before. */
     public void append(byte[] written) throws IOException {
         try {
-            write(channel, written);
+            write(channel, ByteBuffer.wrap(written));
         } catch (IOException failure) {
             channel.truncate(bytes);
             channel.position(bytes);
@@ -96,11 +118,15 @@ public final class RecordFile implements Closeable {
      * @param durable whether this and {@link #replace} wait for the disk. If not, a power cut can leave the file empty
      */
     public static RecordFile create(Path path, List<byte[]> records, boolean durable) throws IOException {
+        return createFrom(path, records.stream().map(ByteBuffer::wrap).toList(), durable);
+    }
+
+    private static RecordFile createFrom(Path path, List<ByteBuffer> records, boolean durable) throws IOException {
         Path part = path.resolveSibling(path.getFileName() + PART);
         FileChannel next = PrivateFiles.open(
                 part, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
         try {
-            for (byte[] each : records) {
+            for (ByteBuffer each : records) {
                 write(next, each);
             }
             if (durable) {
@@ -130,14 +156,13 @@ public final class RecordFile implements Closeable {
                 && in.getInt(in.position() + Integer.BYTES) == checksum(in.slice(in.position() + HEADER, length));
     }
 
-    private static void write(FileChannel out, byte[] written) throws IOException {
-        ByteBuffer buffer = ByteBuffer.allocate(HEADER + written.length)
-                .putInt(written.length)
-                .putInt(checksum(ByteBuffer.wrap(written)))
-                .put(written)
+    private static void write(FileChannel out, ByteBuffer written) throws IOException {
+        ByteBuffer header = ByteBuffer.allocate(HEADER)
+                .putInt(written.remaining())
+                .putInt(checksum(written.duplicate()))
                 .flip();
-        while (buffer.hasRemaining()) {
-            out.write(buffer);
+        while (header.hasRemaining() || written.hasRemaining()) {
+            out.write(new ByteBuffer[] {header, written});
         }
     }
 

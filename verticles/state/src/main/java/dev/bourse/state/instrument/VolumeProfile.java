@@ -17,6 +17,9 @@ final class VolumeProfile {
     /** The minutes from {@link #first} to just before {@link #latest}, little endian. */
     private byte[] bytes = {};
 
+    /** A common divisor of the stored numbers, such as 10^8 for whole shares with eight decimals. */
+    private long unit = 100_000_000;
+
     private int width = 1;
     private int first = -1;
     private int latest = -1;
@@ -66,7 +69,7 @@ final class VolumeProfile {
         for (int at = minute < first ? -1 : width - 1; at >= 0; at--) {
             volume = (volume << Byte.SIZE) | Byte.toUnsignedLong(bytes[(minute - first) * width + at]);
         }
-        return volume;
+        return volume * unit;
     }
 
     /** Adds a size to any minute. */
@@ -93,6 +96,16 @@ final class VolumeProfile {
     }
 
     private void put(int minute, long volume) {
+        while (volume % unit != 0) {
+            for (int stored = first; stored < latest; stored++) {
+                putUnits(stored, through(stored) / unit * 10);
+            }
+            unit /= 10;
+        }
+        putUnits(minute, volume / unit);
+    }
+
+    private void putUnits(int minute, long volume) {
         int needed = Long.BYTES - Long.numberOfLeadingZeros(volume) / Byte.SIZE;
         if (needed > width) {
             byte[] wider = new byte[bytes.length / width * needed];
@@ -113,6 +126,7 @@ final class VolumeProfile {
 
     void transfer(Snapshot snapshot) {
         width = snapshot.integer("bytes per minute", width, 1, Long.BYTES);
+        unit = snapshot.number("unit", unit);
         first = snapshot.integer("first minute", first);
         total = snapshot.number("total volume", total);
         bytes = snapshot.bytes("cumulative volumes", bytes, 0, Math.max(0, latest - first) * width);

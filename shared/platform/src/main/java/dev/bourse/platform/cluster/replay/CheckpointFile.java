@@ -8,6 +8,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Reads and writes the file with the checkpoints of one partition. Methods block. */
 public final class CheckpointFile {
@@ -31,12 +32,30 @@ public final class CheckpointFile {
         RecordFile.create(
                         path,
                         checkpoints.newestFirst().stream()
-                                .map(checkpoint -> ByteBuffer.allocate(Long.BYTES + checkpoint.bytes().length)
-                                        .putLong(checkpoint.sequence())
-                                        .put(checkpoint.bytes())
-                                        .array())
+                                .map(CheckpointFile::recordOf)
                                 .toList(),
                         durable)
                 .close();
+    }
+
+    /** Durably does what {@link Checkpoints#add} does, without loading the earlier checkpoints. */
+    static void add(Path path, Checkpoint added, long safe) throws IOException {
+        long limit = Math.min(safe, added.sequence() - 1);
+        RecordFile.rewrite(
+                path,
+                earlier -> Stream.concat(
+                                Stream.of(ByteBuffer.wrap(recordOf(added))),
+                                earlier.stream()
+                                        .filter(record -> record.getLong(0) <= limit)
+                                        .limit(1))
+                        .toList(),
+                /* durable= */ true);
+    }
+
+    private static byte[] recordOf(Checkpoint checkpoint) {
+        return ByteBuffer.allocate(Long.BYTES + checkpoint.bytes().length)
+                .putLong(checkpoint.sequence())
+                .put(checkpoint.bytes())
+                .array();
     }
 }

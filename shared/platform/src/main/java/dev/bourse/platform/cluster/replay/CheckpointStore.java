@@ -27,4 +27,9 @@ public interface CheckpointStore {
 
     /** The stored checkpoints of a partition. */
     Future<Checkpoints> find(int partition);
+
+    /** Whether stored checkpoints occupy the heap. If not, each read allocates them. */
+    default boolean staysInMemory() {
+        return true;
+    }
 }

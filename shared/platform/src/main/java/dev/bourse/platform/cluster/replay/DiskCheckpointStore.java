@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.concurrent.Callable;
 
 /**
  * Stores the checkpoints of a group in a folder, one file for each partition. For a process without a cluster. The logs
@@ -21,9 +21,7 @@ final class DiskCheckpointStore implements CheckpointStore {
     private final WorkerExecutor disk;
     private final Path folder;
     private final List<DiskReplayLog> logs;
-    private final Map<Integer, Stored> partitions = new HashMap<>();
-
-    private record Stored(Path file, Checkpoints checkpoints) {}
+    private final Map<Integer, Long> epochs = new HashMap<>();
 
     DiskCheckpointStore(WorkerExecutor disk, Path folder, List<DiskReplayLog> logs) {
         this.logs = logs;
@@ -32,62 +30,59 @@ final class DiskCheckpointStore implements CheckpointStore {
     }
 
     @Override
+    public boolean staysInMemory() {
+        return false;
+    }
+
+    @Override
     public Future<Checkpoints> open(int partition, long epoch) {
-        return disk.executeBlocking(
-                () -> {
-                    synchronized (partitions) {
-                        Stored stored = stored(partition);
-                        return put(
-                                partition, epoch, stored, stored.checkpoints().open(epoch));
-                    }
-                },
-                false);
+        return locked(() -> {
+            fence(partition, epoch);
+            return read(partition);
+        });
     }
 
     @Override
     public Future<Checkpoints> store(int partition, long epoch, Checkpoint checkpoint, long safe) {
-        return disk.executeBlocking(
-                () -> {
-                    synchronized (partitions) {
-                        Stored stored = stored(partition);
-                        Optional<Checkpoints> added = stored.checkpoints().add(epoch, checkpoint, safe);
-                        if (added.isPresent()) {
-                            for (DiskReplayLog log : logs) {
-                                log.force(partition);
-                            }
-                            CheckpointFile.write(stored.file(), added.get(), /* durable= */ true);
-                        }
-                        return put(partition, epoch, stored, added);
-                    }
-                },
-                false);
+        return locked(() -> {
+            fence(partition, epoch);
+            for (DiskReplayLog log : logs) {
+                log.force(partition);
+            }
+            CheckpointFile.add(file(partition), checkpoint, safe);
+            return new Checkpoints(epoch, List.of());
+        });
     }
 
     @Override
     public Future<Checkpoints> find(int partition) {
+        return locked(() -> read(partition));
+    }
+
+    private Future<Checkpoints> locked(Callable<Checkpoints> action) {
         return disk.executeBlocking(
                 () -> {
-                    synchronized (partitions) {
-                        return stored(partition).checkpoints();
+                    synchronized (epochs) {
+                        return action.call();
                     }
                 },
                 false);
     }
 
-    private Checkpoints put(int partition, long epoch, Stored stored, Optional<Checkpoints> changed) {
-        Checkpoints next = changed.orElseThrow(() ->
-                new ReplayLog.Fenced(partition, epoch, stored.checkpoints().epoch()));
-        partitions.put(partition, new Stored(stored.file(), next));
-        return next;
+    private void fence(int partition, long epoch) {
+        long latest = epochs.merge(partition, epoch, Math::max);
+        if (latest > epoch) {
+            throw new ReplayLog.Fenced(partition, epoch, latest);
+        }
     }
 
-    private Stored stored(int partition) throws IOException {
-        Stored known = partitions.get(partition);
-        if (known == null) {
-            Path file = PrivateFiles.folder(folder).resolve(partition + ".checkpoints");
-            known = new Stored(file, CheckpointFile.read(file));
-            partitions.put(partition, known);
-        }
-        return known;
+    private Checkpoints read(int partition) throws IOException {
+        return new Checkpoints(
+                epochs.getOrDefault(partition, 0L),
+                CheckpointFile.read(file(partition)).newestFirst());
+    }
+
+    private Path file(int partition) throws IOException {
+        return PrivateFiles.folder(folder).resolve(partition + ".checkpoints");
     }
 }
