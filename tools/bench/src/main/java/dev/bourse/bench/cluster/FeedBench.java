@@ -160,6 +160,8 @@ public final class FeedBench implements Callable<Integer> {
                         millis[0] / 1e3,
                         symbols,
                         service.metric("bourse_data_seed_ticks_total"));
+            } else if (minute % 30 == 0) {
+                System.out.printf(Locale.ROOT, "minute %d: %d ms%n", minute, millis[minute]);
             }
             Pause.millis(pause);
         }
