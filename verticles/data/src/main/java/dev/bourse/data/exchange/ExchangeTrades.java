@@ -32,9 +32,9 @@ import dev.bourse.files.record.RecordVerdict;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.instrument.ExchangeListing;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.BarPrice;
 import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
-import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -194,21 +194,18 @@ public final class ExchangeTrades implements ExchangeModel, ListingListener, Tra
     /** An invented bar becomes the same four ticks as a bar of a file. */
     private void invent(Instrument instrument, Bar bar) {
         Bar.Prices prices = bar.prices().orElseThrow();
-        List<BigDecimal> course = List.of(prices.open(), prices.high(), prices.low(), prices.close());
+
         long volume =
                 bar.totals().volume().movePointRight(instrument.sizeDecimals()).longValue();
-        for (int part = 0; part < course.size(); part++) {
-            boolean closes = part == course.size() - 1;
-            int flags = closes
-                    ? TickFlags.BAR_CLOSE | TickFlags.NO_COUNT
-                    : TickFlags.BAR_PART | TickFlags.NO_VOLUME | (part == 0 ? 0 : TickFlags.NO_LAST);
+        for (BarPrice part : BarPrice.values()) {
+            boolean closes = part == BarPrice.CLOSE;
             ticks.add(new ExchangeTick(
                     number + 1,
                     instrument.id(),
                     (closes ? bar.end() - 1 : bar.start()) / MICROS,
-                    course.get(part).movePointRight(instrument.priceDecimals()).longValue(),
+                    part.of(prices).movePointRight(instrument.priceDecimals()).longValue(),
                     closes ? volume : 0,
-                    flags | TickFlags.LONG_BAR | TickFlags.INVENTED));
+                    part.flags() | TickFlags.LONG_BAR | TickFlags.INVENTED));
         }
     }
 
