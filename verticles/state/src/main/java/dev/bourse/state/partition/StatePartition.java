@@ -234,11 +234,14 @@ public final class StatePartition {
             InstrumentState changed = change(
                     epoch, instrument, ticks.sequence(i), ticks.time(i), ticks.price(i), ticks.size(i), ticks.flags(i));
             if (changed != null) {
-                int at = records.add(changed, TickFlags.closesBar(ticks.flags(i)));
+                // A topic's value ends an interval, so it is a close like the last tick of a bar.
+                boolean topic = closesByOwnTicks(changed);
+                if (topic) {
+                    changed.closeBars(ticks.time(i) + 1);
+                }
+                int at = records.add(changed, topic || TickFlags.closesBar(ticks.flags(i)));
                 closes.add(changed, ticks.flags(i), records.values, at);
-                if (closesByOwnTicks(changed)) {
-                    closeBarsOf(changed, ticks.time(i) + 1, records);
-                } else if (closesByTime) {
+                if (closesByTime && !topic) {
                     changed.arrivedAt(watermark);
                     nextClose = Math.min(nextClose, changed.closingWatermark());
                 }

@@ -75,13 +75,13 @@ class BarClosesTest {
         apply(59_100, new Tick(B, 58_999, 10));
 
         assertThat(apply(60_100)).isEmpty();
-        assertThat(apply(60_200, new Tick(B, 59_999, 11))).endsWith("B closes at 59999: 11, 11");
+        assertThat(apply(60_200, new Tick(B, 59_999, 11))).containsExactly("B closes at 59999: 11, 11");
     }
 
     @Test
     void theBarOfADerivedTopicClosesByItsOwnWatermarkHoweverFarTheFeedsAreAhead() {
         makeTopic(B);
-        assertThat(apply(900_000, new Tick(B, 58_999, 10))).containsExactly("B at 58999: 10, no average");
+        assertThat(apply(900_000, new Tick(B, 58_999, 10))).containsExactly("B closes at 58999: 10, no average");
         assertThat(apply(900_000)).isEmpty();
         assertThat(apply(900_000)).isEmpty();
 
