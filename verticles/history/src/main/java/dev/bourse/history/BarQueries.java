@@ -114,7 +114,7 @@ final class BarQueries {
         }
         BarJoin join = new BarJoin(calendar, request.period());
         minutes.reversed().stream()
-                .filter(minute -> request.before() == BarRequest.NOW || minute.start() / 1_000 < request.before())
+                .filter(minute -> minute.start() / 1_000 < request.before())
                 .forEach(join::add);
         return new JsonObject().put("bars", BarJson.encode(join.newest(request.limit(), completeFrom)));
     }
@@ -140,7 +140,7 @@ final class BarQueries {
     private List<Bar> withoutDailyBars(List<Bar> minutes, long before) {
         return byDate(minutes).entrySet().stream()
                 .filter(date -> !(isDailyBar(date.getKey(), date.getValue())
-                        && (before == BarRequest.NOW || date.getKey().close() <= before)))
+                        && date.getKey().close() <= before))
                 .flatMap(date -> date.getValue().stream())
                 .toList();
     }

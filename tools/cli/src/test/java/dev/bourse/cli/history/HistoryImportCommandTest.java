@@ -130,6 +130,19 @@ final class HistoryImportCommandTest {
     }
 
     @Test
+    void aMinuteThatTheFeedSendsAfterItsImportIsOneBar() throws IOException {
+        load(MORNING + "2025-03-04T15:01:00Z,A,12,4,buy\n");
+        try (Journal journal = Journal.open(history, HistoryTable.TICKS)) {
+            RowBuilder rows = new RowBuilder();
+            rows.row(Instant.parse("2025-03-04T15:00:30Z").toEpochMilli() * 1_000);
+            rows.put("A").put(1).put(11).put(7).skip().skip().skip().skip().end();
+            journal.append(rows.lines(), "1");
+
+            assertThat(query("SELECT volume FROM bars ORDER BY time")).containsExactly("7", "4");
+        }
+    }
+
+    @Test
     void aFileThatIsNotUnderstoodChangesNothingAndARejectedRowIsReported() throws IOException {
         assertThat(load("a,b\n1,2\n")).isOne();
         assertThat(query("FROM raw_ticks")).isEmpty();

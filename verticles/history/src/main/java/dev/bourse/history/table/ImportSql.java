@@ -29,9 +29,11 @@ public final class ImportSql {
         return files.isEmpty() ? recorded : union(recorded, HistorySql.parquet(columns, files), List.of("price"), fine);
     }
 
-    /** Adds files of imported bars to the view of the recorded ones. */
+    /** Adds files of imported bars to the view of the recorded ones. A feed that resends a minute hides its import. */
     public static String withBars(String recorded, List<String> files, boolean fine) {
-        return files.isEmpty() ? recorded : union(recorded, "SELECT " + OF_BARS + stored(files), PRICES, fine);
+        String imported =
+                "SELECT " + OF_BARS + stored(files) + " ANTI JOIN (" + recorded + ") USING (day, time, symbol)";
+        return files.isEmpty() ? recorded : union(recorded, imported, PRICES, fine);
     }
 
     private static String union(String recorded, String imported, List<String> prices, boolean fine) {
