@@ -4,7 +4,7 @@ import type {
   Check,
   Kill,
   PartitionOwner,
-  RunningEngine,
+  Schema,
   SystemMap,
   SystemProcess,
 } from '../../../clients/typescript/src/bourse.ts';
@@ -22,7 +22,7 @@ import { stagesOf, type Member, type Stage } from './stages.ts';
 const COLOURS = 5;
 /** A partition with this many batches to process is marked. */
 const BEHIND = 10;
-const ENGINE_STATES: Record<RunningEngine['state'], readonly [label: string, style: string]> = {
+const ENGINE_STATES: Record<Schema<'RunningEngine'>['state'], readonly [label: string, style: string]> = {
   running: ['Running', 'up'],
   'warming-up': ['Warming up', 'warn'],
   failing: ['Failing', 'down'],
@@ -133,7 +133,7 @@ function colour(index: number): string {
   return `--owner: var(--line-${index % COLOURS})`;
 }
 
-function engineStatus({ engine, version, process, state, details }: RunningEngine): TemplateResult {
+function engineStatus({ engine, version, process, state, details }: Schema<'RunningEngine'>): TemplateResult {
   const [label, style] = ENGINE_STATES[state];
   return html`<div class="system-engine">
     <span class="badge ${style}">${label}</span>
