@@ -13,6 +13,7 @@ final class BodyIntake {
     private final NdjsonBody body;
     private final Promise<Boolean> done = Promise.promise();
     private final Runnable onRoom = this::resume;
+    private Future<?> adding = Future.succeededFuture();
 
     private BodyIntake(LiveFeed feed, NdjsonBody body) {
         this.feed = feed;
@@ -28,7 +29,12 @@ final class BodyIntake {
     static Future<Boolean> take(LiveFeed feed, NdjsonBody body, long timeoutMillis) {
         BodyIntake intake = new BodyIntake(feed, body);
         if (timeoutMillis > 0) {
-            RequestTimeout.watch(feed.context(), timeoutMillis, intake.done.future(), () -> intake.finish(false));
+            RequestTimeout.watch(
+                    feed.context(),
+                    timeoutMillis,
+                    intake.done.future(),
+                    () -> !intake.adding.isComplete(),
+                    () -> intake.finish(false));
         }
         intake.proceed(true);
         return intake.done.future();

@@ -39,7 +39,7 @@ final class PendingRequests {
         waiting.add(new Waiting(awaited, answer));
         check();
         if (!answer.future().isComplete()) {
-            RequestTimeout.watch(context, timeoutMillis, answer.future(), () -> answer.tryComplete(false));
+            RequestTimeout.watch(context, timeoutMillis, answer.future(), () -> false, () -> answer.tryComplete(false));
         }
         return answer.future();
     }
