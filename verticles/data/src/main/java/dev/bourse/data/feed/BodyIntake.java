@@ -53,14 +53,15 @@ final class BodyIntake {
         switch (body.proceed(mayAdd, mayAdd && mayAddFirst)) {
             case DONE -> finish(true);
             case NO_ROOM -> feed.whenRoom(onRoom);
-            case NEW_SYMBOL ->
-                feed.context().instruments().addAll(body::newSymbols).onComplete(added -> proceed(added.succeeded()));
+            case NEW_SYMBOL -> {
+                adding = feed.context().instruments().addAll(body::newSymbols);
+                adding.onComplete(added -> proceed(added.succeeded()));
+            }
         }
     }
 
     private void finish(boolean all) {
         feed.forget(onRoom);
-
         done.tryComplete(all);
     }
 }
