@@ -7,6 +7,7 @@ import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Compares the regular session's volume with the same time of day in earlier sessions, for
@@ -26,6 +27,11 @@ final class RelativeVolume {
 
     /** Without earlier sessions, the window is compared with at least this many earlier minutes. */
     private static final int BASELINE_MINUTES = 2;
+
+    /** An instrument that has traded in this many minutes in a row does not fall silent by chance. */
+    private static final int ACTIVE_MINUTES = 10;
+    /** Longer than a closing auction, during which nothing trades. */
+    private static final int OUTAGE_MINUTES = 30;
 
     /** Oldest first. */
     private final List<VolumeProfile> earlier = new ArrayList<>();
@@ -50,13 +56,22 @@ final class RelativeVolume {
     /** Begins a date. The session that ends becomes part of the baseline, unless it is incomplete or shortened. */
     void begin(Day next) {
         boolean complete = !today.hasMinutes() || observedSince < day.open() + WINDOW_MINUTES * MINUTE;
-        if (day.isFull() && complete) {
+        if (day.isFull() && complete && !wasCutOff()) {
             remember(today);
         }
         day = next;
         today = new VolumeProfile();
         oneTradePerMinute = true;
         stale = true;
+    }
+
+    /** Whether steady trading ended long before the close, because of an outage or a halt. */
+    private boolean wasCutOff() {
+        int latest = today.latest();
+        return today.hasMinutes()
+                && latest < day.minutes() - OUTAGE_MINUTES
+                && IntStream.range(latest - ACTIVE_MINUTES, latest)
+                        .allMatch(minute -> today.through(minute + 1) > today.through(minute));
     }
 
     /**

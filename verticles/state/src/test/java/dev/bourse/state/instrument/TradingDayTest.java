@@ -128,6 +128,17 @@ class TradingDayTest {
     }
 
     @Test
+    void aSessionThatAnOutageCutOffIsNoBaseline() {
+        for (int day = 0; day < 3; day++) {
+            for (int minute = 0; minute < (day == 1 ? 30 : 390); minute++) {
+                bar(at(day, "09:30") + minute * MINUTE, 1, 100, 500);
+            }
+        }
+
+        assertThat(values(RELATIVE_VOLUME, SESSION_RELATIVE_VOLUME)).containsOnly(100 * PERCENT);
+    }
+
+    @Test
     void aRealDayThatRepeatsIsUsualAtEveryTradeAfterItsFirstMinute() throws IOException {
         List<String[]> trades;
         try (InputStream in = new GZIPInputStream(
