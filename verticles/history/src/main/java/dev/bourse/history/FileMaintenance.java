@@ -26,6 +26,7 @@ final class FileMaintenance {
     private final Counter failures;
     private Future<Void> running = Future.succeededFuture();
     private long timer = -1;
+    private volatile boolean recording;
 
     FileMaintenance(Vertx vertx, ParquetFiles files, HistoryOptions options, Clock clock, Telemetry telemetry) {
         this.vertx = vertx;
@@ -64,7 +65,10 @@ final class FileMaintenance {
 
     private void convert() throws IOException, SQLException {
         LocalDate today = LocalDate.ofInstant(Instant.ofEpochMilli(clock.millis()), ZoneOffset.UTC);
-        conversions.add(files.convert(today));
+        // A replayed day is still growing. Merging it into one file at every flush would take quadratic time.
+        int converted = files.convert(recording ? files.latestDay(today) : today);
+        recording = converted > 0;
+        conversions.add(converted);
         LocalDate reached = LocalDate.ofInstant(Instant.ofEpochMilli(clock.retentionMillis()), ZoneOffset.UTC);
         files.deleteBefore(
                 files.latestDay(reached).minusDays(options.retention().toDays()));

@@ -163,7 +163,7 @@ public final class RegistryClasses {
         List<EngineVersion> next = new ArrayList<>();
         for (EngineOffer offer : offers) {
             Optional<EngineVersion> own = version(offer.version().engine());
-            if (own.isEmpty() || gap(offer.version()).isOpen() ? offer.ready() : offer.compared()) {
+            if ((own.isEmpty() || gap(offer.version()).isOpen()) ? offer.ready() : offer.compared()) {
                 next.add(offer.version());
             } else {
                 own.ifPresent(next::add);

@@ -31,7 +31,7 @@ record SignalMove(double price, double change, double volume) {
     /** A signal that is further from the newest state cannot be measured by it. */
     private static final long MAX_AGE_MILLIS = 60_000;
 
-    /** A move begins at the last price before the minute five minutes ago. */
+    /** A move begins within this time before its signal. */
     private static final long SPAN_MILLIS = 360_000;
 
     /** Null if the price has hardly moved, if it has moved against the signal, or if that is not known. */
