@@ -27,7 +27,7 @@ public final class BatchCodec {
     public static byte[] encode(Batch batch) {
         int version = DataVersion.ofCluster();
         return switch (batch) {
-            case TickBatch ticks -> encodeTicks(ticks, ticks.version());
+            case TickBatch ticks -> encodeTicks(ticks, Math.max(ticks.version(), DataVersion.OLDEST));
             case StateBatch states -> encodeStates(states, version);
             case SignalBatch signals -> encodeSignals(signals, version);
         };

@@ -1,6 +1,8 @@
 package dev.bourse.chaos.seed;
 
 import java.io.IOException;
+import java.lang.foreign.Arena;
+import java.lang.foreign.MemorySegment;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -88,6 +90,17 @@ final class DiskChannel extends FileChannel {
     @Override
     public void force(boolean metadata) throws IOException {
         open().force();
+    }
+
+    /** A read-only mapping is a copy. */
+    @Override
+    public MemorySegment map(MapMode mode, long offset, long size, Arena arena) throws IOException {
+        if (!mode.equals(MapMode.READ_ONLY)) {
+            throw unknown();
+        }
+        ByteBuffer copy = ByteBuffer.allocate(Math.toIntExact(size));
+        read(copy, offset);
+        return MemorySegment.ofArray(copy.array());
     }
 
     @Override
