@@ -68,7 +68,9 @@ class EngineContainmentIT {
                     .map(each ->
                             new State(each, sequence, each.symbol().equals("S0") ? FaultyEngine.DIVIDES_BY_ZERO : 120))
                     .toArray(State[]::new));
-            send(FaultyEngine.INVALID_CLASS, FaultyEngine.BROKEN_INPUTS, FaultyEngine.SETS_NOTHING, 120);
+            // Batches are evaluated in parallel, so only waiting fixes which failure is the latest.
+            send(FaultyEngine.INVALID_CLASS);
+            send(FaultyEngine.BROKEN_INPUTS, FaultyEngine.SETS_NOTHING, 120);
 
             assertThat(signals("range")).hasSize(800).containsOnly("NEW_HIGH 1");
             assertThat(signals("faulty"))

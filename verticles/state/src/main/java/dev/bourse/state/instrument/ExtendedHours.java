@@ -23,7 +23,7 @@ final class ExtendedHours {
             prices.add(time, price, TickFlags.TRADE);
         }
         if (TickFlags.countsVolume(flags)) {
-            volume = VolumeProfile.sum(volume, size);
+            volume = CumulativeVolume.sum(volume, size);
         }
     }
 
@@ -33,7 +33,7 @@ final class ExtendedHours {
             prices.cancel(new ScaledTrade(trade.time(), trade.price(), 0, TickFlags.TRADE), remaining, from, until);
         }
         if (TickFlags.countsVolume(trade.flags())) {
-            volume = VolumeProfile.sum(volume, -trade.size());
+            volume = CumulativeVolume.sum(volume, -trade.size());
         }
     }
 
@@ -42,13 +42,13 @@ final class ExtendedHours {
     }
 
     long volume() {
-        return volume == 0 || volume == VolumeProfile.UNKNOWN ? StateField.ABSENT : volume;
+        return volume == 0 || volume == CumulativeVolume.UNKNOWN ? StateField.ABSENT : volume;
     }
 
     /** Multiplies all prices and sizes. */
     void adjust(Ratio ofPrices, Ratio ofSizes) {
         prices.adjust(ofPrices);
-        volume = VolumeProfile.times(volume, ofSizes);
+        volume = CumulativeVolume.times(volume, ofSizes);
     }
 
     void transfer(Snapshot snapshot) {

@@ -34,9 +34,9 @@ final class RelativeVolume {
     private static final int OUTAGE_MINUTES = 30;
 
     /** Oldest first. */
-    private final List<VolumeProfile> earlier = new ArrayList<>();
+    private final List<CumulativeVolume> earlier = new ArrayList<>();
 
-    private VolumeProfile today = new VolumeProfile();
+    private CumulativeVolume today = new CumulativeVolume();
     private Day day = Day.NONE;
 
     /** The time of the first trade since the last daily bar, which tells whether the feed has seen today's open. */
@@ -60,7 +60,7 @@ final class RelativeVolume {
             remember(today);
         }
         day = next;
-        today = new VolumeProfile();
+        today = new CumulativeVolume();
         oneTradePerMinute = true;
         stale = true;
     }
@@ -86,13 +86,13 @@ final class RelativeVolume {
     }
 
     private long coverage() {
-        long withMinutes = earlier.stream().filter(VolumeProfile::hasMinutes).count();
+        long withMinutes = earlier.stream().filter(CumulativeVolume::hasMinutes).count();
         return withMinutes > 0 ? SESSIONS + withMinutes : earlier.size();
     }
 
     /** Adds a session to the baseline. */
-    void remember(VolumeProfile session) {
-        if (session.total() > 0 && session.total() != VolumeProfile.UNKNOWN) {
+    void remember(CumulativeVolume session) {
+        if (session.total() > 0 && session.total() != CumulativeVolume.UNKNOWN) {
             earlier.add(session);
             if (earlier.size() > (day.minutes() > DAYTIME_MINUTES ? SESSIONS / 2 : SESSIONS)) {
                 earlier.removeFirst();
@@ -103,7 +103,7 @@ final class RelativeVolume {
     /** Adds a regular-session trade, or the close of a bar. */
     void add(long time, long size, int flags) {
         if ((flags & TickFlags.DAILY_BAR) != 0) {
-            today = VolumeProfile.ofTotal(size);
+            today = CumulativeVolume.ofTotal(size);
             observedSince = Long.MAX_VALUE;
             stale = true;
             return;
@@ -223,7 +223,7 @@ final class RelativeVolume {
     }
 
     private long percent(long volume, double usual) {
-        return usual > 0 && today.total() != VolumeProfile.UNKNOWN
+        return usual > 0 && today.total() != CumulativeVolume.UNKNOWN
                 ? Math.round(WHOLE * volume / usual)
                 : StateField.ABSENT;
     }
@@ -232,7 +232,7 @@ final class RelativeVolume {
     void adjust(Ratio sizes) {
         today.adjust(sizes);
         earlier.forEach(session -> session.adjust(sizes));
-        earlier.removeIf(session -> session.total() == VolumeProfile.UNKNOWN);
+        earlier.removeIf(session -> session.total() == CumulativeVolume.UNKNOWN);
         stale = true;
     }
 
@@ -244,7 +244,7 @@ final class RelativeVolume {
         today.transfer(snapshot);
         int sessions = snapshot.integer("earlier sessions", earlier.size(), 0, SESSIONS);
         while (earlier.size() < sessions) {
-            earlier.add(new VolumeProfile());
+            earlier.add(new CumulativeVolume());
         }
         earlier.forEach(session -> session.transfer(snapshot));
     }

@@ -51,7 +51,7 @@ final class Session {
             version3 = new UsualVolume();
         } else if (version >= 4 && version3 != null) {
             relative.begin(day);
-            relative.remember(VolumeProfile.ofTotal(version3.total()));
+            relative.remember(CumulativeVolume.ofTotal(version3.total()));
             if (boundedVolume() > 0) {
                 relative.add(latestTrade, boundedVolume(), TickFlags.LONG_BAR);
             }

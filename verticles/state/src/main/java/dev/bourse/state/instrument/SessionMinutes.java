@@ -1,7 +1,7 @@
 package dev.bourse.state.instrument;
 
-import static dev.bourse.state.instrument.VolumeProfile.sum;
-import static dev.bourse.state.instrument.VolumeProfile.times;
+import static dev.bourse.state.instrument.CumulativeVolume.sum;
+import static dev.bourse.state.instrument.CumulativeVolume.times;
 
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.message.StateField;

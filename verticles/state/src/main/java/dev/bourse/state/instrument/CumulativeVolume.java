@@ -8,7 +8,7 @@ import java.util.Arrays;
  * One session's cumulative volume at the end of each minute since the open. An instrument keeps thousands of these
  * numbers, so each takes only as many bytes as the largest one needs. Used by one thread.
  */
-final class VolumeProfile {
+final class CumulativeVolume {
     /** A volume that has overflowed. */
     static final long UNKNOWN = Long.MAX_VALUE;
 
@@ -26,8 +26,8 @@ final class VolumeProfile {
     private long total;
 
     /** The profile of a daily bar, which has no minutes. */
-    static VolumeProfile ofTotal(long volume) {
-        VolumeProfile profile = new VolumeProfile();
+    static CumulativeVolume ofTotal(long volume) {
+        CumulativeVolume profile = new CumulativeVolume();
         profile.total = volume;
         return profile;
     }
