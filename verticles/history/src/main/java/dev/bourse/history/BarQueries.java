@@ -127,11 +127,8 @@ final class BarQueries {
                         isDailyBar(day, rows) ? List.of(onItsDate(rows.getFirst())) : overlappingSession(day, rows)));
         if (regular.size() < minutes.size()) {
             Set<Long> known = regular.stream().map(Bar::start).collect(Collectors.toSet());
-            String closes = byDate(minutes).keySet().stream()
-                    .map(day -> String.valueOf(day.close()))
-                    .collect(Collectors.joining(", "));
-            String marked = TickSql.standing("FROM " + TickSql.RAW + where) + " AND (flags & " + TickFlags.REGULAR_HOURS
-                    + " != 0 OR epoch_ms(time) IN (" + closes + "))";
+            String marked = TickSql.standing("FROM " + TickSql.RAW + where) + " AND flags & " + TickFlags.REGULAR_HOURS
+                    + " != 0";
             newestMinutes("(" + HistorySql.barsOf(marked) + ")", request, MAX_MINUTES).stream()
                     .filter(minute -> !known.contains(minute.start()))
                     .forEach(regular::add);

@@ -26,12 +26,9 @@ public final class RegularHours {
         /** Contains no time, and ends before all times. */
         public static final Day NONE = new Day(Long.MAX_VALUE, 0, 0, Long.MIN_VALUE, false);
 
-        /**
-         * Whether a trade of this date, with these {@link TickFlags}, belongs to the regular session. That includes the
-         * closing instant, at which closing auctions print.
-         */
+        /** Whether a trade of this date, with these {@link TickFlags}, belongs to the regular session. */
         public boolean isRegular(long time, int flags) {
-            return (time >= open && time <= close) || (flags & TickFlags.REGULAR_HOURS) != 0;
+            return (time >= open && time < close) || (flags & TickFlags.REGULAR_HOURS) != 0;
         }
 
         /** The length of the regular session, including any midday break. */

@@ -42,7 +42,7 @@ public final class UsTrades {
 
         boolean isOfRegularSession() {
             long sinceMidnight = time.toEpochMilli() - MIDNIGHT.toInstant().toEpochMilli();
-            return (sinceMidnight >= 19 * HOUR / 2 && sinceMidnight <= 16 * HOUR) || (conditions & CLOSING_PRINT) != 0;
+            return (sinceMidnight >= 19 * HOUR / 2 && sinceMidnight < 16 * HOUR) || (conditions & CLOSING_PRINT) != 0;
         }
 
         boolean counts() {

@@ -196,8 +196,7 @@ public final class ImportedSeeds implements AutoCloseable {
             return;
         }
         statement.execute("INSERT INTO auctions SELECT DISTINCT symbol, date_trunc('minute', time), true"
-                + ImportSql.stored(days) + " WHERE flags & " + TickFlags.REGULAR_HOURS + " <> 0"
-                + " OR (kind IS NULL AND epoch_ms(time) IN (SELECT closes FROM sessions))");
+                + ImportSql.stored(days) + " WHERE flags & " + TickFlags.REGULAR_HOURS + " <> 0");
         try (ResultSet rows = statement.executeQuery("SELECT DISTINCT symbol, epoch_us(time), price::BIGINT,"
                 + " quantity::BIGINT" + ImportSql.stored(days) + " WHERE kind = 'split' ORDER BY 2")) {
             while (rows.next()) {

@@ -191,7 +191,6 @@ public final class InstrumentBars {
                 exact &= latestMarked >= day.start()
                         ? prices.addTo(range, day.start(), day.end())
                         : prices.addTo(range, day.open(), day.close());
-                exact &= day.close() == day.end() || prices.addTo(range, day.close(), day.close() + 1);
             }
             return exact;
         };

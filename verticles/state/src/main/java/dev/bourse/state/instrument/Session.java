@@ -162,7 +162,7 @@ final class Session {
                     .cancel(
                             trade,
                             keptTrades::addExtendedTo,
-                            early ? day.start() : day.close() + 1,
+                            early ? day.start() : day.close(),
                             early ? day.open() : day.end());
             return true;
         }

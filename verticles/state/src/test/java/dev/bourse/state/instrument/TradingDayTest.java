@@ -87,17 +87,6 @@ class TradingDayTest {
     }
 
     @Test
-    void aClosingAuctionAtTheClosingInstantIsTheCloseWithoutAConditionCode() {
-        tick(at(0, "15:49:59"), 100, 1, TRADE);
-        tick(at(0, "16:00"), 103, 2, TRADE);
-        bar(at(0, "16:00"), 1, 110, 4);
-        tick(at(0, "15:49:59"), 100, 1, CANCEL);
-
-        assertThat(values(SESSION_LOW, SESSION_CLOSE, SESSION_VOLUME, POSTMARKET_PRICE))
-                .containsExactly(103, 103, 2, 110);
-    }
-
-    @Test
     void aClosingPrintAfterTheBellIsTheCloseAndFormTSetsOnlyTheExtendedHoursPrice() {
         tick(at(0, "15:59:59"), 99, 1, TRADE);
         tick(at(0, "16:00:07"), 102, 2, FORM_T);
@@ -116,7 +105,7 @@ class TradingDayTest {
         tick(at(27, "09:30"), 100, 10, TRADE);
         tick(at(28, "12:00"), 105, 1, TRADE);
         tick(at(29, "09:30"), 101, 2, TRADE);
-        tick(at(29, "13:00:01"), 107, 1, TRADE);
+        tick(at(29, "13:00"), 107, 1, TRADE);
         assertThat(values(PREVIOUS_CLOSE, SESSION_CLOSE, POSTMARKET_PRICE)).containsExactly(100, 101, 107);
 
         tick(at(30, "09:30"), 100, 10, TRADE);
