@@ -33,6 +33,7 @@
     <module>verticles/exchange/client</module>
     <module>verticles/exchange/node</module>
     <module>verticles/marketdata</module>
+    <module>verticles/gateway/model</module>
     <module>verticles/gateway</module>
     <module>verticles/fix</module>
     <module>verticles/dialect</module>
@@ -186,6 +187,7 @@
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-client</artifactId><version>${project.version}</version><type>test-jar</type></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-exchange-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-marketdata</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>dev.bourse</groupId><artifactId>bourse-gateway-model</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-gateway</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-fix</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>dev.bourse</groupId><artifactId>bourse-reporting</artifactId><version>${project.version}</version></dependency>

@@ -35,6 +35,10 @@
       <artifactId>bourse-exchange-client</artifactId>
     </dependency>
     <dependency>
+      <groupId>dev.bourse</groupId>
+      <artifactId>bourse-gateway-model</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcprov-jdk18on</artifactId>
     </dependency>
