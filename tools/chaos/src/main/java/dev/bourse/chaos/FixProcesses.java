@@ -157,7 +157,11 @@ final class FixProcesses implements AutoCloseable {
         }
         if (group.equals("fix")) {
             // The clients resend all orders of an outage at once, and none may be rejected.
-            Collections.addAll(arguments, "--fix.request-lifetime=1h", "--gateway.caller-rate=10000");
+            Collections.addAll(
+                    arguments,
+                    "--fix.request-lifetime=1h",
+                    "--sessions.gateway=http://127.0.0.1:" + gatewayPort,
+                    "--gateway.caller-rate=10000");
         }
         return arguments;
     }

@@ -267,7 +267,8 @@ public final class AccountTrader {
         }
 
         @Override
-        public void send(EventCursor.Entry entry) {
+        public void send(EventCursor events) {
+            EventCursor.Entry entry = events.entry();
             if (entry.ofOrder() != null) {
                 listener.onOrder(entry.ofOrder());
             }

@@ -5,9 +5,13 @@ import dev.bourse.fix.session.FixOptions;
 import dev.bourse.fix.session.FixService;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.gateway.GatewayServices;
+import dev.bourse.gateway.OrderEntry;
+import dev.bourse.gateway.call.Contexts;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.config.Settings;
+import dev.bourse.platform.http.Origin;
+import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.Group;
 import dev.bourse.platform.management.FixSurvey;
 import dev.bourse.platform.telemetry.Health;
@@ -22,15 +26,21 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The FIX gateway as a group. It runs on the context of a gateway. */
+/**
+ * The FIX gateway as a group. It runs on the {@link OrderEntry} of a gateway. As a separate process, it has no query
+ * model, and can accept binary sessions too.
+ */
 public final class FixGroup implements Group {
     private static final Logger LOG = LoggerFactory.getLogger(FixGroup.class);
+    private static final String BINARY_PORT = "fix.binary-port";
+    private static final int NO_PORT = -1;
 
     private final Supplier<GatewayServices> gateway;
     private final Optional<GatewayGroup> own;
     private volatile Health.Status liveness = Health.Status.up("running");
     private volatile Supplier<Future<?>> stop = Future::succeededFuture;
     private volatile Optional<HostPort> bound = Optional.empty();
+    private volatile int binaryPort;
 
     /** Starts a gateway of its own, which has no other port. */
     public FixGroup() {
@@ -57,15 +67,12 @@ public final class FixGroup implements Group {
     }
 
     @Override
-    public void checkData(Settings settings) {
-        own.ifPresent(group -> group.checkData(settings, folder(settings)));
-    }
-
-    @Override
     public void check(Settings settings) {
         FixOptions.from(settings);
         if (own.isPresent()) {
             folder(settings);
+            queryGateway(settings);
+            binaryPortOf(settings);
             own.get().check(settings);
         }
     }
@@ -84,32 +91,59 @@ public final class FixGroup implements Group {
     private Future<?> deploy(Clock clock, Telemetry telemetry, Settings settings, Optional<Vertx> process) {
         FixOptions options = FixOptions.from(settings);
         Future<?> ready = own.isPresent()
-                ? own.get().deployWithoutPorts(clock, telemetry, settings, folder(settings))
+                ? own.get()
+                        .deployWithoutPorts(
+                                clock,
+                                telemetry,
+                                settings,
+                                folder(settings),
+                                queryGateway(settings).orElseThrow())
                 : Future.succeededFuture();
-        return ready.compose(deployed -> onGateway(() -> {
-                    GatewayServices gatewayServices = gateway.get();
-                    FixService market = new MarketService(gatewayServices, telemetry);
-                    FixAcceptor acceptor = new FixAcceptor(gatewayServices, options, List.of(market), clock, telemetry);
-                    Runnable unregister = FixSurvey.register(
-                            process.orElse(gatewayServices.context().owner()),
-                            query -> onGateway(() -> Future.succeededFuture(acceptor.answer(query))));
-                    stop = () -> {
-                        unregister.run();
-                        return onGateway(acceptor::stop);
-                    };
-                    Future<?> checked = gatewayServices.exchange().declared();
+        return ready.compose(_ -> gateway.get().call(gateway.get().orderEntry()))
+                .compose(entry -> Contexts.call(entry.context(), () -> {
+                    FixService market = new MarketService(gateway.get(), entry, telemetry);
+                    FixAcceptor acceptor = new FixAcceptor(entry, options, List.of(market), clock, telemetry);
+                    register(
+                            acceptor,
+                            entry,
+                            process.orElse(gateway.get().context().owner()));
                     telemetry.health().live("fix", () -> liveness);
-                    if (own.isPresent()) {
-                        checked.onFailure(unfit -> liveness = Health.Status.down(String.valueOf(unfit.getMessage())));
-                    }
-                    // A separate FIX process listens without waiting for the exchange, and ends later if it has another
-                    // kind of market.
-                    return own.isPresent() ? acceptor.listen() : checked.compose(fit -> acceptor.listen());
+                    return prepare(entry, options.address(), settings).compose(_ -> acceptor.listen());
                 }))
                 .onSuccess(port -> {
                     bound = Optional.of(options.address().withPort(port));
                     LOG.info("listening for FIX at {}", bound.get());
                 });
+    }
+
+    private void register(FixAcceptor acceptor, OrderEntry entry, Vertx console) {
+        Runnable unregister = FixSurvey.register(
+                console, query -> Contexts.call(entry.context(), () -> Future.succeededFuture(acceptor.answer(query))));
+        stop = () -> {
+            unregister.run();
+            return Contexts.call(entry.context(), acceptor::stop);
+        };
+    }
+
+    /** A separate process listens without waiting for the exchange, and exits later if the kind of market differs. */
+    private Future<?> prepare(OrderEntry entry, HostPort address, Settings settings) {
+        Future<?> checked = entry.exchange().declared();
+        if (own.isEmpty()) {
+            return checked.compose(_ -> entry.exchange().caughtUp().otherwiseEmpty());
+        }
+        checked.onFailure(unfit -> liveness = Health.Status.down(String.valueOf(unfit.getMessage())));
+        int wanted = binaryPortOf(settings);
+        return wanted == NO_PORT
+                ? Future.succeededFuture()
+                : entry.listenForBinary(BINARY_PORT, address.withPort(wanted)).onSuccess(port -> {
+                    binaryPort = port;
+                    LOG.info("listening for binary orders at {}", address.withPort(port));
+                });
+    }
+
+    /** The port for binary sessions, 0 if there is none. */
+    public int binaryPort() {
+        return binaryPort;
     }
 
     /** The port, 0 before the deployment. */
@@ -132,7 +166,15 @@ public final class FixGroup implements Group {
         return settings.path("fix.folder", Path.of(".bourse", "fix"));
     }
 
-    private <T> Future<T> onGateway(Supplier<Future<T>> work) {
-        return gateway.get().call(work);
+    private static Optional<Origin> queryGateway(Settings settings) {
+        Optional<Origin> gateway = SessionSource.Options.gatewayOf(settings);
+        if (gateway.isEmpty()) {
+            settings.fault("sessions.gateway", "must be the address of a gateway, from which FIX loads its members");
+        }
+        return gateway;
+    }
+
+    private static int binaryPortOf(Settings settings) {
+        return settings.integer(BINARY_PORT, NO_PORT, NO_PORT, 65_535);
     }
 }

@@ -7,6 +7,7 @@ import dev.bourse.fix.market.MarketSubscriptions;
 import dev.bourse.fix.session.Counterparty;
 import dev.bourse.fix.session.FixService;
 import dev.bourse.gateway.GatewayServices;
+import dev.bourse.gateway.OrderEntry;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.market.bar.Period;
 import dev.bourse.marketdata.market.MarketLimits;
@@ -55,9 +56,9 @@ final class MarketService implements FixService {
     private @Nullable ModelHost<MarketModel> host;
     private boolean running;
 
-    MarketService(GatewayServices gateway, Telemetry telemetry) {
-        context = gateway.context();
-        exchange = gateway.exchange();
+    MarketService(GatewayServices gateway, OrderEntry entry, Telemetry telemetry) {
+        context = entry.context();
+        exchange = entry.exchange();
         hosts = () -> new ModelHost<>(
                 gateway.outputs(),
                 new ModelSnapshots("fixmarket", gateway.snapshots()),

@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.agrona.IoUtil;
 import org.jspecify.annotations.Nullable;
@@ -135,6 +136,7 @@ public final class TestVenue implements AutoCloseable {
     FixGroup startAnother(Map<String, String> more) {
         Map<String, String> all = new HashMap<>(settings);
         all.put("fix.folder", folder.resolve("fix-" + names.incrementAndGet()).toString());
+        all.put("sessions.gateway", "http://127.0.0.1:" + gateway.port());
         all.putAll(more);
         FixGroup other = new FixGroup();
         other.deploy(Clock.SYSTEM, new PrometheusTelemetry(), Settings.of(all)).await();
@@ -149,6 +151,25 @@ public final class TestVenue implements AutoCloseable {
         database.close();
         IoUtil.delete(tables.toFile(), true);
         IoUtil.delete(folder.toFile(), true);
+    }
+
+    /** Blocks the event loop of the query model, until the result is closed. */
+    AutoCloseable stallQueries() {
+        CompletableFuture<Void> stalled = new CompletableFuture<>();
+        CompletableFuture<Void> released = new CompletableFuture<>();
+        gateway.services().context().runOnContext(_ -> {
+            stalled.complete(null);
+            released.join();
+        });
+        stalled.join();
+        return () -> released.complete(null);
+    }
+
+    /** A new user who may read all accounts. */
+    Member auditor() {
+        String user = "auditor" + names.incrementAndGet();
+        operate("POST", "/v1/users", JsonObject.of("user", user, "password", PASSWORD, "role", "auditor"));
+        return withKey(user);
     }
 
     /** Sets the calls per second of each key. */

@@ -5,19 +5,14 @@ import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.identity.Signatures;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.platform.config.HostPort;
-import dev.bourse.platform.config.StartFailure;
 import dev.bourse.platform.http.Certificate;
 import dev.bourse.platform.http.ConnectionGuard;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Future;
-import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
-import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetServerOptions;
-import io.vertx.core.net.NetSocket;
-import io.vertx.core.net.ServerSSLOptions;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Objects;
@@ -49,8 +44,8 @@ public record ClientAdmission(
                 audit);
     }
 
-    /** Opens a TCP port, with TLS if the gateway has a certificate. Returns its number. */
-    public Future<Integer> listen(Vertx vertx, String portSetting, HostPort address, Handler<NetSocket> sockets) {
+    /** The options of a TCP port, with TLS if the gateway has a certificate. */
+    Future<NetServerOptions> serverOptions(HostPort address) {
         NetServerOptions options = new NetServerOptions()
                 .setHost(address.host())
                 .setPort(address.port())
@@ -58,14 +53,7 @@ public record ClientAdmission(
                 .setWriteIdleTimeout(WRITE_TIMEOUT_SECONDS);
         return certificate
                 .map(files -> files.load().map(keys -> options.setSsl(true).setKeyCertOptions(keys)))
-                .orElseGet(() -> Future.succeededFuture(options))
-                .compose(ready -> vertx.createNetServer(ready)
-                        .connectHandler(sockets)
-                        .listen()
-                        .recover(failure -> Future.failedFuture(
-                                StartFailure.cannotListen(portSetting, address.host(), address.port(), failure))))
-                .onSuccess(server -> certificate.ifPresent(files -> files.renew(server, new ServerSSLOptions())))
-                .map(NetServer::actualPort);
+                .orElseGet(() -> Future.succeededFuture(options));
     }
 
     private static ConnectionGuard guard(ConnectionGuard.Limits limits, Clock clock, Telemetry telemetry) {

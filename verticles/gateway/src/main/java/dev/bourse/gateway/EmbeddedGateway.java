@@ -1,7 +1,5 @@
 package dev.bourse.gateway;
 
-import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.backoffice.alerts.AnalysisChecks;
 import dev.bourse.gateway.backoffice.routing.AnalysisBooks;
@@ -109,13 +107,10 @@ public final class EmbeddedGateway {
             Clock wall,
             Telemetry telemetry) {
         MemoryStores stores = initial.copy();
-        ExchangeAccess access = new ExchangeAccess(
-                core.commands(),
-                core.outputs(),
-                new ModelSnapshots(Gateway.NAME, SnapshotOptions.none()),
-                core.readers(),
-                new MarketTimeOfDay(core.clock(), wall));
+
         Future<EmbeddedGateway> deployed = GatewayVerticle.deploy(vertx, verticle -> {
+            ExchangeAccess access = ExchangeAccess.inProcess(
+                    verticle, core.commands(), core.outputs(), core.readers(), new MarketTimeOfDay(core.clock(), wall));
             Gateway gateway = new Gateway(verticle.context(), options, stores, access, wall, telemetry);
             verticle.onStop(gateway::stop);
             gateway.follow();

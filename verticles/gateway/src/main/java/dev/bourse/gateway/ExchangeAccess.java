@@ -1,10 +1,13 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import java.util.function.Function;
 
 /**
  * A gateway's connection to its exchange.
@@ -14,6 +17,27 @@ import dev.bourse.platform.time.Clock;
  * @param snapshots snapshots of the model
  * @param readers opens further readers of the outputs
  * @param clock the time of the exchange
+ * @param remote whether the exchange runs in other processes, so that other gateways are likely
+ * @param orderEntry starts order entry for a gateway. Called once at most, on the gateway's context
  */
 record ExchangeAccess(
-        Exchange commands, Outputs outputs, ModelSnapshots snapshots, FollowedOutputs.Source readers, Clock clock) {}
+        Exchange commands,
+        Outputs outputs,
+        ModelSnapshots snapshots,
+        FollowedOutputs.Source readers,
+        Clock clock,
+        boolean remote,
+        Function<Gateway, Future<OrderEntry>> orderEntry) {
+    /** For a core in this process. Order entry shares the gateway's event loop, and nothing has snapshots. */
+    static ExchangeAccess inProcess(
+            GatewayVerticle verticle, Exchange commands, Outputs outputs, FollowedOutputs.Source readers, Clock clock) {
+        return new ExchangeAccess(
+                commands,
+                outputs,
+                new ModelSnapshots(Gateway.NAME, SnapshotOptions.none()),
+                readers,
+                clock,
+                /* remote= */ false,
+                gateway -> Future.succeededFuture(OrderEntry.beside(gateway, verticle, commands, outputs)));
+    }
+}

@@ -1,5 +1,6 @@
 package dev.bourse.gateway;
 
+import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.backoffice.store.GatewayStores;
 import dev.bourse.gateway.backoffice.users.UsersFeature;
@@ -7,8 +8,11 @@ import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Audit;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.ReadBarrier;
+import dev.bourse.gateway.entry.QueryModel;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.port.OutputQueue;
+import dev.bourse.gateway.port.Outputs;
 import dev.bourse.gateway.restore.StoreChecks;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -18,6 +22,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What every protocol needs: the model of the exchange, the users, and the admission of clients. It opens no port, so a
@@ -28,7 +33,7 @@ final class Gateway {
     static final String NAME = "gateway";
 
     private static final long SNAPSHOT_CHECK_MILLIS = 1_000;
-    private static final int MAX_WAITING_OUTPUTS = 65_536;
+    static final int MAX_WAITING_OUTPUTS = 65_536;
 
     private final GatewayOptions options;
     private final GatewayStores stores;
@@ -39,6 +44,8 @@ final class Gateway {
     private final UsersFeature users;
     private final ClientAdmission admission;
     private final StoreChecks storeChecks;
+    private final ReadBarrier barrier;
+    private @Nullable Future<OrderEntry> orderEntry;
 
     /** @param clock the time of clients */
     Gateway(
@@ -63,6 +70,26 @@ final class Gateway {
         users = new UsersFeature(context, options.identity(), stores, new SecureRandom());
         admission = ClientAdmission.of(vertx, options, known, users.signatures(), audit, clock, telemetry);
         storeChecks = new StoreChecks(context, stores.audit(), options.storage().accepted());
+        barrier = new ReadBarrier(context);
+        if (access.remote()) {
+            barrier.enable();
+        }
+    }
+
+    /** Starts order entry with the first call. Completes on any thread. */
+    Future<OrderEntry> orderEntry() {
+        if (orderEntry == null) {
+            orderEntry = access.orderEntry().apply(this);
+        }
+        return orderEntry;
+    }
+
+    QueryModel queryModel() {
+        return new LocalQueryModel(context.context(), exchange);
+    }
+
+    ReadBarrier barrier() {
+        return barrier;
     }
 
     GatewayOptions options() {
@@ -101,9 +128,11 @@ final class Gateway {
         return new GatewayServices(
                 context.context(),
                 exchange,
-                access.commands(),
+                this::orderEntry,
                 access.readers(),
-                access.snapshots().options(),
+                options.exchange() == GatewayOptions.ExchangeKind.SEQUENCER
+                        ? options.model().snapshots()
+                        : SnapshotOptions.none(),
                 context.accounts(),
                 admission,
                 api,
@@ -114,22 +143,30 @@ final class Gateway {
     void follow() {
         Telemetry telemetry = context.telemetry();
         telemetry.gauge("gateway.outputs.waiting", "outputs that wait to be applied to the model", queue::size);
-        telemetry.health().ready("outputs", this::readiness);
+        exchange.measure(telemetry);
+        telemetry.health().ready("outputs", () -> readiness(exchange));
         telemetry.health().live("outputs", this::outputsLiveness);
-        telemetry.health().live("exchange", this::exchangeLiveness);
+        telemetry.health().live("exchange", () -> exchangeLiveness(exchange));
         access.outputs().follow(exchange, queue);
-        context.vertx().setPeriodic(SNAPSHOT_CHECK_MILLIS, timer -> exchange.snapshot(access.snapshots(), queue));
+        context.vertx().setPeriodic(SNAPSHOT_CHECK_MILLIS, timer -> {
+            exchange.snapshot(access.snapshots(), queue);
+            exchange.demand().check();
+        });
     }
 
     /** Stops following the exchange. */
     Future<Void> stop() {
-        access.outputs().close();
+        return stop(access.outputs(), exchange, queue);
+    }
+
+    static Future<Void> stop(Outputs outputs, ExchangeService exchange, OutputQueue queue) {
+        outputs.close();
         exchange.close();
         queue.close();
         return Future.succeededFuture();
     }
 
-    private Health.Status readiness() {
+    static Health.Status readiness(ExchangeService exchange) {
         String applied = "output " + exchange.model().applied() + " applied";
         if (!exchange.failure().isEmpty()) {
             return Health.Status.down(exchange.failure());
@@ -144,7 +181,7 @@ final class Gateway {
     }
 
     /** A refusal at the start does not count as down, because it already ends the process. */
-    private Health.Status exchangeLiveness() {
+    static Health.Status exchangeLiveness(ExchangeService exchange) {
         return exchange.failure().isEmpty() || exchange.declared().failed()
                 ? Health.Status.up("follows the exchange")
                 : Health.Status.down("the gateway cannot go on: " + exchange.failure());

@@ -1,25 +1,21 @@
 package dev.bourse.gateway;
 
 import dev.bourse.database.DatabaseOptions;
-import dev.bourse.exchange.access.ProcessRole;
-import dev.bourse.exchange.client.ConnectedOutputs;
 import dev.bourse.exchange.client.ExchangeAddress;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.follow.ModelSnapshots;
-import dev.bourse.exchange.follow.SnapshotOptions;
-import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.GatewayOptions.ExchangeKind;
 import dev.bourse.gateway.backoffice.market.MarketDefinition;
 import dev.bourse.gateway.backoffice.market.MarketUpdate;
 import dev.bourse.gateway.backoffice.users.FirstPassword;
 import dev.bourse.gateway.backoffice.users.SimulatedAccounts;
 import dev.bourse.gateway.call.RateLimiter;
+import dev.bourse.gateway.entry.RemoteQueryModel;
 import dev.bourse.gateway.inprocess.InProcessExchange;
-import dev.bourse.gateway.link.CommandLatency;
-import dev.bourse.gateway.link.SequencerLink;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.StartFailure;
+import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.SessionSource;
 import dev.bourse.platform.launch.DedicatedVertx;
 import dev.bourse.platform.launch.Group;
@@ -35,6 +31,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -60,7 +57,7 @@ public final class GatewayGroup implements Group {
     private final Optional<Function<Duration, ExchangeConnection>> ownNode;
     private final Consumer<Throwable> onOtherKind;
     private final AtomicBoolean stopping = new AtomicBoolean();
-    private volatile @Nullable Vertx ownVertx;
+    private final List<Vertx> eventLoops = new CopyOnWriteArrayList<>();
     private volatile @Nullable Storage storage;
     private volatile Supplier<Future<Void>> closeLink = Future::succeededFuture;
     private volatile @Nullable Deployed deployed;
@@ -131,19 +128,18 @@ public final class GatewayGroup implements Group {
         return deployWithApi(clock, telemetry, settings, Optional.empty());
     }
 
-    /** Like {@link #checkData(Settings)}, for {@link #deployWithoutPorts}. */
-    public void checkData(Settings settings, Path folder) {
-        new ModelSnapshots(
-                        Gateway.NAME,
-                        GatewayOptions.from(settings).forParts(folder).model().snapshots())
-                .rejectIfTooOld();
-    }
-
-    /** Starts only the {@link #services}, with another folder than that of the settings. */
-    public Future<?> deployWithoutPorts(Clock clock, Telemetry telemetry, Settings settings, Path folder) {
+    /**
+     * Starts only the {@link #services} of order entry.
+     *
+     * @param folder replaces that of the settings
+     * @param queries a gateway that has the query model
+     */
+    public Future<?> deployWithoutPorts(
+            Clock clock, Telemetry telemetry, Settings settings, Path folder, Origin queries) {
         return options(settings)
                 .compose(options -> launch(
                         options.forParts(folder),
+                        Optional.of(queries),
                         settings,
                         clock,
                         telemetry,
@@ -161,7 +157,7 @@ public final class GatewayGroup implements Group {
         Function<DurableGateway, Future<Deployed>> start = durable -> durable.start(redis, node)
                 .map(api -> new Deployed(durable, api.server().services(), Optional.of(api)));
         return options(settings)
-                .compose(options -> launch(options, settings, clock, telemetry, start))
+                .compose(options -> launch(options, Optional.empty(), settings, clock, telemetry, start))
                 .onSuccess(started ->
                         started.api().ifPresent(api -> announce(gateway().options(), api.updated())));
     }
@@ -178,23 +174,24 @@ public final class GatewayGroup implements Group {
     /** Opens the stores and the connection to the exchange, and starts a gateway with them on a Vert.x of its own. */
     private Future<Deployed> launch(
             GatewayOptions options,
+            Optional<Origin> queries,
             Settings settings,
             Clock clock,
             Telemetry telemetry,
             Function<DurableGateway, Future<Deployed>> start) {
-        ExchangeAddress address = ExchangeAddress.from(settings);
+        SequencerLinks links = new SequencerLinks(options, ExchangeAddress.from(settings), ownNode, clock, telemetry);
+        closeLink = links::close;
         DatabaseOptions database = DatabaseOptions.from(settings, Gateway.NAME);
-        Vertx vertx = DedicatedVertx.start(Gateway.NAME, WORKERS);
-        ownVertx = vertx;
+        Vertx vertx = startEventLoop(Gateway.NAME);
         return Storage.open(vertx, options.storage(), database, options.market(), clock)
                 .onSuccess(opened -> storage = opened)
-                .compose(opened -> {
-                    ExchangeAccess access = access(options, address, clock, telemetry);
-                    return GatewayVerticle.deploy(
-                            vertx,
-                            verticle -> start.apply(
-                                    new DurableGateway(verticle, options, opened, access, clock, telemetry)));
-                })
+                .compose(opened -> GatewayVerticle.deploy(vertx, verticle -> {
+                    Duration timeout = options.model().limits().timeout();
+                    ExchangeAccess access = queries.map(origin -> links.forOrderEntry(
+                                    new RemoteQueryModel(verticle.context(), origin, opened.secret(), timeout)))
+                            .orElseGet(() -> access(verticle, links, clock));
+                    return start.apply(new DurableGateway(verticle, options, opened, access, clock, telemetry));
+                }))
                 .map(started -> {
                     deployed = started;
                     settings.follow(NetworkOptions::rates, this::changeRates);
@@ -203,26 +200,22 @@ public final class GatewayGroup implements Group {
     }
 
     private void changeRates(RateLimiter.Limits limits) {
-        services()
-                .context()
-                .runOnContext(called -> services().admission().rates().change(limits));
+        services().admission().rates().change(limits);
     }
 
-    private ExchangeAccess access(GatewayOptions options, ExchangeAddress address, Clock clock, Telemetry telemetry) {
-        Duration timeout = options.model().limits().timeout();
-        FollowedOutputs.Source readers = ConnectedOutputs.over(() -> ownNode.map(node -> node.apply(timeout))
-                .orElseGet(() -> ExchangeConnection.remotePart(address, Gateway.NAME, timeout, GatewayGroup::warn)));
-        return switch (options.exchange()) {
-            case SEQUENCER -> {
-                ModelSnapshots snapshots = snapshots(options.model().snapshots(), telemetry);
-                SequencerLink link = link(options, address, snapshots, clock, telemetry);
-                yield new ExchangeAccess(link, link, snapshots, readers, clock);
-            }
+    private Vertx startEventLoop(String name) {
+        Vertx vertx = DedicatedVertx.start(name, WORKERS);
+        eventLoops.add(vertx);
+        return vertx;
+    }
+
+    private ExchangeAccess access(GatewayVerticle verticle, SequencerLinks links, Clock clock) {
+        return switch (exchangeKind) {
+            case SEQUENCER -> links.forQueries(this::startEventLoop);
             case IN_PROCESS -> {
                 LOG.warn("the exchange runs inside this process without a journal, its data is lost at the end");
                 InProcessExchange exchange = new InProcessExchange(clock, STORED_OUTPUTS);
-                yield new ExchangeAccess(
-                        exchange, exchange, snapshots(SnapshotOptions.none(), telemetry), exchange::read, clock);
+                yield ExchangeAccess.inProcess(verticle, exchange, exchange, exchange::read, clock);
             }
         };
     }
@@ -291,12 +284,15 @@ public final class GatewayGroup implements Group {
 
     @Override
     public Future<?> stop() {
-        Vertx vertx = ownVertx;
+
         // Reports the progress of the stores to the exchange while their connections are still open.
         Future<Void> prepared = deployed == null || stopping.getAndSet(true)
                 ? Future.succeededFuture()
                 : services().call(gateway().storeChecks()::stop);
-        Future<Void> closed = vertx == null ? Future.succeededFuture() : prepared.transform(told -> close(vertx));
+        Future<Void> closed = prepared;
+        for (Vertx vertx : List.copyOf(eventLoops).reversed()) {
+            closed = closed.transform(told -> close(vertx));
+        }
         // The link uses the media driver of the node in this process, so it has to end first.
         return closed.transform(ended -> closeLink.get()).onComplete(ended -> {
             Storage opened = storage;
@@ -308,8 +304,10 @@ public final class GatewayGroup implements Group {
 
     /** Vert.x closes its pool of connections before its verticles, which need the pool for their last changes. */
     private static Future<Void> close(Vertx vertx) {
-        return Future.join(vertx.deploymentIDs().stream().map(vertx::undeploy).toList())
-                .transform(undeployed -> vertx.close());
+        // A plain promise, because a future of this Vert.x could not call its listeners after the close.
+        return Future.future(closed -> Future.join(
+                        vertx.deploymentIDs().stream().map(vertx::undeploy).toList())
+                .onComplete(undeployed -> vertx.close().onComplete(closed)));
     }
 
     private Deployed deployed() {
@@ -322,61 +320,6 @@ public final class GatewayGroup implements Group {
 
     private Optional<DurableGateway.Api> api() {
         return Optional.ofNullable(deployed).flatMap(Deployed::api);
-    }
-
-    private static ModelSnapshots snapshots(SnapshotOptions options, Telemetry telemetry) {
-        ModelSnapshots snapshots = new ModelSnapshots(Gateway.NAME, options);
-        snapshots.measure(telemetry);
-        return snapshots;
-    }
-
-    private SequencerLink link(
-            GatewayOptions options,
-            ExchangeAddress address,
-            ModelSnapshots snapshots,
-            Clock clock,
-            Telemetry telemetry) {
-        // The folder is locked, so no other process connects with the same name.
-        String name = "gateway-"
-                + Integer.toHexString(options.storage()
-                        .folder()
-                        .toAbsolutePath()
-                        .normalize()
-                        .toString()
-                        .hashCode());
-        Duration timeout = options.model().limits().timeout();
-        SequencerLink link = new SequencerLink(
-                () -> ownNode.map(node -> node.apply(timeout))
-                        .orElseGet(() -> ExchangeConnection.remote(
-                                address, ProcessRole.GATEWAY, name, timeout, GatewayGroup::warn)),
-                snapshots,
-                clock,
-                new CommandLatency(clock, telemetry));
-        telemetry.gauge(
-                "gateway.exchange.connected",
-                "1 if the exchange has a leader that accepts commands",
-                () -> link.isConnected() ? 1 : 0);
-        telemetry.gauge(
-                "gateway.exchange.connections",
-                "connections to the exchange opened since the start",
-                link::connections);
-        telemetry.gauge(
-                "gateway.exchange.reader.changes", "attempts to read the outputs from another node", link::changes);
-        telemetry.gauge(
-                "gateway.outputs.missed", "outputs that were deleted before the gateway had read them", link::missed);
-        telemetry.gauge(
-                "gateway.model.seeded",
-                "times that the model was initialized from the state of the exchange",
-                link::timesSeeded);
-        closeLink = () -> {
-            link.close();
-            return link.ended();
-        };
-        return link;
-    }
-
-    private static void warn(Throwable error) {
-        LOG.warn("error on the connection to the exchange", error);
     }
 
     private void announce(GatewayOptions options, Optional<MarketUpdate.Result> updated) {

@@ -97,17 +97,13 @@ public record GatewayOptions(
                 WebhookTargets.from(settings));
     }
 
-    /** The options without the API: another folder, the same secret, and no history of events. */
+    /** The options without the API: another folder, the same secret, and a member model. */
     GatewayOptions forParts(Path folder) {
         SnapshotOptions snapshots = new SnapshotOptions(
                 folder.resolve("snapshots"),
                 model.snapshots().interval(),
                 model.snapshots().outputs());
-        ExchangeService.Limits limits = model.limits();
-        ExchangeService.Limits withoutEvents = new ExchangeService.Limits(
-                limits.maxInFlight(),
-                limits.timeout(),
-                new ReadModel.Bounds(limits.bounds().orders(), 1));
+
         StorageOptions moved = new StorageOptions(
                 folder, storage.secretFile(), storage.auditRetention(), storage.auditReads(), storage.accepted());
         return new GatewayOptions(
@@ -120,7 +116,7 @@ public record GatewayOptions(
                 network,
                 sockets,
                 exchange,
-                new ModelOptions(withoutEvents, snapshots),
+                new ModelOptions(model.limits().ofMembers(), snapshots),
                 routing,
                 services,
                 webhooks);

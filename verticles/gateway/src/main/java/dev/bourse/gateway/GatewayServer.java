@@ -80,6 +80,7 @@ final class GatewayServer {
         for (Feature feature : features) {
             feature.addTo(calls);
         }
+        gateway.barrier().addTo(calls);
         if (!options.market().trading()) {
             TRADING_CALLS.forEach(call -> calls.guard(
                     call,
@@ -87,7 +88,7 @@ final class GatewayServer {
                             ErrorCode.NOT_ALLOWED, call.operation() + " needs trading.enabled, which is false"))));
         }
         authentication = new Authentication(users.sessions(), users.signatures(), options.services()::principal);
-        listeners = new Listeners(context, options, gateway.admission(), calls, trading.events(), authentication);
+        listeners = new Listeners(gateway, calls, trading.events(), authentication);
         services = gateway.services(Optional.of(new GatewayServices.Api(calls, trading.events(), listeners::listener)));
     }
 

@@ -4,8 +4,8 @@ import dev.bourse.exchange.follow.SnapshotOptions;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Contexts;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.http.HttpListener;
@@ -19,6 +19,7 @@ import java.util.function.Supplier;
 /**
  * The parts of a running gateway, with which another module offers a further protocol. Use them on its context.
  *
+ * @param orderEntry starts order entry with the first call. It can have another context
  * @param outputs opens further readers of the exchange's outputs, on any thread
  * @param snapshots for further models, which share the folder
  * @param api empty for a gateway without ports
@@ -27,7 +28,7 @@ import java.util.function.Supplier;
 public record GatewayServices(
         Context context,
         ExchangeService exchange,
-        Exchange commands,
+        Supplier<Future<OrderEntry>> orderEntry,
         FollowedOutputs.Source outputs,
         SnapshotOptions snapshots,
         AccountAccess accounts,
@@ -43,13 +44,8 @@ public record GatewayServices(
      */
     public record Api(Calls calls, EventStreams events, BiFunction<String, HostPort, HttpListener> listeners) {}
 
-    GatewayServices with(Api served) {
-        return new GatewayServices(
-                context, exchange, commands, outputs, snapshots, accounts, admission, Optional.of(served), marketClock);
-    }
     /** Does some work on the context. Thread-safe. */
     public <T> Future<T> call(Supplier<Future<T>> work) {
-        return Future.future(done -> context.runOnContext(
-                called -> Future.succeededFuture().compose(begun -> work.get()).onComplete(done)));
+        return Contexts.call(context, work);
     }
 }

@@ -1,11 +1,10 @@
 package dev.bourse.gateway;
 
-import dev.bourse.gateway.binary.BinaryCalls;
-import dev.bourse.gateway.binary.BinaryServer;
 import dev.bourse.gateway.call.Calls;
+import dev.bourse.gateway.call.Contexts;
 import dev.bourse.gateway.call.ExchangeService;
-import dev.bourse.gateway.call.FeatureContext;
 import dev.bourse.gateway.call.RateLimiter;
+import dev.bourse.gateway.entry.RemoteQueryModel;
 import dev.bourse.gateway.rest.Authentication;
 import dev.bourse.gateway.rest.GatewayApi;
 import dev.bourse.gateway.socket.Client;
@@ -35,17 +34,16 @@ final class Listeners {
     private static final long CHECK_INTERVAL_MILLIS = 1_000;
     private static final int MAX_HEADER_BYTES = 8_192;
 
-    /** Time for a client of a WebSocket or of the binary protocol to authenticate. */
+    /** Time for a client of a WebSocket to authenticate. */
     private static final Duration LOGIN_TIMEOUT = Duration.ofSeconds(10);
 
-    private final FeatureContext gateway;
+    private final Gateway gateway;
     private final GatewayOptions options;
     private final ClientAdmission admission;
     private final Vertx vertx;
     private final Clock clock;
     private final SocketServer<Client> socketServer;
     private final Router router;
-    private final BinaryServer.Services binary;
 
     /**
      * The ports on which a gateway listens.
@@ -55,19 +53,13 @@ final class Listeners {
      */
     record Ports(int http, int binary) {}
 
-    Listeners(
-            FeatureContext gateway,
-            GatewayOptions options,
-            ClientAdmission admission,
-            Calls calls,
-            EventStreams events,
-            Authentication authentication) {
+    Listeners(Gateway gateway, Calls calls, EventStreams events, Authentication authentication) {
         this.gateway = gateway;
-        this.options = options;
-        this.admission = admission;
-        vertx = gateway.vertx();
-        clock = gateway.clock();
-        Telemetry telemetry = gateway.telemetry();
+        options = gateway.options();
+        admission = gateway.admission();
+        vertx = gateway.context().vertx();
+        clock = gateway.context().clock();
+        Telemetry telemetry = gateway.context().telemetry();
         ExchangeService service = gateway.exchange();
         Contract contract = calls.contract();
         RateLimiter rateLimiter = admission.rates();
@@ -76,19 +68,14 @@ final class Listeners {
         GatewayApi rest = new GatewayApi(
                 calls, authentication, rateLimiter, clock, options.network().sizes(), telemetry);
         router = Router.router(vertx);
+        RemoteQueryModel.serve(router, gateway.stores().secret(), query -> {
+            gateway.barrier().enable();
+            return gateway.queryModel().fetch(query);
+        });
         rest.mount(router, vertx, contract, handshake -> {
             Address address = ConnectionGuard.of(handshake).client();
             socketServer.accept(handshake, Party.of(address), connection -> sockets.open(connection, address));
         });
-        binary = new BinaryServer.Services(
-                new BinaryCalls(calls, service, gateway.accounts(), rateLimiter),
-                service,
-                events,
-                authentication,
-                rateLimiter,
-                admission.connections(),
-                clock,
-                LOGIN_TIMEOUT);
     }
 
     /** Begins to listen. */
@@ -134,10 +121,10 @@ final class Listeners {
         OptionalInt port = options.network().binaryPort();
         return port.isEmpty()
                 ? Future.succeededFuture(0)
-                : admission.listen(
-                        vertx,
-                        "gateway.binary-port",
-                        options.address().withPort(port.getAsInt()),
-                        new BinaryServer(gateway.context(), binary, gateway.telemetry()).start());
+                : Contexts.on(
+                        gateway.context().context(),
+                        gateway.orderEntry()
+                                .compose(entry -> entry.listenForBinary(
+                                        "gateway.binary-port", options.address().withPort(port.getAsInt()))));
     }
 }

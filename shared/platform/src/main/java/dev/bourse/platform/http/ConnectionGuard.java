@@ -25,7 +25,8 @@ import java.util.function.Consumer;
 /**
  * Limits the open connections of a server, so that neither one {@link Party} nor slow clients can take them all. It
  * closes connections from blocked addresses, those that {@link Connections} evicts, and those that are too slow. A
- * connection is attributed to its address until the server has identified its user. Used on the server's context.
+ * connection is attributed to its address until the server has identified its user. HTTP connections must share one
+ * context, while plain TCP connections may use any.
  */
 public final class ConnectionGuard {
     /**
@@ -143,6 +144,12 @@ public final class ConnectionGuard {
             if (first != null) {
                 var _ = first.close();
             }
+        }
+
+        /** Writes to a TCP connection through a pooled buffer. Vert.x would allocate a buffer for each write. */
+        public void write(NetSocket socket, byte[] bytes, int length) {
+            ((NetSocketInternal) socket)
+                    .writeMessage(channel.alloc().ioBuffer(length).writeBytes(bytes, 0, length));
         }
 
         /** Closes at once. Vert.x would wait for a client that does not read. */

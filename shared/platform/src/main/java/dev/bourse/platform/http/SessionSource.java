@@ -66,6 +66,11 @@ public interface SessionSource {
 
         /** Reads the settings. A value that is not allowed becomes a fault of the settings. */
         public static Options from(Settings settings) {
+            return new Options(gatewayOf(settings), keyOf(settings));
+        }
+
+        /** Reads only the address. */
+        public static Optional<Origin> gatewayOf(Settings settings) {
             String address = settings.text("sessions.gateway", DEFAULT_ADDRESS);
             Optional<Origin> gateway = Origin.of(address);
             if (gateway.isEmpty() && !address.equals("none")) {
@@ -74,7 +79,7 @@ public interface SessionSource {
                         "must be none or the address of a gateway, such as " + DEFAULT_ADDRESS + ", but is '" + address
                                 + "'");
             }
-            return new Options(gateway, keyOf(settings));
+            return gateway;
         }
 
         /** Reads only the key, for a group that knows the gateway by another setting. */

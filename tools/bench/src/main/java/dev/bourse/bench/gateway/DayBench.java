@@ -36,6 +36,8 @@ import picocli.CommandLine.Option;
 public final class DayBench implements Callable<Integer> {
     static final int STOCKS = 100;
     static final int MEMBERS = 16;
+    static final int DAY_RATE = 43_000;
+    static final int OPEN_RATE = 215_000;
     /** Members send all requests that become due within this interval together. */
     static final long PACE_NANOS = 100_000;
     /** A node takes a snapshot when half of the retained outputs are new. */
@@ -49,13 +51,13 @@ public final class DayBench implements Callable<Integer> {
             "market data", "bourse_reader_output{model=\"marketdata\"}");
 
     @Option(names = "--open-rate", paramLabel = "N", description = "Orders and cancels a second at the open.")
-    private int openRate = 215_000;
+    private int openRate = OPEN_RATE;
 
     @Option(names = "--open-seconds", paramLabel = "N", description = "Duration of the open.")
     private int openSeconds = 10;
 
     @Option(names = "--rate", paramLabel = "N", description = "Orders and cancels a second after it.")
-    private int rate = 43_000;
+    private int rate = DAY_RATE;
 
     @Option(names = "--seconds", paramLabel = "N", description = "Duration of that.")
     private int seconds = 60;
@@ -96,7 +98,7 @@ public final class DayBench implements Callable<Integer> {
             IoUtil.delete(folder.toFile(), true);
         }
         Files.createDirectories(plot.toAbsolutePath().getParent());
-        System.out.printf("%nThe plot is in %s%n", Files.writeString(plot, PercentilePlot.of(times)));
+        System.out.printf("%nThe plot is in %s%n", Files.writeString(plot, LatencyPlot.overPercentiles(times)));
         return 0;
     }
 
@@ -153,7 +155,7 @@ public final class DayBench implements Callable<Integer> {
         System.out.println();
         caughtUp.forEach(
                 (reader, after) -> System.out.printf("%s caught up %.1f s after the last order%n", reader, after));
-        printCosts(threads.used(), accepted);
+        threads.print(accepted, rate, openRate);
     }
 
     /** Returns the number of accepted messages. */
@@ -205,19 +207,5 @@ public final class DayBench implements Callable<Integer> {
                     .forEach(percentile -> System.out.printf(" %,9.1f", nanos.getValueAtPercentile(percentile) / 1e6));
             System.out.println();
         });
-    }
-
-    private void printCosts(Map<String, Long> used, long accepted) {
-        long all = used.values().stream().mapToLong(Long::longValue).sum();
-        Map<String, Long> rows = new TreeMap<>(Map.of("all", all));
-        used.forEach((thread, nanos) -> rows.merge(nanos < all / 100 ? "others" : thread, nanos, Long::sum));
-        System.out.printf("%n%-22s %12s %14s %14s%n", "threads", "us/message", "cores, day", "cores, open");
-        rows.entrySet().stream()
-                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-                .forEach(row -> {
-                    double each = row.getValue() / 1e9 / accepted;
-                    System.out.printf(
-                            "%-22s %12.2f %14.2f %14.2f%n", row.getKey(), each * 1e6, each * rate, each * openRate);
-                });
     }
 }

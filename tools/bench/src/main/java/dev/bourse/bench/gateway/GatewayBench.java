@@ -12,8 +12,12 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
 import org.agrona.IoUtil;
 import org.agrona.concurrent.SleepingMillisIdleStrategy;
 import picocli.CommandLine.Command;
@@ -21,13 +25,16 @@ import picocli.CommandLine.Option;
 
 /**
  * Measures the critical path with the order mix of {@link DayBench}: members, the binary gateway and one journaled
- * node. Then a second gateway joins, to show how much of an order's cost every gateway repeats.
+ * node. The query model runs in the same process. Then an order-entry process joins, to show how much of an order's
+ * cost every gateway repeats.
  */
 @Command(name = "gateway", description = "The critical path: members, the binary gateway and one journaled node.")
 public final class GatewayBench implements Callable<Integer> {
     private static final int LOW_RATE = 2_000;
     /** High enough to measure a gateway's CPU time, and low enough for two gateways on two cores. */
     private static final int SHARED_RATE = 8_000;
+
+    private static final int CURVE_STEP = 20_000;
 
     @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
     private int seconds = 4;
@@ -41,14 +48,20 @@ public final class GatewayBench implements Callable<Integer> {
     @Option(names = "--forced", description = "Fsyncs the journal, as in production, and a file in the null server.")
     private boolean forced;
 
-    @Option(names = "--only", paramLabel = "PART", split = ",", description = "Parts to measure: path, scaling.")
+    @Option(names = "--only", paramLabel = "PART", split = ",", description = "Parts to measure: path, curve, scaling.")
     private List<Part> parts = List.of(Part.values());
+
+    @Option(names = "--plot", paramLabel = "FILE", description = "The plot of latency over throughput, as SVG.")
+    private Path plot = Path.of("target", "gateway.svg");
 
     private final MemberConnection.Market market = new MemberConnection.Market(DayBench.STOCKS);
     private final int exchangePort = FreePorts.firstOf(NodePorts.OF_A_NODE);
 
+    private int restPort;
+
     private enum Part {
         PATH,
+        CURVE,
         SCALING
     }
 
@@ -61,7 +74,8 @@ public final class GatewayBench implements Callable<Integer> {
         Path folder = Files.createTempDirectory("bourse-bench");
         try (ChildJvm server = start(ServerKind.GATEWAY, folder)) {
             int port = Integer.parseInt(server.await("binary"));
-            TradersSetup setup = new TradersSetup(Integer.parseInt(server.await("ready")), folder);
+            restPort = Integer.parseInt(server.await("ready"));
+            TradersSetup setup = new TradersSetup(restPort, folder);
             server.discardOutput();
             List<Trader> traders = setup.open(DayBench.STOCKS, 2 * DayBench.MEMBERS);
             List<Trader> own = traders.subList(0, DayBench.MEMBERS);
@@ -70,6 +84,10 @@ public final class GatewayBench implements Callable<Integer> {
                 System.out.printf("%-52s %10s %10s %7s%n", "medians", "measured", "baseline", "ratio");
                 if (parts.contains(Part.PATH)) {
                     measurePath(folder, members, own);
+                }
+                if (parts.contains(Part.CURVE)) {
+                    measureCurve(members);
+                    printCosts("gateway and node", server, members);
                 }
                 if (parts.contains(Part.SCALING)) {
                     measureScaling(folder, members, traders.subList(DayBench.MEMBERS, traders.size()));
@@ -104,9 +122,41 @@ public final class GatewayBench implements Callable<Integer> {
         print("p99 us at half of the saturation rate, likewise", half);
     }
 
+    /** Raises the rate in steps up to saturation. Latencies count from the time at which a message was due. */
+    private void measureCurve(OpenLoop members) throws IOException {
+        OpenLoop.Result saturated = checked(members.offer(1e9, seconds));
+        int maxRate = CURVE_STEP * (int) Math.ceil(saturated.accepted() / saturated.seconds() / CURVE_STEP);
+        Map<Integer, Runs> byRate = new TreeMap<>();
+        for (int run = 0; run < runs; run++) {
+            for (int step = 0; step <= maxRate; step += CURVE_STEP) {
+                int rate = Math.max(LOW_RATE, step);
+                Histogram nanos = checked(members.offer(rate, seconds)).latencies();
+                byRate.computeIfAbsent(rate, _ -> new Runs())
+                        .add(nanos.getValueAtPercentile(99) / 1e3, nanos.getValueAtPercentile(50) / 1e3);
+            }
+        }
+        SortedMap<Integer, Double> p50 = new TreeMap<>();
+        SortedMap<Integer, Double> p99 = new TreeMap<>();
+        byRate.forEach((rate, micros) -> {
+            print(String.format(Locale.ROOT, "p99 us at %,d/s, against p50", rate), micros);
+            p99.put(rate, micros.value() * 1e3);
+            p50.put(rate, micros.baseline() * 1e3);
+        });
+        Files.createDirectories(plot.toAbsolutePath().getParent());
+        String svg = LatencyPlot.overThroughput(new TreeMap<>(Map.of("p50", p50, "p99", p99)), maxRate);
+        System.out.println("The plot is in " + Files.writeString(plot, svg));
+    }
+
+    private void printCosts(String title, ChildJvm process, OpenLoop members) throws IOException {
+        ThreadTimes threads = new ThreadTimes(process.handle());
+        OpenLoop.Result result = checked(members.offer(DayBench.DAY_RATE, 2.0 * seconds));
+        System.out.printf(Locale.ROOT, "%n%s, at %,.0f messages/s", title, result.accepted() / result.seconds());
+        threads.print(result.accepted(), DayBench.DAY_RATE, DayBench.OPEN_RATE);
+    }
+
     private void measureScaling(Path folder, OpenLoop ofFirst, List<Trader> traders) throws IOException {
         Runs cpu = new Runs();
-        try (ChildJvm second = start(ServerKind.SECOND_GATEWAY, folder)) {
+        try (ChildJvm second = start(ServerKind.ORDER_ENTRY, folder)) {
             int port = Integer.parseInt(second.await("binary"));
             second.discardOutput();
             try (OpenLoop ofSecond = connect(port, traders)) {
@@ -114,9 +164,11 @@ public final class GatewayBench implements Callable<Integer> {
                 for (int run = 0; run < runs; run++) {
                     cpu.add(cpuNanosPerMessage(second, ofFirst), cpuNanosPerMessage(second, ofSecond));
                 }
+                print("CPU ns for another gateway's message, against own", cpu);
+                printCosts("order-entry process, own members", second, ofSecond);
+                printCosts("order-entry process, other members", second, ofFirst);
             }
         }
-        print("CPU ns for another gateway's message, against own", cpu);
     }
 
     /** The CPU time of a whole process, less what it uses without load. */
@@ -144,6 +196,9 @@ public final class GatewayBench implements Callable<Integer> {
     private ChildJvm start(ServerKind kind, Path folder) {
         List<String> settings = new ArrayList<>(MeasuredServer.UNLIMITED);
         settings.add(DayBench.NO_SNAPSHOTS);
+        if (kind == ServerKind.ORDER_ENTRY) {
+            settings.add("sessions.gateway=http://127.0.0.1:" + restPort);
+        }
         if (forced) {
             settings.add(MeasuredServer.FORCED);
         }

@@ -12,6 +12,7 @@ import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.process.FreePorts;
+import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.servers.EmbeddedPostgres;
@@ -101,7 +102,7 @@ final class MeasuredServer {
                 String[] setting = arguments[i].split("=", 2);
                 settings.put(setting[0], setting[1]);
             }
-            port = kind == ServerKind.GATEWAY ? gateway(folder, settings) : secondGateway(folder, settings);
+            port = kind == ServerKind.GATEWAY ? gateway(folder, settings) : orderEntry(folder, settings);
         } else {
             Vertx vertx = Vertx.vertx(new VertxOptions().setEventLoopPoolSize(1));
             Executor journal =
@@ -153,14 +154,20 @@ final class MeasuredServer {
         return group.port();
     }
 
-    private static int secondGateway(Path folder, Map<String, String> settings) throws IOException, TimeoutException {
+    private static int orderEntry(Path folder, Map<String, String> settings) throws IOException, TimeoutException {
         settings.keySet().removeIf(key -> key.startsWith("exchange.") && !key.equals("exchange.port"));
         settings.put(
                 "exchange.secrets", Keyring.folderOf(folder.resolve("node"), 1).toString());
         settings.put("database.url", Files.readString(folder.resolve(DATABASE_URL)));
-        settings.put("gateway.folder", folder.resolve("second").toString());
-        GatewayGroup group = new GatewayGroup();
-        deploy(group, settings);
+        settings.putAll(
+                Map.of("fix.folder", folder.resolve("entry").toString(), "fix.port", "0", "fix.binary-port", "0"));
+        FixGroup group = new FixGroup();
+        group.deploy(Clock.SYSTEM, PROBE, Settings.of(settings)).await(120, TimeUnit.SECONDS);
+        IdleStrategy pause = new SleepingMillisIdleStrategy(100);
+        while (!PROBE.health().readiness().values().stream().allMatch(Health.Status::up)) {
+            pause.idle();
+        }
+        System.out.println("binary " + group.binaryPort());
         return group.port();
     }
 

@@ -6,6 +6,6 @@ enum ServerKind {
     NULL,
     /** A gateway with a journaled node of the exchange in the same process. */
     GATEWAY,
-    /** A gateway that shares the node and the database of the {@link #GATEWAY} in the same folder. */
-    SECOND_GATEWAY
+    /** An order-entry process, which uses the node, the database and the query model of the {@link #GATEWAY}. */
+    ORDER_ENTRY
 }

@@ -29,6 +29,22 @@ final class ThreadTimes {
         return used;
     }
 
+    /** Prints the CPU time per message by thread, and the cores that this means at two rates. */
+    void print(long accepted, int rate, int openRate) {
+        Map<String, Long> used = used();
+        long all = used.values().stream().mapToLong(Long::longValue).sum();
+        Map<String, Long> rows = new TreeMap<>(Map.of("all", all));
+        used.forEach((thread, nanos) -> rows.merge(nanos < all / 100 ? "others" : thread, nanos, Long::sum));
+        System.out.printf("%n%-22s %12s %14s %14s%n", "threads", "us/message", "cores, day", "cores, open");
+        rows.entrySet().stream()
+                .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
+                .forEach(row -> {
+                    double each = row.getValue() / 1e9 / accepted;
+                    System.out.printf(
+                            "%-22s %12.2f %14.2f %14.2f%n", row.getKey(), each * 1e6, each * rate, each * openRate);
+                });
+    }
+
     private Map<Task, Long> read() {
         Map<Task, Long> nanos = new HashMap<>();
         Stream.ofNullable(new File("/proc/" + process.pid() + "/task").listFiles())

@@ -115,6 +115,7 @@ final class Packages {
             "gateway",
             "gateway.binary",
             "gateway.call",
+            "gateway.entry",
             "gateway.inprocess",
             "gateway.json",
             "gateway.link",

@@ -198,6 +198,11 @@ public final class OrderReporter {
         }
     }
 
+    /** Whether a drop copy reports an order, or has done so until its rights changed. */
+    boolean copies(int account, long orderId) {
+        return client.mayRead(account) || orders.find(orderId) != null;
+    }
+
     /** Moves to an output. Returns false if the state includes it already. */
     boolean advance(long number, long timeMicros) {
         boolean isNew = number > applied;

@@ -46,6 +46,7 @@ public final class ReportRouter implements OrderListener, TradeListener, Request
 
     private final List<OrderReporter> dropCopies = new ArrayList<>();
     private final UnsafeBuffer acceptedBytes = new UnsafeBuffer(new byte[OrderAcceptedDecoder.BLOCK_LENGTH]);
+    private final OrderAcceptedDecoder copy = new OrderAcceptedDecoder();
     /** An order whose options are the next output. Sessions get both at once. */
     private @Nullable OrderAcceptedDecoder withoutOptions;
 
@@ -110,13 +111,13 @@ public final class ReportRouter implements OrderListener, TradeListener, Request
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
         if (event.hasOptions() == Flag.NO) {
-            if (!byStream.isEmpty()) {
+            if (concerns(event.correlationId(), event.accountId(), event.orderId())) {
                 accept(event, NewOrder.of(event), /* suspended= */ false);
             }
         } else {
             acceptedBytes.putBytes(0, event.buffer(), event.offset(), OrderAcceptedDecoder.BLOCK_LENGTH);
-            withoutOptions = new OrderAcceptedDecoder()
-                    .wrap(acceptedBytes, 0, OrderAcceptedDecoder.BLOCK_LENGTH, OrderAcceptedDecoder.SCHEMA_VERSION);
+            withoutOptions =
+                    copy.wrap(acceptedBytes, 0, OrderAcceptedDecoder.BLOCK_LENGTH, OrderAcceptedDecoder.SCHEMA_VERSION);
         }
     }
 
@@ -124,7 +125,8 @@ public final class ReportRouter implements OrderListener, TradeListener, Request
     public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
         OrderAcceptedDecoder order = withoutOptions;
         withoutOptions = null;
-        if (order != null) {
+        boolean byExchange = event.parentId() != 0 || event.liquidation() != 0;
+        if (order != null && (byExchange || concerns(order.correlationId(), order.accountId(), order.orderId()))) {
             accept(order, NewOrder.of(order).with(event), event.suspended() == Flag.YES);
         }
     }
@@ -173,6 +175,9 @@ public final class ReportRouter implements OrderListener, TradeListener, Request
 
     @Override
     public void onExecuted(ExecutedDecoder event) {
+        if (!concerns(event.correlationId(), event.accountId(), event.orderId())) {
+            return;
+        }
         OrderReporter owner = event.remaining() == 0 ? byOrder.remove(event.orderId()) : byOrder.get(event.orderId());
         notifyWithCopies(owner, session -> session.executed(event));
         notifyOfLiquidation(event.orderId(), event.remaining() == 0, session -> session.executed(event));
@@ -186,6 +191,9 @@ public final class ReportRouter implements OrderListener, TradeListener, Request
 
     @Override
     public void onOrderCancelled(OrderCancelledDecoder event) {
+        if (!concerns(event.correlationId(), event.accountId(), event.orderId())) {
+            return;
+        }
         boolean requested =
                 event.reason() == CancelReason.REQUESTED || event.reason() == CancelReason.REPLACED_BELOW_FILLED;
         Consumer<OrderReporter> cancelled = session -> session.cancelled(event, requested);
@@ -201,6 +209,9 @@ public final class ReportRouter implements OrderListener, TradeListener, Request
 
     @Override
     public void onOrderReplaced(OrderReplacedDecoder event) {
+        if (!concerns(event.correlationId(), event.accountId(), event.orderId())) {
+            return;
+        }
         Consumer<OrderReporter> replaced = session -> session.replaced(event, event.automatic() == Flag.NO);
         notifyWithCopies(byOrder.get(event.orderId()), replaced);
         notify(requester(event.correlationId()), replaced);
@@ -232,6 +243,16 @@ public final class ReportRouter implements OrderListener, TradeListener, Request
     @Override
     public void onRejected(RejectedDecoder event) {
         notify(requester(event.correlationId()), session -> session.rejected(event));
+    }
+
+    /** Whether any session has a use for an order's output. Most belong to other gateways, and are not read further. */
+    private boolean concerns(long correlationId, int account, long orderId) {
+        for (int i = 0; i < dropCopies.size(); i++) {
+            if (dropCopies.get(i).copies(account, orderId)) {
+                return true;
+            }
+        }
+        return requester(correlationId) != null || byOrder.containsKey(orderId) || byLiquidation.containsKey(orderId);
     }
 
     private @Nullable OrderReporter requester(long correlationId) {

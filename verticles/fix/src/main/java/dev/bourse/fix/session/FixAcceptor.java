@@ -2,7 +2,7 @@ package dev.bourse.fix.session;
 
 import dev.bourse.fix.store.ExchangeLink;
 import dev.bourse.fix.store.SessionLog;
-import dev.bourse.gateway.GatewayServices;
+import dev.bourse.gateway.OrderEntry;
 import dev.bourse.platform.survey.FixSessionReport;
 import dev.bourse.platform.survey.SurveyQuery;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -30,7 +30,7 @@ public final class FixAcceptor {
     private boolean stopped;
 
     public FixAcceptor(
-            GatewayServices gateway, FixOptions options, List<FixService> services, Clock clock, Telemetry telemetry) {
+            OrderEntry gateway, FixOptions options, List<FixService> services, Clock clock, Telemetry telemetry) {
         vertx = gateway.context().owner();
         ExchangeLink link =
                 new ExchangeLink(gateway.context(), gateway.exchange(), gateway.commands(), gateway.outputs());
@@ -49,9 +49,7 @@ public final class FixAcceptor {
 
     /** Opens the port, and returns its number. */
     public Future<Integer> listen() {
-        return host.gateway()
-                .admission()
-                .listen(vertx, "fix.port", host.options().address(), this::accept);
+        return host.gateway().listen("fix.port", host.options().address(), this::accept);
     }
 
     /** Answers the console's query about the clients that are logged on. */

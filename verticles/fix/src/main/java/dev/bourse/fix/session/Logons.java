@@ -6,9 +6,12 @@ import dev.bourse.fix.order.OrderReporter;
 import dev.bourse.fix.order.OrderReports;
 import dev.bourse.fix.store.SessionPosition;
 import dev.bourse.gateway.ClientAdmission;
+import dev.bourse.gateway.OrderEntry;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.entry.MemberLeases;
+import dev.bourse.platform.access.Role;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -56,7 +59,7 @@ final class Logons {
         return Future.succeededFuture()
                 .compose(begun -> logon == null
                         ? Future.failedFuture("the first message is not a Logon")
-                        : open(connection, logon, authenticate(connection, logon)))
+                        : admit(connection, logon))
                 .onFailure(failure -> {
                     refused.increment();
                     LOG.debug("refusing a FIX logon from {}", connection.address, failure);
@@ -76,6 +79,25 @@ final class Logons {
         return problem.code() == ErrorCode.TOO_MANY_REQUESTS || problem.code().status() >= 500;
     }
 
+    /** The session needs its member's orders from the start, to recover and to answer status requests. */
+    private Future<Void> admit(FixSocket connection, LogonRequest logon) {
+        OrderEntry entry = host.gateway();
+        return entry.onGateway(() -> Future.succeededFuture(authenticate(connection, logon)))
+                .compose(principal -> {
+                    connection.guarded.usedBy(entry.admission().rates().party(principal, connection.address));
+                    entry.exchange().requireCurrent();
+                    MemberLeases.Lease lease = entry.members().open(principal, principal.role() == Role.AUDITOR);
+                    connection.closed().onComplete(_ -> lease.close());
+                    return entry.exchange()
+                            .caughtUp()
+                            .compose(_ -> {
+                                authorize(logon, principal);
+                                return lease.ready();
+                            })
+                            .compose(_ -> open(connection, logon, principal));
+                });
+    }
+
     private Principal authenticate(FixSocket connection, LogonRequest logon) {
         Address from = connection.address;
         ClientAdmission admission = host.gateway().admission();
@@ -85,16 +107,18 @@ final class Logons {
                     .signatures()
                     .principal(logon.key(), logon.secret(), from, host.clock().millis());
         });
-        connection.guarded.usedBy(admission.rates().party(principal, from));
+
         admission.audit().admitLogon(principal);
-        host.gateway().exchange().requireCurrent();
+        return principal;
+    }
+
+    private void authorize(LogonRequest logon, Principal principal) {
         if (logon.dropCopy()) {
             Call.ORDERS.check(principal);
         }
         if (logon.copiedAccount() != 0 && !host.gateway().accounts().mayRead(principal, logon.copiedAccount())) {
             throw Problem.of(ErrorCode.NOT_ALLOWED, "The user may not read the account " + logon.copiedAccount());
         }
-        return principal;
     }
 
     private Future<Void> open(FixSocket connection, LogonRequest logon, Principal principal) {
@@ -117,13 +141,17 @@ final class Logons {
                 .onSuccess(session -> {
                     sessions.put(key, session);
                     session.durable.released().onComplete(released -> sessions.remove(key, session));
-                    host.gateway()
-                            .admission()
-                            .audit()
-                            .recordLogon(principal, connection.address, "fixLogon", logon.name(principal));
+                    recordLogon(principal, connection.address, logon.name(principal));
                     session.start();
                 })
                 .mapEmpty();
+    }
+
+    private void recordLogon(Principal principal, Address from, String session) {
+        host.gateway().onGateway(() -> {
+            host.gateway().admission().audit().recordLogon(principal, from, "fixLogon", session);
+            return Future.succeededFuture();
+        });
     }
 
     /** Waits for the last output that the session has reported, unless that output belongs to another timeline. */

@@ -6,8 +6,6 @@ import dev.bourse.client.protocol.HeartbeatDecoder;
 import dev.bourse.client.protocol.PlaceOrderDecoder;
 import dev.bourse.client.protocol.ReplaceOrderDecoder;
 import dev.bourse.exchange.client.ExchangeClient;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
@@ -19,13 +17,15 @@ final class BatchCollector implements BinaryFraming.FrameListener {
     private static final Set<Integer> PARTS =
             Set.of(PlaceOrderDecoder.TEMPLATE_ID, ReplaceOrderDecoder.TEMPLATE_ID, CancelOrderDecoder.TEMPLATE_ID);
 
+    private final BinaryFraming.FrameListener single;
     private final Consumer<BinaryRequest> listener;
     private final Consumer<String> malformed;
     private @Nullable BinaryRequest batch;
     private int size;
 
     /** @param malformed must end the connection, because the next messages belong to a wrong batch */
-    BatchCollector(Consumer<BinaryRequest> listener, Consumer<String> malformed) {
+    BatchCollector(BinaryFraming.FrameListener single, Consumer<BinaryRequest> listener, Consumer<String> malformed) {
+        this.single = single;
         this.listener = listener;
         this.malformed = malformed;
     }
@@ -36,11 +36,11 @@ final class BatchCollector implements BinaryFraming.FrameListener {
         if (open == null && template == BatchDecoder.TEMPLATE_ID) {
             begin(block);
         } else if (open == null || template == HeartbeatDecoder.TEMPLATE_ID) {
-            listener.accept(new BinaryRequest(template, block, List.of()));
+            single.onRequest(template, block);
         } else if (!PARTS.contains(template)) {
             malformed.accept("templateId must be from 3 to 5 in a batch, but is " + template);
         } else {
-            open.parts().add(new BinaryRequest(template, block, List.of()));
+            open.parts().add(BinaryRequest.copyOf(template, block));
             if (open.parts().size() == size) {
                 batch = null;
                 listener.accept(open);
@@ -55,7 +55,7 @@ final class BatchCollector implements BinaryFraming.FrameListener {
         if (size < 1 || size > ExchangeClient.MAX_TOGETHER) {
             malformed.accept("requests must be from 1 to " + ExchangeClient.MAX_TOGETHER + ", but is " + size);
         } else {
-            batch = new BinaryRequest(BatchDecoder.TEMPLATE_ID, block, new ArrayList<>());
+            batch = BinaryRequest.copyOf(BatchDecoder.TEMPLATE_ID, block);
         }
     }
 }

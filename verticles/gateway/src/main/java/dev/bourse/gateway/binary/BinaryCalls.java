@@ -9,50 +9,45 @@ import dev.bourse.client.protocol.MessageHeaderDecoder;
 import dev.bourse.client.protocol.PlaceOrderDecoder;
 import dev.bourse.client.protocol.ReplaceOrderDecoder;
 import dev.bourse.client.protocol.Sides;
+import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.call.AccountAccess;
-import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.CommandBatches;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.PreparedCommand;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.call.Request;
+import dev.bourse.gateway.entry.MemberLeases;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
-import dev.bourse.gateway.order.Fields;
+import dev.bourse.gateway.order.CommandOutcome;
 import dev.bourse.gateway.order.OrderReference;
 import dev.bourse.gateway.trading.OrderService;
 import dev.bourse.gateway.trading.OrderService.Confirmation;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import java.math.BigDecimal;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Executes the requests of the binary gateway, with the rights and checks of the REST API. Requests for one order go
- * straight to the {@link OrderService}, and the rare others become calls.
- */
-public final class BinaryCalls {
+/** Executes the requests that {@link SingleOrders} does not, once the session has admitted them. */
+final class BinaryCalls {
     private static final int VERSION = MessageHeaderDecoder.SCHEMA_VERSION;
+    private static final int MAX_TIMER_SECONDS = 86_400;
 
-    private final Calls calls;
+    private final MemberLeases members;
     private final ExchangeService exchange;
     private final AccountAccess accounts;
     private final RateLimiter rates;
     private final OrderService orders;
 
-    public BinaryCalls(Calls calls, ExchangeService exchange, AccountAccess accounts, RateLimiter rates) {
-        this.calls = calls;
-        this.exchange = exchange;
-        this.accounts = accounts;
-        this.rates = rates;
-        orders = new OrderService(exchange);
+    BinaryCalls(BinaryServer.Services services, OrderService orders) {
+        members = services.members();
+        exchange = services.exchange();
+        accounts = services.accounts();
+        rates = services.rates();
+        this.orders = orders;
     }
 
     /** Writes the answer to a request. */
@@ -90,24 +85,12 @@ public final class BinaryCalls {
         DirectBuffer block = request.block();
         int length = block.capacity();
         return switch (request.template()) {
-            case PlaceOrderDecoder.TEMPLATE_ID ->
-                isDryRun(request)
-                        ? preview(caller, placement(request))
-                        : trade(Call.PLACE_ORDER, caller, () -> execute(place(caller, request)));
-            case CancelOrderDecoder.TEMPLATE_ID ->
-                trade(Call.CANCEL_ORDER, caller, () -> execute(cancel(caller, request)));
-            case ReplaceOrderDecoder.TEMPLATE_ID ->
-                trade(Call.REPLACE_ORDER, caller, () -> {
-                    OrderRequest change = replace(caller, request);
-                    return exchange.caughtUp().compose(_ -> execute(change));
-                });
-            case BatchDecoder.TEMPLATE_ID ->
-                calls.trade(
-                        Call.ORDER_BATCH,
-                        caller,
-                        request.parts().size(),
-                        request.cancels(),
-                        () -> batch(caller, request));
+            case PlaceOrderDecoder.TEMPLATE_ID -> preview(caller, placement(request));
+            case ReplaceOrderDecoder.TEMPLATE_ID -> {
+                OrderRequest change = replace(caller, request);
+                yield withOrders(caller).compose(_ -> execute(change));
+            }
+            case BatchDecoder.TEMPLATE_ID -> batch(caller, request);
             case CancelOrdersDecoder.TEMPLATE_ID ->
                 cancelAll(caller, new CancelOrdersDecoder().wrap(block, 0, length, VERSION));
             case CancelAfterDecoder.TEMPLATE_ID ->
@@ -119,8 +102,24 @@ public final class BinaryCalls {
         };
     }
 
-    private Future<BinaryAnswer> trade(Call call, Request caller, Supplier<Future<BinaryAnswer>> handler) {
-        return calls.trade(call, caller, 1, call.cancels(), handler);
+    /** The REST operation whose permissions a request needs, or null if it is no trading request. */
+    static @Nullable Call callOf(int template, DirectBuffer block) {
+        return switch (template) {
+            case PlaceOrderDecoder.TEMPLATE_ID ->
+                SingleOrders.handles(template, block) ? Call.PLACE_ORDER : Call.PREVIEW_ORDER;
+            case CancelOrderDecoder.TEMPLATE_ID -> Call.CANCEL_ORDER;
+            case ReplaceOrderDecoder.TEMPLATE_ID -> Call.REPLACE_ORDER;
+            case BatchDecoder.TEMPLATE_ID -> Call.ORDER_BATCH;
+            case CancelOrdersDecoder.TEMPLATE_ID ->
+                block.getByte(CancelOrdersDecoder.symbolEncodingOffset()) == 0 ? Call.CANCEL_ALL : Call.CANCEL_ORDERS;
+            case CancelAfterDecoder.TEMPLATE_ID -> Call.CANCEL_AFTER;
+            default -> null;
+        };
+    }
+
+    /** Waits until the model has all confirmed orders of the caller. */
+    private Future<Void> withOrders(Request caller) {
+        return members.loaded(accounts.home(caller.principal())).compose(_ -> exchange.caughtUp());
     }
 
     private Future<BinaryAnswer> execute(OrderRequest request) {
@@ -137,8 +136,8 @@ public final class BinaryCalls {
 
     private OrderRequest place(Request caller, BinaryRequest request) {
         PlaceOrderDecoder message = placement(request);
-        BinaryOrder order = new BinaryOrder(message);
-        int named = account(message.account());
+        BinaryOrder order = new BinaryOrder().read(message);
+        int named = BinaryOrder.account(message.account());
         return () -> {
             if (isDryRun(request)) {
                 throw Problem.of(ErrorCode.INVALID_FIELD, "A batch cannot have a dry run")
@@ -151,21 +150,21 @@ public final class BinaryCalls {
     }
 
     private Future<BinaryAnswer> preview(Request caller, PlaceOrderDecoder message) {
-        return trade(Call.PREVIEW_ORDER, caller, () -> {
-            BinaryOrder order = new BinaryOrder(message);
-            int account = accounts.trading(caller.principal(), account(message.account()));
-            ListedInstrument instrument = exchange.model().tradable(message.symbol());
-            return orders.preview(caller, account, instrument, order.in(instrument))
-                    .map(preview -> (output, id) -> output.previewed(id, preview.json(), instrument));
-        });
+        BinaryOrder.flag("dryRun", message.dryRunRaw());
+        BinaryOrder order = new BinaryOrder().read(message);
+        int account = accounts.trading(caller.principal(), BinaryOrder.account(message.account()));
+        ListedInstrument instrument = exchange.model().tradable(message.symbol());
+        return orders.preview(caller, account, instrument, order.in(instrument))
+                .map(preview -> (output, id) -> output.previewed(id, preview.json(), instrument));
     }
 
     private OrderRequest replace(Request caller, BinaryRequest request) {
         ReplaceOrderDecoder message = new ReplaceOrderDecoder()
                 .wrap(request.block(), 0, request.block().capacity(), VERSION);
         BinaryOrder change = new BinaryOrder(message);
-        OrderReference name = BinaryOrder.reference(message.orderId(), message.clientOrderId());
-        int named = account(message.account());
+        OrderReference name = BinaryOrder.reference(
+                message.orderId(), request.block(), ReplaceOrderDecoder.clientOrderIdEncodingOffset());
+        int named = BinaryOrder.account(message.account());
         return () -> {
             int account = accounts.trading(caller.principal(), named);
             Order order = accounts.order(account, name);
@@ -176,8 +175,9 @@ public final class BinaryCalls {
     private OrderRequest cancel(Request caller, BinaryRequest request) {
         CancelOrderDecoder message = new CancelOrderDecoder()
                 .wrap(request.block(), 0, request.block().capacity(), VERSION);
-        OrderReference name = BinaryOrder.reference(message.orderId(), message.clientOrderId());
-        int named = account(message.account());
+        OrderReference name = BinaryOrder.reference(
+                message.orderId(), request.block(), CancelOrderDecoder.clientOrderIdEncodingOffset());
+        int named = BinaryOrder.account(message.account());
         return () -> orders.cancel(accounts.cancelling(caller.principal(), named), name);
     }
 
@@ -194,7 +194,7 @@ public final class BinaryCalls {
                 .toList();
         boolean needsModel =
                 batch.parts().stream().anyMatch(part -> part.template() == ReplaceOrderDecoder.TEMPLATE_ID);
-        return (needsModel ? exchange.caughtUp() : Future.<Void>succeededFuture())
+        return (needsModel ? withOrders(caller) : Future.<Void>succeededFuture())
                 .compose(_ -> CommandBatches.results(exchange, requests, BinaryCalls::prepare, BinaryAnswer::rejecting))
                 .map(results -> (output, id) -> {
                     for (int part = 0; part < results.size(); part++) {
@@ -216,38 +216,22 @@ public final class BinaryCalls {
     }
 
     private Future<BinaryAnswer> cancelAfter(Request caller, CancelAfterDecoder timer) {
-        Fields body = new Fields(Map.of("seconds", BigDecimal.valueOf(timer.seconds())));
-        return call(Call.CANCEL_AFTER, caller, parameters(timer.account()), body);
+        long seconds = BinaryOrder.upTo("seconds", MAX_TIMER_SECONDS, timer.seconds());
+        int account = accounts.trading(caller.principal(), BinaryOrder.account(timer.account()));
+        return exchange.execute(exchange.commands().cancelAfter(account, seconds))
+                .map(BinaryAnswer.confirming(0, 0));
     }
 
     private Future<BinaryAnswer> cancelAll(Request caller, CancelOrdersDecoder request) {
-        Map<String, @Nullable Object> parameters = parameters(request.account());
-        if (BinaryOrder.upTo("side", Sides.SELL.value(), request.sideRaw()) != Sides.BOTH.value()) {
-            parameters.put("side", Fields.wireName(request.side()));
-        }
-        if (request.symbol().isEmpty()) {
-            return call(Call.CANCEL_ALL, caller, parameters, Fields.ABSENT);
-        }
-        parameters.put("symbol", request.symbol());
-        return call(Call.CANCEL_ORDERS, caller, parameters, Fields.ABSENT);
-    }
-
-    private Future<BinaryAnswer> call(
-            Call call, Request caller, Map<String, @Nullable Object> parameters, Fields body) {
-        return calls.answer(call, new Request(caller.principal(), caller.address(), new Fields(parameters), body))
-                .map(reply -> BinaryAnswer.confirming(
-                        reply.body().getLong("sequence", 0L), reply.body().getInteger("cancelledOrders", 0)));
-    }
-
-    private static Map<String, @Nullable Object> parameters(int account) {
-        Map<String, @Nullable Object> parameters = new HashMap<>();
-        if (account != 0) {
-            parameters.put("account", String.valueOf(account));
-        }
-        return parameters;
-    }
-
-    private static int account(int number) {
-        return (int) BinaryOrder.upTo("account", AccountAccess.MAX_ACCOUNT, number);
+        BinaryOrder.upTo("side", Sides.SELL.value(), request.sideRaw());
+        var sides = dev.bourse.exchange.protocol.Sides.valueOf(request.side().name());
+        int account = accounts.cancelling(caller.principal(), BinaryOrder.account(request.account()));
+        int instrument = request.symbol().isEmpty()
+                ? CommandWriter.ALL_INSTRUMENTS
+                : exchange.model().tradable(request.symbol()).id();
+        return exchange.execute(exchange.commands().cancelAll(account, instrument, sides))
+                .map(answer -> BinaryAnswer.confirming(
+                        answer.lastOutput(),
+                        Math.toIntExact(CommandOutcome.of(answer, 0).ordersCancelled())));
     }
 }

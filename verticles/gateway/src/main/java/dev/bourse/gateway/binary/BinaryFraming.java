@@ -12,6 +12,7 @@ import dev.bourse.client.protocol.PlaceOrderDecoder;
 import dev.bourse.client.protocol.ReplaceOrderDecoder;
 import dev.bourse.client.protocol.SubscribeDecoder;
 import io.vertx.core.buffer.Buffer;
+import java.util.Arrays;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
 import org.agrona.ExpandableArrayBuffer;
@@ -28,6 +29,8 @@ public final class BinaryFraming {
     private final Consumer<String> malformed;
     private final MessageHeaderDecoder header = new MessageHeaderDecoder();
     private final ExpandableArrayBuffer received = new ExpandableArrayBuffer();
+    private final byte[] blockBytes = new byte[MAX_BLOCK];
+    private final UnsafeBuffer block = new UnsafeBuffer(blockBytes);
     private int start;
     private int end;
     private boolean failed;
@@ -35,7 +38,7 @@ public final class BinaryFraming {
     /** Receives complete requests. */
     @FunctionalInterface
     public interface FrameListener {
-        /** @param block the message without its header, at least as long as its template */
+        /** @param block the message without its header, at least as long as its template. Valid during the call */
         void onRequest(int template, DirectBuffer block);
     }
 
@@ -81,10 +84,11 @@ public final class BinaryFraming {
         } else if (length < shortest || length > MAX_BLOCK) {
             fail("blockLength must be from %d to %d, but is %d".formatted(shortest, MAX_BLOCK, length));
         } else if (end - start >= HEADER + length) {
-            byte[] block = new byte[Math.max(length, blockLength(template))];
-            received.getBytes(start + HEADER, block, 0, length);
+            block.wrap(blockBytes, 0, Math.max(length, blockLength(template)));
+            received.getBytes(start + HEADER, blockBytes, 0, length);
+            Arrays.fill(blockBytes, length, block.capacity(), (byte) 0);
             start += HEADER + length;
-            listener.onRequest(template, new UnsafeBuffer(block));
+            listener.onRequest(template, block);
             return true;
         }
         return false;

@@ -9,6 +9,7 @@ import dev.bourse.client.protocol.Side;
 import dev.bourse.client.protocol.TimeInForce;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.OrderOptions;
+import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.order.OrderReference;
@@ -17,6 +18,8 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.Arrays;
 import java.util.function.ToIntFunction;
+import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The fields of a {@code PlaceOrder} or a {@code ReplaceOrder}. They already count ticks and lots, so they never become
@@ -40,16 +43,23 @@ final class BinaryOrder {
     }
 
     private final long[] sent = new long[OrderField.ALL.size()];
-    private final String clientOrderId;
-    private final int tickDivisor;
+    private final StringBuilder clientOrderId = new StringBuilder();
+    private int tickDivisor;
+    private @Nullable InstrumentValues values;
+
+    /** An empty order, which can {@link #read} one message after another. */
+    BinaryOrder() {}
 
     /** @throws Problem if a field has a value that no order can have */
-    BinaryOrder(PlaceOrderDecoder order) {
+    BinaryOrder read(PlaceOrderDecoder order) {
+        Arrays.fill(sent, 0);
         for (OrderField field : OF_CLIENTS) {
             set(field, read(field, order));
         }
-        clientOrderId = order.clientOrderId(0) == 0 ? "" : clientOrderId(order.clientOrderId());
+        readClientOrderId(
+                order.buffer(), order.offset() + PlaceOrderDecoder.clientOrderIdEncodingOffset(), clientOrderId);
         tickDivisor = order.tickDivisor();
+        return this;
     }
 
     /** @throws Problem if a field has a value that no order can have */
@@ -65,7 +75,7 @@ final class BinaryOrder {
         set(OrderField.STOP_LOSS_PRICE, change.stopLossPrice());
         set(OrderField.STOP_LOSS_LIMIT_PRICE, change.stopLossLimitPrice());
         set(OrderField.TRIGGER_AT_ONCE, change.triggerAtOnceRaw());
-        clientOrderId = "";
+
         tickDivisor = change.tickDivisor();
     }
 
@@ -114,15 +124,35 @@ final class BinaryOrder {
                                     + ", but is " + tickDivisor)
                     .field("tickDivisor");
         }
-        return new InstrumentValues(instrument, tickDivisor == 0 ? 1 : instrument.tickDivisor() / tickDivisor);
+        if (values == null) {
+            values = new InstrumentValues(instrument);
+        }
+        values.instrument = instrument;
+        values.tickFactor = tickDivisor == 0 ? 1 : instrument.tickDivisor() / tickDivisor;
+        return values;
     }
 
     /** How a message names an order. */
-    static OrderReference reference(long orderId, String clientOrderId) {
-        if (orderId < 0 || (orderId == 0 && clientOrderId.isEmpty())) {
+    static OrderReference reference(long orderId, DirectBuffer block, int clientOrderIdOffset) {
+        StringBuilder id = new StringBuilder();
+        readReference(orderId, block, clientOrderIdOffset, id);
+        return new OrderReference(orderId, id.toString());
+    }
+
+    /** As {@link #reference}, into a reused builder. It stays empty if the message has an order ID. */
+    static void readReference(long orderId, DirectBuffer block, int clientOrderIdOffset, StringBuilder id) {
+        id.setLength(0);
+        if (orderId == 0) {
+            readClientOrderId(block, clientOrderIdOffset, id);
+        }
+        if (orderId <= 0 && id.isEmpty()) {
             throw invalid("orderId", "above 0, or 0 with a clientOrderId", orderId);
         }
-        return new OrderReference(orderId, orderId == 0 ? clientOrderId(clientOrderId) : "");
+    }
+
+    /** Reads an account number. */
+    static int account(int number) {
+        return (int) upTo("account", AccountAccess.MAX_ACCOUNT, number);
     }
 
     /** Returns a number if it is from 0 to a maximum. */
@@ -152,12 +182,15 @@ final class BinaryOrder {
         };
     }
 
-    private static String clientOrderId(String id) {
-        if (!Fields.isClientId(id)) {
+    private static void readClientOrderId(DirectBuffer block, int offset, StringBuilder id) {
+        id.setLength(0);
+        for (int at = offset; at < offset + PlaceOrderDecoder.clientOrderIdLength() && block.getByte(at) != 0; at++) {
+            id.append((char) Byte.toUnsignedInt(block.getByte(at)));
+        }
+        if (!id.isEmpty() && !Fields.isClientId(id)) {
             throw Problem.of(ErrorCode.INVALID_FIELD, "clientOrderId must have only printable ASCII characters")
                     .field("clientOrderId");
         }
-        return id;
     }
 
     private static Problem invalid(String name, String allowed, long value) {
@@ -180,12 +213,11 @@ final class BinaryOrder {
     }
 
     private final class InstrumentValues implements OrderValues {
-        private final ListedInstrument instrument;
-        private final int tickFactor;
+        private ListedInstrument instrument;
+        private int tickFactor;
 
-        InstrumentValues(ListedInstrument instrument, int tickFactor) {
+        InstrumentValues(ListedInstrument instrument) {
             this.instrument = instrument;
-            this.tickFactor = tickFactor;
         }
 
         @Override
@@ -216,7 +248,7 @@ final class BinaryOrder {
         }
 
         @Override
-        public String clientOrderId() {
+        public CharSequence clientOrderId() {
             return clientOrderId;
         }
     }

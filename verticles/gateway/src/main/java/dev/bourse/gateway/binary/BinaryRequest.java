@@ -6,8 +6,10 @@ import dev.bourse.client.protocol.CancelOrderDecoder;
 import dev.bourse.client.protocol.CancelOrdersDecoder;
 import dev.bourse.client.protocol.LogonDecoder;
 import dev.bourse.client.protocol.MessageHeaderDecoder;
+import java.util.ArrayList;
 import java.util.List;
 import org.agrona.DirectBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 
 /**
  * A complete request.
@@ -16,8 +18,19 @@ import org.agrona.DirectBuffer;
  * @param parts the requests of a batch
  */
 record BinaryRequest(int template, DirectBuffer block, List<BinaryRequest> parts) {
-    /** All requests begin with their id. */
+    /** A request that outlives the read buffer. It has no parts yet. */
+    static BinaryRequest copyOf(int template, DirectBuffer block) {
+        byte[] bytes = new byte[block.capacity()];
+        block.getBytes(0, bytes);
+        return new BinaryRequest(template, new UnsafeBuffer(bytes), new ArrayList<>());
+    }
+
     long id() {
+        return idOf(block);
+    }
+
+    /** All requests begin with their id. */
+    static long idOf(DirectBuffer block) {
         return block.getLong(LogonDecoder.requestIdEncodingOffset(), MessageHeaderDecoder.BYTE_ORDER);
     }
 

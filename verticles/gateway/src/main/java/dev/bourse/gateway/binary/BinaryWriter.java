@@ -24,10 +24,12 @@ import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.state.TradeAmendment;
 import dev.bourse.gateway.model.AccountEvent;
+import dev.bourse.gateway.model.Asset;
 import dev.bourse.gateway.model.BalanceEvent;
-import dev.bourse.gateway.model.EventCursor;
+import dev.bourse.gateway.model.EventVisitor;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.MarginStatus;
 import dev.bourse.gateway.model.Order;
@@ -36,18 +38,39 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.Responses;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
-import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonObject;
+import java.util.Arrays;
+import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
 import org.agrona.ExpandableArrayBuffer;
 
 /** Encodes the messages for one connection, and collects them for one write. */
-final class BinaryWriter {
+final class BinaryWriter implements EventVisitor {
+    private static final Map<CancelReason, String> REASONS = table(CancelReason.class, Fields::wireName);
+    private static final Map<BalanceEvent.Cause, String> CAUSES = table(BalanceEvent.Cause.class, Fields::wireName);
+    private static final Map<dev.bourse.exchange.protocol.Liquidity, Liquidity> LIQUIDITIES =
+            table(dev.bourse.exchange.protocol.Liquidity.class, each -> Liquidity.valueOf(each.name()));
+
+    private final ConfirmedEncoder confirmed = new ConfirmedEncoder();
+    private final OrderAcceptedEncoder accepted = new OrderAcceptedEncoder();
+    private final OrderExecutedEncoder executed = new OrderExecutedEncoder();
+    private final OrderCancelledEncoder cancelled = new OrderCancelledEncoder();
+    private final BalanceChangedEncoder balance = new BalanceChangedEncoder();
 
     private final ExpandableArrayBuffer buffer = new ExpandableArrayBuffer();
     private final MessageHeaderEncoder header = new MessageHeaderEncoder();
     private final Runnable firstMessage;
     private int length;
+
+    // The output whose balances are being visited.
+    private long balanceSequence;
+    private long balanceMicros;
+    private int balanceAccount;
+    private BalanceEvent.Cause balanceCause = BalanceEvent.Cause.ORDER;
 
     /** @param firstMessage called before the first message after each {@link #take} */
     BinaryWriter(Runnable firstMessage) {
@@ -55,11 +78,26 @@ final class BinaryWriter {
     }
 
     /** Removes and returns the collected messages. */
-    Buffer take() {
-        Buffer bytes = Buffer.buffer(length).appendBytes(buffer.byteArray(), 0, length);
-        buffer.setMemory(0, length, (byte) 0);
-        length = 0;
+    byte[] take() {
+        byte[] bytes = Arrays.copyOf(bytes(), length);
+        clear();
         return bytes;
+    }
+
+    /** Has the collected messages up to {@link #length}. */
+    byte[] bytes() {
+        return buffer.byteArray();
+    }
+
+    /** Zeroes the buffer, so that fields and padding that a message does not set are 0. */
+    void clear() {
+        Arrays.fill(bytes(), 0, length, (byte) 0);
+        length = 0;
+    }
+
+    /** Adds messages that another writer has encoded. */
+    void encoded(byte[] messages) {
+        buffer.putBytes(append(messages.length - MessageHeaderEncoder.ENCODED_LENGTH), messages);
     }
 
     int length() {
@@ -68,7 +106,7 @@ final class BinaryWriter {
 
     /** Adds the answer to a request that was executed. What does not apply is 0. */
     void confirmed(long requestId, long sequence, long orderId, int cancelledOrders, boolean repeated) {
-        new ConfirmedEncoder()
+        confirmed
                 .wrapAndApplyHeader(buffer, append(ConfirmedEncoder.BLOCK_LENGTH), header)
                 .requestId(requestId)
                 .sequence(sequence)
@@ -142,85 +180,87 @@ final class BinaryWriter {
                 .detail(cut(detail, LogoutEncoder.detailLength()));
     }
 
-    /** Writes the balances first, so that an order's event is always the last message with its sequence. */
-    void events(EventCursor.Entry entry) {
-        BalanceEvent ofBalances = entry.ofBalances();
-        AccountEvent ofOrder = entry.ofOrder();
-        if (ofBalances != null) {
-            ofBalances.margin().forEach(margin -> margin(ofBalances, margin));
-            int more = ofBalances.balances().size() + (ofOrder == null ? 0 : 1);
-            for (BalanceEvent.Amounts amounts : ofBalances.balances()) {
-                new BalanceChangedEncoder()
-                        .wrapAndApplyHeader(buffer, append(BalanceChangedEncoder.BLOCK_LENGTH), header)
-                        .sequence(ofBalances.sequence())
-                        .time(ofBalances.timeMicros())
-                        .available(amounts.available())
-                        .held(amounts.held())
-                        .account(ofBalances.account())
-                        .asset(amounts.asset().symbol())
-                        .cause(Fields.wireName(ofBalances.cause()))
-                        .last(flag(--more == 0));
-            }
-        }
-        if (ofOrder != null) {
-            event(ofOrder);
-        }
+    @Override
+    public void onBalances(long sequence, long timeMicros, int account, BalanceEvent.Cause cause) {
+        balanceSequence = sequence;
+        balanceMicros = timeMicros;
+        balanceAccount = account;
+        balanceCause = cause;
     }
 
-    private void margin(BalanceEvent of, MarginStatus margin) {
+    @Override
+    public void onBalance(Asset asset, long available, long held, boolean last) {
+        balance.wrapAndApplyHeader(buffer, append(BalanceChangedEncoder.BLOCK_LENGTH), header)
+                .sequence(balanceSequence)
+                .time(balanceMicros)
+                .available(available)
+                .held(held)
+                .account(balanceAccount)
+                .asset(asset.symbol())
+                .cause(Objects.requireNonNull(CAUSES.get(balanceCause)))
+                .last(flag(last));
+    }
+
+    @Override
+    public void onMargin(MarginStatus margin) {
         new MarginChangedEncoder()
                 .wrapAndApplyHeader(buffer, append(MarginChangedEncoder.BLOCK_LENGTH), header)
-                .sequence(of.sequence())
-                .time(of.timeMicros())
+                .sequence(balanceSequence)
+                .time(balanceMicros)
                 .creditLimit(margin.creditLimit())
                 .borrowed(margin.borrowed())
                 .equity(margin.equity())
                 .initialMargin(margin.initialMargin())
                 .maintenanceMargin(margin.maintenanceMargin())
                 .buyingPower(margin.buyingPower())
-                .account(of.account())
+                .account(balanceAccount)
                 .asset(margin.asset().symbol())
                 .state(Fields.wireName(margin.state()));
     }
 
-    private void event(AccountEvent event) {
+    @Override
+    public void onOther(AccountEvent event) {
         switch (event) {
-            case AccountEvent.Accepted accepted -> accepted(accepted);
-            case AccountEvent.Executed executed -> executed(executed);
+            case AccountEvent.Accepted _, AccountEvent.Executed _, AccountEvent.Cancelled _ ->
+                throw new IllegalArgumentException("the visitor has a separate method for " + event);
             case AccountEvent.Amended amended -> amended(amended);
             case AccountEvent.Replaced replaced -> replaced(replaced);
             case AccountEvent.Adjusted adjusted -> adjusted(adjusted);
-            case AccountEvent.Cancelled cancelled -> cancelled(cancelled);
+
             case AccountEvent.Triggered triggered -> triggered(triggered);
         }
     }
 
-    private void accepted(AccountEvent.Accepted event) {
-        OrderAcceptedEncoder message = new OrderAcceptedEncoder()
-                .wrapAndApplyHeader(buffer, append(OrderAcceptedEncoder.BLOCK_LENGTH), header);
-        describe(event, message.order());
-        NewOrder placed = event.order().placed();
-        message.price(placed.price())
-                .quantity(placed.quantity())
-                .stopPrice(placed.triggerPrice())
-                .suspended(flag(event.suspended()))
-                .liquidation(flag(placed.isLiquidation()))
-                .tickDivisor(event.order().tickDivisor());
+    @Override
+    public void onAccepted(long sequence, long timeMicros, Order order, boolean suspended) {
+        accepted.wrapAndApplyHeader(buffer, append(OrderAcceptedEncoder.BLOCK_LENGTH), header);
+        describe(sequence, timeMicros, order, accepted.order());
+        accepted.price(order.placed(OrderField.PRICE))
+                .quantity(order.placed(OrderField.QUANTITY))
+                .stopPrice(order.placedStopPrice())
+                .suspended(flag(suspended))
+                .liquidation(flag(order.placed(OrderField.LIQUIDATION) != 0))
+                .tickDivisor(order.tickDivisor());
     }
 
-    private void executed(AccountEvent.Executed event) {
-        OrderExecutedEncoder message = new OrderExecutedEncoder()
-                .wrapAndApplyHeader(buffer, append(OrderExecutedEncoder.BLOCK_LENGTH), header);
-        describe(event, message.order());
-        message.matchId(event.match())
-                .tickDivisor(event.tickDivisor())
-                .price(event.price())
-                .quantity(event.quantity())
-                .remaining(event.remaining())
-                .value(event.value())
-                .fee(event.fee())
-                .baseFee(event.baseFee())
-                .liquidity(Liquidity.valueOf(event.liquidity().name()));
+    @Override
+    public void onExecuted(
+            long sequence,
+            long timeMicros,
+            Order order,
+            Execution fill,
+            dev.bourse.exchange.protocol.Liquidity liquidity) {
+        executed.wrapAndApplyHeader(buffer, append(OrderExecutedEncoder.BLOCK_LENGTH), header);
+        describe(sequence, timeMicros, order, executed.order());
+        executed.matchId(fill.match())
+                .tickDivisor(order.instrument().ticks().divisorAt(sequence))
+                .price(fill.price())
+                .quantity(fill.quantity())
+                .remaining(fill.remaining())
+                .value(fill.value())
+                .fee(fill.fee())
+                .baseFee(fill.baseFee())
+                .liquidity(Objects.requireNonNull(LIQUIDITIES.get(liquidity)));
     }
 
     private void amended(AccountEvent.Amended event) {
@@ -286,11 +326,11 @@ final class BinaryWriter {
                 .actionId(event.action());
     }
 
-    private void cancelled(AccountEvent.Cancelled event) {
-        OrderCancelledEncoder message = new OrderCancelledEncoder()
-                .wrapAndApplyHeader(buffer, append(OrderCancelledEncoder.BLOCK_LENGTH), header);
-        describe(event, message.order());
-        message.quantity(event.quantity()).reason(Fields.wireName(event.reason()));
+    @Override
+    public void onCancelled(long sequence, long timeMicros, Order order, long quantity, CancelReason reason) {
+        cancelled.wrapAndApplyHeader(buffer, append(OrderCancelledEncoder.BLOCK_LENGTH), header);
+        describe(sequence, timeMicros, order, cancelled.order());
+        cancelled.quantity(quantity).reason(Objects.requireNonNull(REASONS.get(reason)));
     }
 
     private void triggered(AccountEvent.Triggered event) {
@@ -300,14 +340,23 @@ final class BinaryWriter {
     }
 
     private static void describe(AccountEvent event, OrderEventEncoder to) {
-        Order order = event.order();
-        to.sequence(event.sequence())
-                .time(event.timeMicros())
+        describe(event.sequence(), event.timeMicros(), event.order(), to);
+    }
+
+    private static void describe(long sequence, long timeMicros, Order order, OrderEventEncoder to) {
+        to.sequence(sequence)
+                .time(timeMicros)
                 .orderId(order.id())
                 .account(order.account())
                 .symbol(order.instrument().symbol())
-                .clientOrderId(order.clientOrderId())
-                .side(order.placed().isBuy() ? Side.BUY : Side.SELL);
+                .side(order.isBuy() ? Side.BUY : Side.SELL);
+        order.writeClientOrderId(to.buffer(), to.offset() + OrderEventEncoder.clientOrderIdEncodingOffset());
+    }
+
+    private static <E extends Enum<E>, V> Map<E, V> table(Class<E> type, Function<E, V> value) {
+        Map<E, V> table = new EnumMap<>(type);
+        EnumSet.allOf(type).forEach(constant -> table.put(constant, value.apply(constant)));
+        return table;
     }
 
     /** Makes room for a message, and returns its offset. */

@@ -2,7 +2,6 @@ package dev.bourse.gateway.call;
 
 import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.order.OrderKey;
-import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.gateway.access.FirmRight;
 import dev.bourse.gateway.access.FirmRole;
 import dev.bourse.gateway.access.Principal;
@@ -63,6 +62,11 @@ public final class AccountAccess {
         return member.accounts().size() == 1 ? any : member.firm();
     }
 
+    /** As {@link #home}, or 0 for a user without an account. */
+    public int homeOrZero(Principal principal) {
+        return affiliation(principal) == null ? 0 : home(principal);
+    }
+
     /** Whether the caller may place, change and cancel the orders of an account. */
     public boolean mayTrade(Principal principal, int account) {
         return may(principal, FirmRight.TRADE, account);
@@ -70,6 +74,9 @@ public final class AccountAccess {
 
     /** The limits of the caller's API key for an order. Fails if the key may not trade the instrument. */
     public static OrderKey keyLimits(Principal principal, ListedInstrument instrument) {
+        if (principal.limits().isNone()) {
+            return OrderKey.NONE;
+        }
         return principal
                 .limits()
                 .forOrder(
@@ -165,11 +172,8 @@ public final class AccountAccess {
      * cause commands, because the journal also stores rejected ones.
      */
     public boolean isOfApplicant(int account) {
-        return users.ofAccount(account).filter(User::registered).isPresent()
-                && exchange.model()
-                        .account(account)
-                        .filter(known -> known.kyc() == Kyc.VERIFIED)
-                        .isEmpty();
+        return !exchange.model().isVerified(account)
+                && users.ofAccount(account).filter(User::registered).isPresent();
     }
 
     /** Fails for an account that {@link #isOfApplicant}. */
@@ -222,7 +226,8 @@ public final class AccountAccess {
     }
 
     private @Nullable Affiliation affiliation(Principal principal) {
-        return users.user(principal.user()).flatMap(User::affiliation).orElse(null);
+        User user = users.find(principal.user());
+        return user == null ? null : user.affiliation().orElse(null);
     }
 
     /** The account with the given number. */

@@ -161,6 +161,11 @@ public final class Audit {
                 new Outcome(200, "", "", "")));
     }
 
+    /** Records that another protocol has rejected a request, if such a request belongs in the log. Always fails. */
+    public Future<Reply> recordRejection(Call call, Request request, Problem problem) {
+        return record(call, request, () -> Future.failedFuture(problem));
+    }
+
     /** Executes a call, and records it if it belongs in the log. */
     Future<Reply> record(Call call, Request request, Supplier<Future<Reply>> answer) {
         Principal principal = request.principal();

@@ -15,7 +15,6 @@ import java.util.EnumSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.Supplier;
 
 /**
  * The handlers of all calls, for REST and WebSocket. Before a handler is called, the caller's permission, the contract
@@ -99,27 +98,6 @@ public final class Calls {
     /** Executes a call, if its caller may make it. */
     public Future<Reply> answer(Call call, Request request) {
         return inProgress.execute(call, request, () -> audit.record(call, request, () -> handle(call, request, false)));
-    }
-
-    /**
-     * Executes a trader's call for orders whose protocol checks its fields itself, and has answers of its own.
-     *
-     * @param commands how many commands the call sends
-     * @param cancels whether all of them are cancels
-     */
-    public <T> Future<T> trade(Call call, Request caller, int commands, boolean cancels, Supplier<Future<T>> handler) {
-        if (!call.allows(caller.principal().role())) {
-            // This refuses the call, and leaves the attempt in the audit log.
-            return answer(call, caller).mapEmpty();
-        }
-        return inProgress.trade(caller, commands, cancels, () -> {
-            long began = System.nanoTime();
-            call.check(caller.principal());
-            exchange.requireCurrent();
-            Future<T> result = handler.get();
-            trading.record(System.nanoTime() - began);
-            return result;
-        });
     }
 
     /** Executes a call that a second operator has approved, so that neither a code nor a guard is asked for. */

@@ -21,7 +21,7 @@ import java.util.function.Supplier;
  */
 public final class CallsInProgress {
     /** One party may use at most 1/PARTS of a pool. */
-    private static final int PARTS = 8;
+    public static final int PARTS = 8;
 
     private static final int MAX_OF_DATABASE = 512;
 
@@ -69,11 +69,6 @@ public final class CallsInProgress {
                 ? batch.size()
                 : 1;
         return execute(pool, request, commands, answer);
-    }
-
-    /** The same for a call that sends commands for orders. */
-    <T> Future<T> trade(Request request, int commands, boolean onlyCancels, Supplier<Future<T>> answer) {
-        return execute(onlyCancels ? cancels : calls, request, commands, answer);
     }
 
     private <T> Future<T> execute(FairPool pool, Request request, int commands, Supplier<Future<T>> answer) {

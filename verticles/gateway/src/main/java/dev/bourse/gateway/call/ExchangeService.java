@@ -21,7 +21,6 @@ import dev.bourse.platform.flow.Backoff;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
-import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Jitter;
 import io.vertx.core.Context;
@@ -30,19 +29,24 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.agrona.DirectBuffer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Sends commands to the exchange, and maintains the read model of its outputs. Commands in flight are limited, and have
  * a timeout. Callers can wait until the model has the outputs of a command. Runs on the gateway's context.
+ *
+ * <p>A process with queries and order entry has a {@link #pair} of these, each with its own model, link and context.
  */
 public final class ExchangeService implements Outputs.Owner {
     private static final Logger LOG = LoggerFactory.getLogger(ExchangeService.class);
@@ -57,18 +61,22 @@ public final class ExchangeService implements Outputs.Owner {
     private LastOutput last = new LastOutput();
     private final Commands commands = new Commands();
     private final OutputWaiters waiting = new OutputWaiters();
-    private final Queue<IntConsumer> listeners = new ArrayDeque<>();
-    private final Queue<NumberedOutputConsumer> followers = new ArrayDeque<>();
+    private final List<IntConsumer> listeners = new ArrayList<>();
+    private final List<NumberedOutputConsumer> followers = new ArrayList<>();
     private final Queue<Runnable> replaced = new ArrayDeque<>();
     private final Promise<Void> declared = Promise.promise();
-    private final Counter unanswered;
-    private final Counter overloaded;
-    private int inFlight;
+    private final CommandWindow window;
+    private final OrderChannel orders;
+    private final OutputDemand demand;
+    /** The latest output that a client of this process has seen. Both services of a pair share it. */
+    private AtomicLong reported = new AtomicLong();
+
+    private volatile @Nullable ExchangeService orderEntry;
     private long answered;
     private boolean startKnown;
     private boolean current;
     private boolean closed;
-    private boolean refusing;
+    private volatile boolean refusing;
     private boolean real;
     private Timelines timelines = Timelines.NONE;
     private volatile String failure = "";
@@ -80,7 +88,12 @@ public final class ExchangeService implements Outputs.Owner {
      * @param timeout of a command, and of the wait for the model
      * @param bounds how much history the model stores
      */
-    public record Limits(int maxInFlight, Duration timeout, ReadModel.Bounds bounds) {}
+    public record Limits(int maxInFlight, Duration timeout, ReadModel.Bounds bounds) {
+        /** The same limits with a member model. */
+        public Limits ofMembers() {
+            return new Limits(maxInFlight, timeout, bounds.ofMembers());
+        }
+    }
 
     public ExchangeService(Context context, Vertx vertx, Exchange exchange, Limits limits, Telemetry telemetry) {
         this.context = context;
@@ -89,14 +102,50 @@ public final class ExchangeService implements Outputs.Owner {
         this.limits = limits;
         timeouts = new Timeouts(vertx, limits.timeout());
         model = newModel();
-        unanswered = telemetry.counter("gateway.commands.unanswered", "commands whose outcome is unknown");
-        overloaded = telemetry.counter("gateway.commands.refused", "commands rejected because too many were in flight");
-        telemetry.gauge("gateway.commands.under.way", "commands in flight", () -> inFlight);
+        window = new CommandWindow(limits.maxInFlight(), telemetry);
+        orders = new OrderChannel(context, exchange, window, 2 * limits.maxInFlight(), this::onAnswered);
+        demand = new OutputDemand(exchange);
+    }
+
+    /**
+     * Makes this new service the order entry beside one for queries. Each then sees what the other has confirmed, and
+     * this one stops if the other rejects its stores.
+     */
+    public void pair(ExchangeService queries) {
+        reported = queries.reported;
+        queries.orderEntry = this;
+        if (queries.refusing) {
+            refuse(queries.failure);
+        }
+    }
+
+    /** Registers the metrics of the process's main model. */
+    public void measure(Telemetry telemetry) {
+        telemetry.gauge("gateway.commands.under.way", "commands in flight", this::inFlight);
         telemetry.gauge("gateway.model.applied", "number of the last output in the read model", () -> model.applied());
         telemetry.gauge(
                 "gateway.model.since", "output after which the history is complete, 0 for all", () -> model.since());
         telemetry.gauge("gateway.model.orders", "orders in the read model", () -> model.orderCount());
         telemetry.gauge("gateway.model.events", "events in the read model", () -> model.eventCount());
+    }
+
+    private int inFlight() {
+        ExchangeService entry = orderEntry;
+        return window.inFlight() + (entry == null ? 0 : entry.inFlight());
+    }
+
+    /** Sends orders and cancels without allocating. */
+    public OrderChannel orders() {
+        return orders;
+    }
+
+    /** Who waits for the model. */
+    public OutputDemand demand() {
+        return demand;
+    }
+
+    public Limits limits() {
+        return limits;
     }
 
     /** The read model of the exchange. */
@@ -145,12 +194,15 @@ public final class ExchangeService implements Outputs.Owner {
                 watchFirstAnswer(answered.result().lastOutput());
                 check.get()
                         .onFailure(unfit -> refuse(String.valueOf(unfit.getMessage())))
-                        .onSuccess(fit -> {
-                            startKnown = true;
-                            declared.tryComplete();
-                        });
+                        .onSuccess(fit -> assumeDeclared());
             }
         });
+    }
+
+    /** Replaces {@link #begin} if the exchange is in this process, and its market has been declared. */
+    public void assumeDeclared() {
+        startKnown = true;
+        declared.tryComplete();
     }
 
     /**
@@ -179,6 +231,10 @@ public final class ExchangeService implements Outputs.Owner {
             failure = why;
             LOG.error("the gateway refuses all calls: {}", why);
             declared.tryFail(new StartFailure(why));
+            ExchangeService entry = orderEntry;
+            if (entry != null) {
+                entry.context.runOnContext(_ -> entry.refuse(why));
+            }
         }
     }
 
@@ -250,29 +306,47 @@ public final class ExchangeService implements Outputs.Owner {
             return Future.failedFuture(behind());
         }
         int count = group.size();
-        // Cancels have a reserve of the same size, which no other command can use.
-        if (inFlight >= limits.maxInFlight()
-                && (inFlight >= 2 * limits.maxInFlight() || !group.stream().allMatch(Commands::cancels))) {
-            overloaded.increment();
-            return Future.failedFuture(Problem.of(
-                            ErrorCode.OVERLOADED,
-                            "Too many commands are in flight. Nothing was executed, retry the request")
-                    .retryAfter(1));
+        if (!window.hasRoom(false) && !window.hasRoom(group.stream().allMatch(Commands::cancels))) {
+            return Future.failedFuture(window.overload());
         }
-        inFlight += count;
+        window.add(count);
+        demand.use();
         Promise<T> promise = Promise.promise();
-        timeouts.watch(promise.future(), () -> fail(promise, unknownOutcome()));
+        timeouts.watch(promise.future(), () -> fail(promise, ExchangeFailure.unknownOutcome("timeout")));
         sending.get()
                 .onComplete(result -> context.runOnContext(called -> {
-                    inFlight -= count;
+                    window.add(-count);
                     if (result.succeeded()) {
-                        answered = Math.max(answered, lastOutput.applyAsLong(result.result()));
-                        promise.tryComplete(result.result());
+                        long output = lastOutput.applyAsLong(result.result());
+                        onAnswered(output);
+                        afterOrderEntry(group.getFirst(), output, () -> promise.tryComplete(result.result()));
                     } else {
-                        fail(promise, problem(result.cause()));
+                        fail(promise, result.cause());
                     }
                 }));
         return promise.future();
+    }
+
+    /** A member may use a new account or instrument as soon as REST confirms it, so order entry must have it first. */
+    private void afterOrderEntry(byte[] command, long output, Runnable respond) {
+        ExchangeService entry = orderEntry;
+        if (entry == null || !entry.demand.isWatched() || !Commands.changesReferenceData(command)) {
+            respond.run();
+        } else {
+            Contexts.on(context, Contexts.call(entry.context, () -> entry.reached(output)))
+                    .onComplete(_ -> respond.run());
+        }
+    }
+
+    private void onAnswered(long output) {
+        answered = Math.max(answered, output);
+        onReported(output);
+    }
+
+    private void onReported(long output) {
+        if (output > reported.get()) {
+            reported.accumulateAndGet(output, Math::max);
+        }
     }
 
     /** Sends a command. Fails if the exchange rejects it. */
@@ -289,9 +363,10 @@ public final class ExchangeService implements Outputs.Owner {
             return Future.succeededFuture();
         }
         if (waiting.size() >= limits.maxInFlight()) {
-            overloaded.increment();
+            window.countOverload();
             return Future.failedFuture(behind());
         }
+        demand.use();
         Promise<Void> promise = Promise.promise();
         OutputWaiters.Waiter entry = waiting.add(number, promise::tryComplete);
         timeouts.watch(promise.future(), () -> {
@@ -301,9 +376,20 @@ public final class ExchangeService implements Outputs.Owner {
         return promise.future();
     }
 
-    /** Waits until the model has the outputs of all answered commands, so that clients see their own changes. */
+    /** Waits until the model has all outputs that this process has reported, so that clients see their own changes. */
     public Future<Void> caughtUp() {
-        return reached(answered);
+        return reached(reported.get());
+    }
+
+    /** Waits until the service {@link #isCurrent}, for the timeout of a command at most. */
+    public Future<Void> whenCurrent() {
+        Promise<Void> started = Promise.promise();
+        timeouts.watch(started.future(), () -> started.tryFail(behind()));
+        declared().onComplete(_ -> started.tryComplete());
+        return started.future().compose(_ -> caughtUp()).map(_ -> {
+            requireCurrent();
+            return null;
+        });
     }
 
     /** Waits until the model has the outputs of all commands so far, including those of other gateways. */
@@ -344,8 +430,16 @@ public final class ExchangeService implements Outputs.Owner {
 
     @Override
     public ReadModel newModel() {
-        IntConsumer all = account -> listeners.forEach(listener -> listener.accept(account));
-        return new ReadModel(limits.bounds(), event -> all.accept(event.order().account()), all);
+        return ReadModel.notifying(limits.bounds(), this::onEvent);
+    }
+
+    private void onEvent(int account) {
+        if (!model.isFull()) {
+            onReported(model.applied());
+        }
+        for (int i = 0; i < listeners.size(); i++) {
+            listeners.get(i).accept(account);
+        }
     }
 
     @Override
@@ -361,7 +455,9 @@ public final class ExchangeService implements Outputs.Owner {
         }
         compareTimelines();
         last.take(number, buffer, offset, length);
-        followers.forEach(follower -> follower.onOutput(number, buffer, offset, length));
+        for (int i = 0; i < followers.size(); i++) {
+            followers.get(i).onOutput(number, buffer, offset, length);
+        }
         waiting.wake(number);
     }
 
@@ -385,22 +481,9 @@ public final class ExchangeService implements Outputs.Owner {
     }
 
     private void fail(Promise<?> promise, Throwable cause) {
-        boolean isFirst = promise.tryFail(cause);
-        if (isFirst && cause instanceof Problem problem && problem.code() == ErrorCode.UNKNOWN_OUTCOME) {
-            unanswered.increment();
+        if (!promise.future().isComplete()) {
+            promise.fail(window.problem(cause));
         }
-    }
-
-    private static Throwable problem(Throwable cause) {
-        if (!(cause instanceof ExchangeFailure failed)) {
-            return cause;
-        }
-        return failed.mayBeApplied()
-                ? unknownOutcome()
-                : Problem.of(
-                                ErrorCode.EXCHANGE_UNAVAILABLE,
-                                failed.getMessage() + ". Nothing was executed, retry the request")
-                        .retryAfter(1);
     }
 
     static Problem unknownOutcome() {

@@ -18,7 +18,7 @@ import java.util.function.Supplier;
  * Limits the rate of calls per address and per caller. A caller is an API key, or a user with all sessions. Each
  * verified user has a separate address limit, so that nobody else at that address can use it up. Each of the user's
  * sessions and keys also has a reserve for cancels beyond both limits, which an attacker with a different, stolen
- * session or key cannot use up. Runs on the gateway's context.
+ * session or key cannot use up. Thread-safe, because queries and order entry share the limits.
  */
 public final class RateLimiter {
     /** A large answer takes as long as many orders, so it counts as one more call for each block of this many bytes. */
@@ -69,7 +69,7 @@ public final class RateLimiter {
     }
 
     /** Changes the limits while the gateway runs. */
-    public void change(Limits limits) {
+    public synchronized void change(Limits limits) {
         byAddress.change(limits.ofAddress(), 2 * limits.ofAddress(), MAX_REMEMBERED);
         byCaller.change(limits.ofCaller(), 2 * limits.ofCaller(), MAX_REMEMBERED);
         reserves.change(limits.ofCaller(), 2 * limits.ofCaller(), MAX_REMEMBERED);
@@ -86,17 +86,46 @@ public final class RateLimiter {
      * @param cancels whether the call may use the reserve
      */
     public void admit(Principal principal, Address from, boolean cancels) {
-        long wait = byAddress.take(source(principal, from), clock.pacedNanos());
+        client(principal, from).admit(cancels);
+    }
+
+    /** The limits of a caller at an address, which a connection can keep until its user changes. */
+    public Client client(Principal principal, Address from) {
+        return new Client(principal, source(principal, from));
+    }
+
+    /** See {@link #client}. */
+    public final class Client {
+        private final Principal principal;
+        private final Source source;
+
+        private Client(Principal principal, Source source) {
+            this.principal = principal;
+            this.source = source;
+        }
+
+        /** As {@link RateLimiter#admit(Principal, Address, boolean)}. Allocates nothing for an API key. */
+        public void admit(boolean cancels) {
+            take(principal, source, cancels, clock.pacedNanos());
+        }
+    }
+
+    private synchronized void take(Principal principal, Source source, boolean cancels, long nowNanos) {
+        long wait = byAddress.take(source, nowNanos);
         if (wait > 0) {
             refuseUnlessReserved(principal, cancels, wait, limitedAddress);
         } else {
-            admit(principal, cancels);
+            take(principal, cancels, nowNanos);
         }
     }
 
     /** Counts a message of an open session, or a further command of a batch, for its caller alone. */
-    public void admit(Principal principal, boolean cancels) {
-        long wait = principal.user().isEmpty() ? 0 : byCaller.take(caller(principal), clock.pacedNanos());
+    public synchronized void admit(Principal principal, boolean cancels) {
+        take(principal, cancels, clock.pacedNanos());
+    }
+
+    private void take(Principal principal, boolean cancels, long nowNanos) {
+        long wait = principal.user().isEmpty() ? 0 : byCaller.take(caller(principal), nowNanos);
         if (wait > 0) {
             refuseUnlessReserved(principal, cancels, wait, limitedCaller);
         }
@@ -108,7 +137,7 @@ public final class RateLimiter {
      *
      * @return false if the connection has to end
      */
-    public boolean toleratesExcess(Principal principal) {
+    public synchronized boolean toleratesExcess(Principal principal) {
         return excess.take(principal.user(), clock.pacedNanos()) == 0;
     }
 
@@ -130,7 +159,7 @@ public final class RateLimiter {
     }
 
     /** Counts the size of an answer, which delays the next calls. Staff read documents of megabytes, and are exempt. */
-    public void answered(Principal principal, Address from, long bytes) {
+    public synchronized void answered(Principal principal, Address from, long bytes) {
         long calls = bytes / BYTES_OF_CALL;
         if (calls > 0 && (principal.role() == Role.PUBLIC || principal.role() == Role.TRADER)) {
             byAddress.charge(source(principal, from), calls, clock.pacedNanos());
@@ -141,7 +170,7 @@ public final class RateLimiter {
     }
 
     /** Tells a client what is left of the limit of its address, or of its user or key if that is less. */
-    public void report(Principal principal, Address from, HttpServerResponse response) {
+    public synchronized void report(Principal principal, Address from, HttpServerResponse response) {
         RateLimitHeaders.report(byAddress.quota(source(principal, from), clock.pacedNanos()), response);
         if (!principal.user().isEmpty()) {
             RateLimitHeaders.report(byCaller.quota(caller(principal), clock.pacedNanos()), response);

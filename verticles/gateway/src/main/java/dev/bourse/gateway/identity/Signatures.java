@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 
 /**
  * Authenticates requests that are signed with an API key: HMAC-SHA256 over method, target, timestamp, nonce and the
- * hash of the body. A request is accepted once, and only near its timestamp. The caller gives the time. Not
- * thread-safe.
+ * hash of the body. A request is accepted once, and only near its timestamp. The caller gives the time. Only the
+ * methods that use no nonce are thread-safe.
  */
 public final class Signatures {
     private static final Pattern NONCE = Pattern.compile("[A-Za-z0-9_-]{8,64}");
@@ -168,15 +168,10 @@ public final class Signatures {
 
     /** Returns false if the caller's API key has expired or was revoked. A caller without a key is always live. */
     public boolean isLive(Principal principal, long nowMillis) {
-        if (!principal.credential().startsWith("key:")) {
-            return true;
-        }
-        String id = principal.credential().substring("key:".length());
-        return users.ofKey(id)
-                .filter(User::enabled)
-                .flatMap(user -> user.key(id))
-                .filter(key -> key.isCurrent(nowMillis))
-                .isPresent();
+        return !principal.credential().startsWith("key:")
+                || users.keyOf(principal)
+                        .filter(key -> key.isCurrent(nowMillis))
+                        .isPresent();
     }
 
     /** Whether the caller's key works only from certain networks. */

@@ -15,17 +15,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
-/** All users in memory. Names, keys and accounts are unique. Not thread-safe. */
+/**
+ * All users in memory. Names, keys and accounts are unique. One thread changes and lists them. Any thread can look up a
+ * user by name, key or account.
+ */
 public final class Users {
     /** The prefix of the names of programs that run in the gateway's process. Nobody can register such a name. */
     public static final String INTERNAL_PREFIX = "~";
 
     private final Map<String, User> users = new LinkedHashMap<>();
     private final Map<String, User> bySignInName = new HashMap<>();
-    private final Map<String, User> byKey = new HashMap<>();
-    private final Map<Integer, User> byAccount = new HashMap<>();
+    private final Map<String, User> byKey = new ConcurrentHashMap<>();
+    private final Map<String, User> byName = new ConcurrentHashMap<>();
+    private final Map<Integer, User> byAccount = new ConcurrentHashMap<>();
     /** Users that have registered and are not verified yet, oldest first. */
     private final Set<String> registered = new LinkedHashSet<>();
 
@@ -85,15 +90,17 @@ public final class Users {
     /** Adds or replaces a user, and returns the previous version. */
     public Optional<User> put(User changed) {
         User before = users.put(changed.name(), changed);
-        if (before != null) {
-            removeFromIndexes(before);
-        }
         changed.credentials().signInName().ifPresent(name -> bySignInName.put(name, changed));
         changed.credentials().keys().forEach(key -> byKey.put(key.id(), changed));
         changed.claim().ifPresent(claim -> {
             byAccount.put(claim.account(), changed);
             highestAccount = Math.max(highestAccount, claim.account());
         });
+        // The old entries go last, so that another thread never misses a key that both versions have.
+        if (before != null && !before.equals(changed)) {
+            removeFromIndexes(before);
+        }
+        byName.put(changed.name(), changed);
         if (changed.registered()) {
             registered.add(changed.name());
         } else {
@@ -108,13 +115,19 @@ public final class Users {
         if (before != null) {
             removeFromIndexes(before);
             registered.remove(name);
+            byName.remove(name);
         }
         return Optional.ofNullable(before);
     }
 
     /** The user with the given name. */
     public Optional<User> user(String name) {
-        return Optional.ofNullable(users.get(name));
+        return Optional.ofNullable(find(name));
+    }
+
+    /** As {@link #user}, without allocating. */
+    public @Nullable User find(String name) {
+        return byName.get(name);
     }
 
     /** Finds the user with this login, which is its name or the name that it chose as a demo user. */
@@ -130,6 +143,12 @@ public final class Users {
     /** The owner of an API key. */
     public Optional<User> ofKey(String id) {
         return Optional.ofNullable(byKey.get(id));
+    }
+
+    /** The API key with which a caller has authenticated, unless it was revoked or its user is disabled. */
+    public Optional<Key> keyOf(Principal caller) {
+        String id = caller.credential().substring("key:".length());
+        return ofKey(id).filter(User::enabled).flatMap(user -> user.key(id));
     }
 
     /** The owner of an account. */
@@ -203,9 +222,9 @@ public final class Users {
     }
 
     private void removeFromIndexes(User before) {
-        before.credentials().signInName().ifPresent(bySignInName::remove);
-        before.credentials().keys().forEach(key -> byKey.remove(key.id()));
-        before.claim().ifPresent(claim -> byAccount.remove(claim.account()));
+        before.credentials().signInName().ifPresent(name -> bySignInName.remove(name, before));
+        before.credentials().keys().forEach(key -> byKey.remove(key.id(), before));
+        before.claim().ifPresent(claim -> byAccount.remove(claim.account(), before));
     }
 
     private static boolean isFree(@Nullable User owner, User changed) {

@@ -4,14 +4,18 @@ import dev.bourse.exchange.client.AnswerListener;
 import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.state.Timelines;
 import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.port.CommandListener;
 import dev.bourse.gateway.port.ExchangeFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
+import org.agrona.collections.Long2LongHashMap;
+import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.MutableInteger;
 import org.agrona.concurrent.UnsafeBuffer;
+import org.jspecify.annotations.Nullable;
 
 /** Commands without an answer, by correlation id, and the state of the connection to the leader. Thread-safe. */
 final class PendingCommands implements AnswerListener {
@@ -20,7 +24,11 @@ final class PendingCommands implements AnswerListener {
 
     private final CommandLatency latency;
     private final LongSupplier nanoTime;
-    private final ConcurrentHashMap<Long, Sent> pending = new ConcurrentHashMap<>();
+    /** Guarded by the lock, like the times. */
+    private final Long2ObjectHashMap<CommandListener> pending = new Long2ObjectHashMap<>();
+
+    private final Long2LongHashMap sentNanos = new Long2LongHashMap(Long.MIN_VALUE);
+    private final ConfirmedOrder confirmed = new ConfirmedOrder();
     private volatile Connection connection;
 
     private volatile long answeredOutput = Long.MAX_VALUE;
@@ -29,7 +37,17 @@ final class PendingCommands implements AnswerListener {
 
     private record Connection(boolean connected, String state, long sinceNanos) {}
 
-    private record Sent(Promise<CommittedAnswer> promise, long nanos) {}
+    private record Promised(Promise<CommittedAnswer> promise) implements CommandListener {
+        @Override
+        public void onAnswer(CommittedAnswer answer) {
+            promise.complete(answer);
+        }
+
+        @Override
+        public void onFailure(Throwable cause) {
+            promise.fail(cause);
+        }
+    }
 
     PendingCommands(CommandLatency latency, LongSupplier nanoTime) {
         this.nanoTime = nanoTime;
@@ -40,8 +58,13 @@ final class PendingCommands implements AnswerListener {
     /** Registers a command that will be sent, and returns its answer. */
     Future<CommittedAnswer> await(byte[] command) {
         Promise<CommittedAnswer> promise = Promise.promise();
-        pending.put(correlation(command), new Sent(promise, nanoTime.getAsLong()));
+        await(correlation(command), new Promised(promise));
         return promise.future();
+    }
+
+    synchronized void await(long correlationId, CommandListener listener) {
+        pending.put(correlationId, listener);
+        sentNanos.put(correlationId, nanoTime.getAsLong());
     }
 
     /** Fails a command that was not sent. */
@@ -51,7 +74,7 @@ final class PendingCommands implements AnswerListener {
 
     /** Fails all commands that were sent, because their answers are lost. */
     void failAll(String reason) {
-        pending.keySet().forEach(id -> fail(id, ExchangeFailure.unknownOutcome(reason)));
+        ids().forEach(id -> fail(id, ExchangeFailure.unknownOutcome(reason)));
     }
 
     /** Returns true if there was no leader for longer than a failover takes. */
@@ -85,7 +108,7 @@ final class PendingCommands implements AnswerListener {
         return modelOutput >= answeredOutput ? modelTimeline : 0;
     }
 
-    int size() {
+    synchronized int size() {
         return pending.size();
     }
 
@@ -94,10 +117,18 @@ final class PendingCommands implements AnswerListener {
         if (answeredOutput == Long.MAX_VALUE) {
             answeredOutput = answer.firstOutput() - 1;
         }
-        Sent sent = pending.remove(correlationId);
-        if (sent != null) {
-            latency.answered(nanoTime.getAsLong() - sent.nanos(), answer);
-            sent.promise().complete(copy(answer));
+        CommandListener listener;
+        long sent;
+        synchronized (this) {
+            sent = sentNanos.remove(correlationId);
+            listener = pending.remove(correlationId);
+        }
+        if (listener != null) {
+            latency.answered(nanoTime.getAsLong() - sent, answer);
+            long orderId = confirmed.idIn(answer);
+            if (orderId == 0 || !listener.onConfirmed(orderId, answer.firstOutput() + answer.outputs() - 1)) {
+                listener.onAnswer(copy(answer));
+            }
         }
     }
 
@@ -113,11 +144,20 @@ final class PendingCommands implements AnswerListener {
         connection = new Connection(connected, state, unchanged ? before.sinceNanos() : nanoTime.getAsLong());
     }
 
-    private void fail(long correlationId, ExchangeFailure failure) {
-        Sent sent = pending.remove(correlationId);
-        if (sent != null) {
-            sent.promise().fail(failure);
+    void fail(long correlationId, ExchangeFailure failure) {
+        CommandListener listener = remove(correlationId);
+        if (listener != null) {
+            listener.onFailure(failure);
         }
+    }
+
+    private synchronized @Nullable CommandListener remove(long correlationId) {
+        sentNanos.remove(correlationId);
+        return pending.remove(correlationId);
+    }
+
+    private synchronized List<Long> ids() {
+        return pending.keySet().stream().sorted().toList();
     }
 
     private static long correlation(byte[] command) {

@@ -6,6 +6,8 @@ import dev.bourse.exchange.client.ExchangeClient;
 import dev.bourse.exchange.client.ExchangeConnection;
 import dev.bourse.exchange.follow.ModelHost;
 import dev.bourse.exchange.follow.ModelSnapshots;
+import dev.bourse.exchange.follow.ModelStart;
+import dev.bourse.exchange.order.EncodedOrder;
 import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.protocol.WriteSessionEncoder;
@@ -13,13 +15,16 @@ import dev.bourse.exchange.session.Messages;
 import dev.bourse.gateway.model.ReadModel;
 import dev.bourse.gateway.order.Commands;
 import dev.bourse.gateway.order.CommittedAnswer;
+import dev.bourse.gateway.port.CommandListener;
 import dev.bourse.gateway.port.Exchange;
+import dev.bourse.gateway.port.ExchangeFailure;
 import dev.bourse.gateway.port.OutputQueue;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.CompositeFuture;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
@@ -43,6 +48,10 @@ public final class SequencerLink implements Exchange, Outputs {
      */
     private static final int OFFERED_BYTES = QUEUE_BYTES / 8;
 
+    private static final Duration REST = Duration.ofMillis(10);
+    private static final String NO_LEADER = "the exchange has no leader: ";
+    private static final String QUEUE_FULL = "too many commands wait for the exchange";
+
     private final FollowedOutputs.Source source;
     private final ModelSnapshots snapshots;
     private final PendingCommands commands;
@@ -50,6 +59,7 @@ public final class SequencerLink implements Exchange, Outputs {
     private final Clock clock;
     private volatile @Nullable ExchangeClient client;
     private volatile @Nullable Host host;
+    private volatile Supplier<ModelStart> first = ModelStart::first;
     private boolean closed;
     private final AtomicLong connections = new AtomicLong();
 
@@ -112,6 +122,42 @@ public final class SequencerLink implements Exchange, Outputs {
     }
 
     @Override
+    public void send(EncodedOrder command, CommandListener listener) {
+        long id = Messages.correlationOfCommand(command.buffer(), 0, command.length());
+        commands.await(id, listener);
+        ExchangeClient current = client;
+        if (current == null || commands.isWithoutLeader()) {
+            commands.fail(id, ExchangeFailure.unavailable(NO_LEADER + commands.state()));
+        } else if (!current.buffer(command.buffer(), 0, command.length())) {
+            commands.fail(id, ExchangeFailure.unavailable(QUEUE_FULL));
+        } else if (client != current) {
+            commands.failAll("the connection was lost");
+        }
+    }
+
+    @Override
+    public void flush() {
+        ExchangeClient current = client;
+        if (current != null) {
+            current.flush();
+        }
+    }
+
+    @Override
+    public void setOutputsUrgent(boolean urgent) {
+        Host begun = host;
+        if (begun != null) {
+            begun.restBetweenOutputs(urgent ? Duration.ZERO : REST);
+        }
+    }
+
+    /** Sets how a model without a snapshot starts. The supplier may block, and is retried if it throws. */
+    public SequencerLink startingWith(Supplier<ModelStart> start) {
+        first = start;
+        return this;
+    }
+
+    @Override
     public boolean offer(List<byte[]> group) {
         ExchangeClient current = client;
         if (current == null || !current.isConnected()) {
@@ -136,9 +182,9 @@ public final class SequencerLink implements Exchange, Outputs {
     private void dispatch(List<byte[]> group, Predicate<ExchangeClient> sending) {
         ExchangeClient current = client;
         if (current == null || commands.isWithoutLeader()) {
-            group.forEach(command -> commands.reject(command, "the exchange has no leader: " + commands.state()));
+            group.forEach(command -> commands.reject(command, NO_LEADER + commands.state()));
         } else if (!sending.test(current)) {
-            group.forEach(command -> commands.reject(command, "too many commands wait for the exchange"));
+            group.forEach(command -> commands.reject(command, QUEUE_FULL));
         } else if (client != current) {
             commands.failAll("the connection was lost");
         }
@@ -257,13 +303,18 @@ public final class SequencerLink implements Exchange, Outputs {
         }
 
         @Override
+        protected ModelStart first() {
+            return first.get();
+        }
+
+        @Override
         protected void begin(ReadModel fresh) {
             queue.execute(() -> owner.adopt(fresh));
         }
 
         @Override
         protected void apply(long output, DirectBuffer buffer, int offset, int length) {
-            queue.onOutput(output, buffer, offset, length);
+            queue.add(output, buffer, offset, length);
         }
 
         /** Stops the link, because only a restart compares the users and their rights with the restored exchange. */
@@ -275,6 +326,12 @@ public final class SequencerLink implements Exchange, Outputs {
         @Override
         protected void update(ReadModel current, boolean history) {
             commands.follow(timelines(), applied());
+        }
+
+        @Override
+        protected int work(long nowNanos) {
+            queue.flush();
+            return 0;
         }
 
         /** Also stops sending commands, since they might reach a different exchange. */

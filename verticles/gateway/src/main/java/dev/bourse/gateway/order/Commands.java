@@ -4,20 +4,27 @@ import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.margin.MarginTerms;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.message.TransferKey;
+import dev.bourse.exchange.order.EncodedOrder;
 import dev.bourse.exchange.order.NewOrder;
+import dev.bourse.exchange.protocol.AddInstrumentEncoder;
 import dev.bourse.exchange.protocol.AllocationState;
 import dev.bourse.exchange.protocol.CancelAllOfAccountEncoder;
 import dev.bourse.exchange.protocol.CancelAllOfInstrumentEncoder;
 import dev.bourse.exchange.protocol.CancelOrderEncoder;
+import dev.bourse.exchange.protocol.ChangeKycEncoder;
 import dev.bourse.exchange.protocol.DayOverride;
 import dev.bourse.exchange.protocol.FeeAsset;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MatchingPolicy;
+import dev.bourse.exchange.protocol.OpenAccountEncoder;
+import dev.bourse.exchange.protocol.OpenFirmAccountEncoder;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.ReplaceOrderEncoder;
+import dev.bourse.exchange.protocol.ScheduleActionEncoder;
 import dev.bourse.exchange.protocol.SetCancelTimerEncoder;
 import dev.bourse.exchange.protocol.SetKillSwitchEncoder;
 import dev.bourse.exchange.protocol.SetMarketHaltEncoder;
+import dev.bourse.exchange.protocol.SetTicksEncoder;
 import dev.bourse.exchange.protocol.SetWithdrawalFreezeEncoder;
 import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.Sides;
@@ -75,10 +82,9 @@ public final class Commands {
 
     /** Cancels an order. */
     public byte[] cancel(int account, OrderReference order) {
-        return copy(
-                order.isClientOrderId()
-                        ? writer.cancelOrder(++correlationId, account, order.clientOrderId())
-                        : writer.cancelOrder(++correlationId, account, order.id()));
+        return new EncodedOrder()
+                .cancel(++correlationId, account, order.id(), order.clientOrderId())
+                .toByteArray();
     }
 
     /** Cancels the buys, the sells or all orders of an account. */
@@ -101,6 +107,19 @@ public final class Commands {
                     SetKillSwitchEncoder.TEMPLATE_ID,
                     SetWithdrawalFreezeEncoder.TEMPLATE_ID,
                     SetMarketHaltEncoder.TEMPLATE_ID -> true;
+            default -> false;
+        };
+    }
+
+    /** Returns true if a command changes what order entry validates orders against. */
+    public static boolean changesReferenceData(byte[] command) {
+        return switch (Messages.templateId(new UnsafeBuffer(command), 0)) {
+            case AddInstrumentEncoder.TEMPLATE_ID,
+                    SetTicksEncoder.TEMPLATE_ID,
+                    ScheduleActionEncoder.TEMPLATE_ID,
+                    OpenAccountEncoder.TEMPLATE_ID,
+                    OpenFirmAccountEncoder.TEMPLATE_ID,
+                    ChangeKycEncoder.TEMPLATE_ID -> true;
             default -> false;
         };
     }

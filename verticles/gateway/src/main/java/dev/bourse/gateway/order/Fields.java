@@ -143,7 +143,7 @@ public final class Fields {
     }
 
     /** Returns true for 1 to 36 printable ASCII characters. */
-    public static boolean isClientId(String id) {
+    public static boolean isClientId(CharSequence id) {
         for (int i = 0; i < id.length(); i++) {
             if (id.charAt(i) < ' ' || id.charAt(i) > '~') {
                 return false;

@@ -48,14 +48,17 @@ public final class OrderReader {
      * @param connectionId the connection whose end cancels the order, or 0
      */
     public static NewOrder read(OrderValues values, int instrumentId, long connectionId) {
+        return fill(NewOrder.of(instrumentId), values, connectionId).build();
+    }
+
+    /** As {@link #read(OrderValues, int, long)}, into an empty builder. */
+    public static NewOrder.Builder fill(NewOrder.Builder order, OrderValues values, long connectionId) {
         require(values, OrderField.ORDER_TYPE);
         require(values, OrderField.SIDE);
         if (!values.has(OrderField.AMOUNT) && values.valueOrZero(OrderField.CLOSE_POSITION) == 0) {
             require(values, OrderField.QUANTITY);
         }
-        NewOrder.Builder order = NewOrder.of(instrumentId)
-                .clientOrderId(values.clientOrderId())
-                .set(OrderField.CONNECTION_ID, connectionId);
+        order.clientOrderId(values.clientOrderId()).set(OrderField.CONNECTION_ID, connectionId);
         long type = values.value(OrderField.ORDER_TYPE);
         if (type == OrderField.code(OrderType.MARKET) || type == OrderField.code(OrderType.STOP)) {
             // An order without a limit cannot rest.
@@ -70,7 +73,7 @@ public final class OrderReader {
             require(values, OrderField.STOP_PRICE);
             order.oneCancelsOther();
         }
-        return order.build();
+        return order;
     }
 
     /** Reads what a replace changes besides the price, the quantity and the stop price. */

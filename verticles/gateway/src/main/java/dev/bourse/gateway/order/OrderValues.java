@@ -23,5 +23,5 @@ public interface OrderValues {
     boolean isOneCancelsOther();
 
     /** The id that the client has given a new order, or an empty text. */
-    String clientOrderId();
+    CharSequence clientOrderId();
 }

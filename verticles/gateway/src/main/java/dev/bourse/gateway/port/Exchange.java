@@ -1,5 +1,6 @@
 package dev.bourse.gateway.port;
 
+import dev.bourse.exchange.order.EncodedOrder;
 import dev.bourse.gateway.order.CommittedAnswer;
 import io.vertx.core.Future;
 import java.util.List;
@@ -21,4 +22,17 @@ public interface Exchange {
 
     /** Sends commands that the exchange applies in order and with no other command in between, or not at all. */
     Future<List<CommittedAnswer>> submitTogether(List<byte[]> commands);
+
+    /** As {@link #submit}, without a future. The command may wait until {@link #flush}. */
+    default void send(EncodedOrder command, CommandListener listener) {
+        submit(command.toByteArray()).onSuccess(listener::onAnswer).onFailure(listener::onFailure);
+    }
+
+    /** Ends a batch of {@link #send} calls. */
+    default void flush() {}
+
+    /**
+     * Says whether a client waits for outputs. If not, they may arrive a few milliseconds late, which saves CPU time.
+     */
+    default void setOutputsUrgent(boolean urgent) {}
 }

@@ -81,8 +81,8 @@ public final class Client implements EventSink {
     }
 
     @Override
-    public void send(EventCursor.Entry entry) {
-        connection.send(EventDocuments.of(entry).json().put("type", "event"));
+    public void send(EventCursor events) {
+        connection.send(EventDocuments.of(events.entry()).json().put("type", "event"));
     }
 
     /** Sends the time and the sequence of the last event to a subscribed client. */

@@ -11,10 +11,10 @@ import dev.bourse.gateway.order.Fields;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
-import java.util.HashMap;
-import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.CopyOnWriteArraySet;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import org.agrona.collections.Int2ObjectHashMap;
 
 /**
  * Sends the events of an account or a firm to connections, in order and each once. Events for which a connection has no
@@ -24,7 +24,8 @@ public final class EventStreams {
 
     private final ExchangeService exchange;
     private final AccountAccess accounts;
-    private final Map<Account, Set<EventStream>> streams = new HashMap<>();
+    /** By account or firm. The lists are immutable, because a connection can end while they are iterated. */
+    private final Int2ObjectHashMap<List<EventStream>> streams = new Int2ObjectHashMap<>();
 
     /** A connection that receives events. */
     public interface EventSink {
@@ -35,20 +36,20 @@ public final class EventStreams {
         /** Whether the connection is open and can take another event now. */
         boolean hasRoom();
 
-        /** Sends the effect of one output on the account. */
-        void send(EventCursor.Entry entry);
+        /** Sends the cursor's next entry, without moving the cursor. */
+        void send(EventCursor events);
 
-        /** Ends the connection, because the gateway no longer has the events after a sequence. */
+        /** The model no longer has the events after a sequence. */
         void fellBehind(long sequence);
     }
 
-    EventStreams(ExchangeService exchange, AccountAccess accounts) {
+    public EventStreams(ExchangeService exchange, AccountAccess accounts) {
         this.exchange = exchange;
 
         this.accounts = accounts;
         exchange.listen(this::onEvent);
         exchange.onReplaced(() -> streams.values().stream()
-                .flatMap(Set::stream)
+                .flatMap(List::stream)
                 .toList()
                 .forEach(stream -> stream.sink.fellBehind(stream.sequence)));
     }
@@ -56,8 +57,10 @@ public final class EventStreams {
     /** Opens the stream of the events after a sequence. Stored events follow with {@link EventStream#resume}. */
     public EventStream open(Account account, long after, boolean withBalances, EventSink sink) {
         EventStream stream = new EventStream(account, after, withBalances, sink);
-        // A connection can end while the streams are iterated.
-        streams.computeIfAbsent(account, added -> new CopyOnWriteArraySet<>()).add(stream);
+        streams.put(
+                account.id(),
+                Stream.concat(of(account.id()).stream(), Stream.of(stream)).toList());
+        exchange.demand().watch();
         return stream;
     }
 
@@ -85,15 +88,19 @@ public final class EventStreams {
     public Future<Void> above(Account account, long after, int timeline, boolean withBalances) {
         requireOnHistory(after, timeline);
         return reached(account.id(), after).map(reached -> {
-            if (after < account.forgotten(withBalances)) {
-                throw Problem.of(
-                                ErrorCode.NO_LONGER_KEPT,
-                                "Events up to " + account.forgotten(withBalances)
-                                        + " are no longer stored. Continue after them")
-                        .field("after");
-            }
+            requireStored(after, account.forgotten(withBalances));
             return null;
         });
+    }
+
+    /** Rejects a sequence that precedes the latest deleted event. */
+    public static void requireStored(long after, long forgotten) {
+        if (after < forgotten) {
+            throw Problem.of(
+                            ErrorCode.NO_LONGER_KEPT,
+                            "Events up to " + forgotten + " are no longer stored. Continue after them")
+                    .field("after");
+        }
     }
 
     /** The timeline that the fields of a request name, or 0. */
@@ -105,7 +112,7 @@ public final class EventStreams {
      * After a restore, the lost sequences are reused for other events, so a client that has seen one of them must
      * reload everything.
      */
-    void requireOnHistory(long after, int timeline) {
+    public void requireOnHistory(long after, int timeline) {
         Timelines timelines = exchange.model().timelines();
         if (timeline != 0 && !timelines.includes(timeline, after)) {
             throw Problem.of(
@@ -122,7 +129,7 @@ public final class EventStreams {
     }
 
     /** Waits until the model has reached a sequence. Rejects one that the exchange has not reached yet. */
-    Future<Void> reached(int account, long after) {
+    public Future<Void> reached(int account, long after) {
         if (exchange.model().applied() < after && accounts.isOfApplicant(account)) {
             return Future.failedFuture(Problem.of(
                             ErrorCode.MODEL_BEHIND,
@@ -149,15 +156,21 @@ public final class EventStreams {
         if (streams.isEmpty()) {
             return;
         }
-        Account account = accounts.account(owner);
-        resumeAll(account);
-        if (account.firm() != 0) {
-            resumeAll(accounts.account(account.firm()));
+        resumeAll(of(owner));
+        int holder = exchange.model().holderOf(owner);
+        if (holder != owner) {
+            resumeAll(of(holder));
         }
     }
 
-    private void resumeAll(Account account) {
-        streams.getOrDefault(account, Set.of()).forEach(EventStream::resume);
+    private List<EventStream> of(int account) {
+        return streams.getOrDefault(account, List.of());
+    }
+
+    private static void resumeAll(List<EventStream> open) {
+        for (int i = 0; i < open.size(); i++) {
+            open.get(i).resume();
+        }
     }
 
     /** The position of a connection in the events. */
@@ -166,6 +179,7 @@ public final class EventStreams {
         private final Account account;
         private final boolean withBalances;
         private final EventSink sink;
+        private final EventCursor events;
         private long sequence;
         private boolean sending;
 
@@ -174,6 +188,7 @@ public final class EventStreams {
             this.account = account;
             this.sink = sink;
             sequence = after;
+            events = new EventCursor(account, after, withBalances);
         }
 
         /** All events up to this sequence have been sent. */
@@ -192,22 +207,24 @@ public final class EventStreams {
                 return;
             }
             sending = true;
-            EventCursor events = new EventCursor(account, sequence, withBalances);
+            events.seek(sequence);
             while (events.hasNext() && sink.hasRoom()) {
-                EventCursor.Entry entry = events.next();
-                sequence = entry.sequence();
-                if (accounts.mayRead(sink.principal(), entry.account())) {
-                    sink.send(entry);
+                sequence = events.sequence();
+                if (accounts.mayRead(sink.principal(), events.account())) {
+                    sink.send(events);
                 }
+                events.skip();
             }
             sending = false;
         }
 
         /** Ends the stream. */
         public void close() {
-            Set<EventStream> others = streams.get(account);
-            if (others != null && others.remove(this) && others.isEmpty()) {
-                streams.remove(account);
+            List<EventStream> others = new ArrayList<>(of(account.id()));
+            if (others.remove(this)) {
+                exchange.demand().unwatch();
+                streams.put(account.id(), others);
+                streams.remove(account.id(), List.of());
             }
         }
     }

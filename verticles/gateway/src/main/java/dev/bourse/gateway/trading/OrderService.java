@@ -1,8 +1,10 @@
 package dev.bourse.gateway.trading;
 
+import dev.bourse.exchange.order.EncodedOrder;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.order.SpotFlags;
+import dev.bourse.exchange.order.TickDivisor;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.ExchangeService;
@@ -22,6 +24,7 @@ import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
+import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,9 @@ import org.jspecify.annotations.Nullable;
  */
 public final class OrderService {
     private final ExchangeService exchange;
+    private final IntFunction<Future<Void>> loaded;
+    private final NewOrder.Builder builder = NewOrder.of(0);
+    private final EncodedOrder encoded = new EncodedOrder();
 
     /**
      * A command that the exchange has accepted.
@@ -51,8 +57,15 @@ public final class OrderService {
         }
     }
 
+    /** For the full model. */
     public OrderService(ExchangeService exchange) {
+        this(exchange, _ -> Future.succeededFuture());
+    }
+
+    /** @param loaded waits until the model has the orders of an account */
+    public OrderService(ExchangeService exchange, IntFunction<Future<Void>> loaded) {
         this.exchange = exchange;
+        this.loaded = loaded;
     }
 
     /** Asks the exchange what a new order would do. */
@@ -68,15 +81,28 @@ public final class OrderService {
     /** Prepares a new order. */
     public PreparedCommand<Confirmation> place(
             Request request, int account, ListedInstrument instrument, OrderValues values) {
-        NewOrder order = OrderReader.read(values, instrument.id(), request.connectionId());
-        byte[] strict = paid(request, account, exchange.commands().place(account, order));
+        encode(request, account, instrument, values, encoded);
+        byte[] strict = paid(request, account, encoded.toByteArray());
         byte[] command = request.spot().orElse(SpotTerms.PLAIN).lenient() ? SpotFlags.lenient(strict) : strict;
-        return new PreparedCommand<>(limited(request, instrument, command), answer -> {
-            CommandOutcome outcome = CommandOutcome.of(answer, 0);
-            return outcome.rejection().isEmpty()
-                    ? confirmed(outcome, answer)
-                    : repeatedOrRejected(account, instrument, order, outcome, answer);
-        });
+        return new PreparedCommand<>(command, answer -> placed(account, instrument, command, answer));
+    }
+
+    /** The first half of {@link #place}: validates a new order and encodes it, without allocating. */
+    public void encode(
+            Request request, int account, ListedInstrument instrument, OrderValues values, EncodedOrder into) {
+        OrderReader.fill(builder.reset(instrument.id()), values, request.connectionId())
+                .encode(exchange.commands().nextCorrelationId(), account, into);
+        TickDivisor.name(into, instrument.tickDivisor());
+        AccountAccess.keyLimits(request.principal(), instrument).limit(into);
+    }
+
+    /** The second half of {@link #place}: confirms or rejects the order. */
+    public Future<Confirmation> placed(
+            int account, ListedInstrument instrument, byte[] command, CommittedAnswer answer) {
+        CommandOutcome outcome = CommandOutcome.of(answer, 0);
+        return outcome.rejection().isEmpty()
+                ? confirmed(outcome, answer)
+                : repeatedOrRejected(account, instrument, NewOrder.ofCommand(command), outcome, answer);
     }
 
     /** Prepares the change of an order. */
@@ -99,12 +125,15 @@ public final class OrderService {
 
     /** Prepares the cancellation of an order. */
     public PreparedCommand<Confirmation> cancel(int account, OrderReference name) {
-        return new PreparedCommand<>(exchange.commands().cancel(account, name), answer -> {
-            CommandOutcome outcome = CommandOutcome.of(answer, name.id());
-            return outcome.rejection().isEmpty()
-                    ? confirmed(outcome, answer)
-                    : Future.failedFuture(Rejections.problem(outcome.rejection().get()));
-        });
+        return new PreparedCommand<>(exchange.commands().cancel(account, name), answer -> cancelled(name.id(), answer));
+    }
+
+    /** Confirms or rejects a cancel. The order ID is 0 if the request had a client order ID. */
+    public static Future<Confirmation> cancelled(long orderId, CommittedAnswer answer) {
+        CommandOutcome outcome = CommandOutcome.of(answer, orderId);
+        return outcome.rejection().isEmpty()
+                ? confirmed(outcome, answer)
+                : Future.failedFuture(Rejections.problem(outcome.rejection().get()));
     }
 
     /** Adds the ticks in which a command counts, and the limits of the caller's key. */
@@ -128,7 +157,8 @@ public final class OrderService {
             int account, ListedInstrument instrument, NewOrder order, CommandOutcome outcome, CommittedAnswer answer) {
         RejectReason reason = outcome.rejection().orElseThrow();
         if (reason == RejectReason.DUPLICATE_CLIENT_ORDER_ID) {
-            return exchange.reached(answer.lastOutput())
+            return loaded.apply(account)
+                    .compose(_ -> exchange.reached(answer.lastOutput()))
                     .map(_ -> new Confirmation(outcome, answer, repeated(account, order)));
         }
         // A take profit waits on the other side of the last price.

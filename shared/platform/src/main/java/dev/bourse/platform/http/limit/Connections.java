@@ -13,7 +13,7 @@ import java.util.function.BiConsumer;
  * A bounded table of open connections, with a share for each {@link Party}. It never refuses a new connection, because
  * that would let those who came first keep everybody else out, and a newcomer cannot show who it is before it has a
  * connection. It evicts instead: the least recently used connection of a party that is above its share, or of the party
- * that has the most if the table is full. Not thread-safe.
+ * that has the most if the table is full. Thread-safe.
  *
  * @param <C> type of the connections, with {@code equals} and {@code hashCode}
  */
@@ -46,7 +46,7 @@ public final class Connections<C> {
     }
 
     /** Adds a connection, or notes that it was just used, possibly by another party than before. */
-    public void put(C connection, Party party) {
+    public synchronized void put(C connection, Party party) {
         if (party.equals(parties.get(connection))) {
             touch(connection);
             return;
@@ -64,13 +64,15 @@ public final class Connections<C> {
     }
 
     /** Notes that a connection of the table was just used. */
-    public void touch(C connection) {
-        Party party = Objects.requireNonNull(parties.get(connection));
-        rankingOf(party).of(party).addLast(connection);
+    public synchronized void touch(C connection) {
+        Party party = parties.get(connection);
+        if (party != null) {
+            rankingOf(party).of(party).addLast(connection);
+        }
     }
 
     /** Removes a connection if it is in the table. */
-    public void remove(C connection) {
+    public synchronized void remove(C connection) {
         Party party = parties.remove(connection);
         if (party != null) {
             rankingOf(party).remove(party, connection);
@@ -78,12 +80,12 @@ public final class Connections<C> {
     }
 
     /** Returns true if a connection was added, and neither removed nor evicted. */
-    public boolean contains(C connection) {
+    public synchronized boolean contains(C connection) {
         return parties.containsKey(connection);
     }
 
     /** The number of connections. */
-    public int size() {
+    public synchronized int size() {
         return parties.size();
     }
 

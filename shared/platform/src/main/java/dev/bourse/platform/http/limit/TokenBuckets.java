@@ -100,6 +100,11 @@ public final class TokenBuckets<K> {
     }
 
     private TokenBucket bucket(K key, long nowNanos) {
-        return buckets.computeIfAbsent(key, added -> new TokenBucket(perSecond, burst, nowNanos));
+        TokenBucket bucket = buckets.get(key);
+        if (bucket == null) {
+            bucket = new TokenBucket(perSecond, burst, nowNanos);
+            buckets.put(key, bucket);
+        }
+        return bucket;
     }
 }

@@ -97,6 +97,17 @@ public final class ExchangeClient implements AutoCloseable {
         return enqueue(COMMAND, command, offset, length);
     }
 
+    /** As {@link #send}, but the command may wait until {@link #flush}, so that a burst needs only one wake-up. */
+    public boolean buffer(DirectBuffer command, int offset, int length) {
+        checkLength(length);
+        return write(COMMAND, command, offset, length);
+    }
+
+    /** Sends the buffered commands. Thread-safe. */
+    public void flush() {
+        loop.wake();
+    }
+
     /**
      * Queues commands that become one entry of the log. The core applies them in order, at the same time, and with no
      * other command in between. Each has its own answer. Thread-safe.
@@ -125,10 +136,16 @@ public final class ExchangeClient implements AutoCloseable {
     }
 
     private boolean enqueue(int type, DirectBuffer bytes, int offset, int length) {
-        boolean taken = queue.write(type, bytes, offset, length);
+        boolean taken = write(type, bytes, offset, length);
         if (taken) {
-            loop.wake();
-        } else {
+            flush();
+        }
+        return taken;
+    }
+
+    private boolean write(int type, DirectBuffer bytes, int offset, int length) {
+        boolean taken = queue.write(type, bytes, offset, length);
+        if (!taken) {
             pushedBack.incrementAndGet();
         }
         return taken;

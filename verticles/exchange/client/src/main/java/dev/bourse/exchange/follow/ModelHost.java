@@ -107,6 +107,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
      */
     public final void restBetweenOutputs(Duration rest) {
         restNanos = rest.toNanos();
+        wake.run();
     }
 
     /** Starts the thread. */
@@ -311,6 +312,7 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
         private boolean rested;
 
         private long polledAt;
+        private long restsUntil = runtime.nanoTime();
         private long reported;
         private long pacedAt = runtime.nanoTime();
         private long pacedMicros;
@@ -329,9 +331,15 @@ public class ModelHost<M extends ExchangeModel> implements AutoCloseable {
                 return 0;
             }
             long nanos = Math.min(Sleeper.timeout(SLEEP_NANOS, runtime.nanoTime() - readAt), dueInNanos());
-            long restEnd = readAt + restNanos;
+            long rest = restNanos;
+            long restEnd = readAt + rest;
+            if (rest == 0 && restsUntil - polledAt > 0) {
+                // The rest was cancelled, but outputs wake nobody until it would have ended.
+                return 0;
+            }
             // Outputs during a rest wake nobody, so a long sleep needs a poll that began after its end.
             rested = nanos > 0 && restEnd - polledAt > 0 && reader.restUntil(restEnd);
+            restsUntil = rested && rest > 0 ? restEnd : restsUntil;
             return rested ? Math.clamp(restEnd - runtime.nanoTime(), 1, nanos) : nanos;
         }
 

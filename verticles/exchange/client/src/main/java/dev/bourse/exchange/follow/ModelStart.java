@@ -2,6 +2,7 @@ package dev.bourse.exchange.follow;
 
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
+import dev.bourse.exchange.state.Timelines;
 import java.util.function.Consumer;
 
 /**
@@ -11,8 +12,14 @@ import java.util.function.Consumer;
  * @param number the last output that is already in the model, or 0 if there is none
  * @param missed how many outputs were purged before the reader received them; 0 at a first start
  * @param filling fills an empty model with the initial state
+ * @param timelines those of an initial state that another process has supplied, otherwise none
  */
-public record ModelStart(Kind kind, long number, long missed, Consumer<ExchangeModel> filling) {
+public record ModelStart(Kind kind, long number, long missed, Consumer<ExchangeModel> filling, Timelines timelines) {
+    /** A start whose timelines the subscription knows. */
+    public ModelStart(Kind kind, long number, long missed, Consumer<ExchangeModel> filling) {
+        this(kind, number, missed, filling, Timelines.NONE);
+    }
+
     /** Where the initial state comes from. */
     public enum Kind {
         /** The model is empty and receives all outputs. */

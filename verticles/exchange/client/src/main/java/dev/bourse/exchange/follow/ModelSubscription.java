@@ -313,7 +313,8 @@ public final class ModelSubscription implements AutoCloseable {
         }
         if (snapshot == null) {
             stage = new Empty();
-            begin(follower.first(), ofExchange);
+            ModelStart first = follower.first();
+            begin(first, keepsRecords ? ofExchange : first.timelines());
         } else {
             stage = new Verifying(snapshot);
             next = snapshot.head().number();

@@ -7,7 +7,6 @@ import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.exchange.protocol.PlaceOrderDecoder;
-import dev.bourse.exchange.protocol.PlaceOrderEncoder;
 import dev.bourse.exchange.protocol.PlaceOrderWithOptionsEncoder;
 import dev.bourse.exchange.protocol.SelfTradePrevention;
 import dev.bourse.exchange.protocol.Side;
@@ -33,17 +32,24 @@ import org.jspecify.annotations.Nullable;
  */
 @SuppressWarnings({"EnumOrdinal", "ArrayRecordComponent"}) // The array is copied, and compared by its content.
 public record NewOrder(int instrumentId, String clientOrderId, long[] values) implements OrderOptions {
+    /** The number of fields of an order without options. They are the first ones of {@link OrderField}. */
+    public static final int PLAIN = OrderField.PLAIN.length;
+
     private static final int HEADER = MessageHeaderEncoder.ENCODED_LENGTH;
-    private static final int PLAIN = OrderField.PLAIN.length;
 
     /** Prefer the {@link Builder}. */
     public NewOrder {
         // A plain order has no room for options, because a gateway stores many orders.
+        values = Arrays.copyOf(values, usedFields(values));
+    }
+
+    /** The number of values without the trailing options that are not set. */
+    static int usedFields(long[] values) {
         int length = values.length;
         while (length > PLAIN && values[length - 1] == 0) {
             length--;
         }
-        values = Arrays.copyOf(values, length);
+        return length;
     }
 
     @Override
@@ -59,10 +65,15 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
     /** Returns the order that an output has accepted, without its options. */
     public static NewOrder of(OrderAcceptedDecoder event) {
         long[] values = new long[PLAIN];
+        readPlain(event, values);
+        return new NewOrder(event.instrumentId(), event.clientOrderId(), values);
+    }
+
+    /** Copies the {@link #PLAIN} values of an accepted order to the start of an array. */
+    public static void readPlain(OrderAcceptedDecoder event, long[] values) {
         for (OrderField field : OrderField.PLAIN) {
             values[field.ordinal()] = field.readOutput(event.buffer(), event.offset());
         }
-        return new NewOrder(event.instrumentId(), event.clientOrderId(), values);
     }
 
     /** Returns the order in a command that {@link #command} or {@link #dryRun} has written. */
@@ -84,10 +95,15 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
     public NewOrder with(OrderOptionsSetDecoder event) {
         Builder order = of(instrumentId).clientOrderId(clientOrderId);
         System.arraycopy(values, 0, order.values, 0, PLAIN);
-        for (OrderField option : OrderField.OPTIONS) {
-            order.set(option, option.readOutput(event.buffer(), event.offset()));
-        }
+        readOptions(event, order.values);
         return order.build();
+    }
+
+    /** Copies the options of an accepted order to an array that has room for all fields. */
+    public static void readOptions(OrderOptionsSetDecoder event, long[] values) {
+        for (OrderField option : OrderField.OPTIONS) {
+            values[option.ordinal()] = option.readOutput(event.buffer(), event.offset());
+        }
     }
 
     /** Returns this order in ticks that are finer by a factor. */
@@ -134,36 +150,18 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
 
     /** Returns the command that places the order for an account. */
     public byte[] command(long correlationId, int accountId) {
-        return write(correlationId, accountId, Flag.NO);
+        return encode(correlationId, accountId).toByteArray();
     }
 
     /** Returns the command that asks what the order would do, and changes nothing. */
     public byte[] dryRun(long correlationId, int accountId) {
-        return write(correlationId, accountId, Flag.YES);
+        EncodedOrder command = encode(correlationId, accountId);
+        command.options().dryRun(Flag.YES);
+        return command.toByteArray();
     }
 
-    private byte[] write(long correlationId, int accountId, Flag dryRun) {
-        boolean plain = values.length == PLAIN && dryRun == Flag.NO;
-        byte[] command =
-                new byte[HEADER + (plain ? PlaceOrderEncoder.BLOCK_LENGTH : PlaceOrderWithOptionsEncoder.BLOCK_LENGTH)];
-        UnsafeBuffer buffer = new UnsafeBuffer(command);
-        MessageHeaderEncoder header = new MessageHeaderEncoder();
-        new PlaceOrderEncoder()
-                .wrapAndApplyHeader(buffer, 0, header)
-                .correlationId(correlationId)
-                .accountId(accountId)
-                .instrumentId(instrumentId)
-                .clientOrderId(clientOrderId);
-        if (!plain) {
-            // The longer command starts with the fields of the plain one.
-            new PlaceOrderWithOptionsEncoder()
-                    .wrapAndApplyHeader(buffer, 0, header)
-                    .dryRun(dryRun);
-        }
-        for (int i = 0; i < values.length; i++) {
-            OrderField.ALL.get(i).writeCommand(buffer, HEADER, values[i]);
-        }
-        return command;
+    private EncodedOrder encode(long correlationId, int accountId) {
+        return new EncodedOrder().place(correlationId, accountId, instrumentId, clientOrderId, values);
     }
 
     /** Returns whether this order is a resend of the accepted one, on any connection. */
@@ -272,12 +270,20 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
         private static final long[] DEFAULTS =
                 OrderField.ALL.stream().mapToLong(OrderField::byDefault).toArray();
 
-        private final int instrumentId;
+        private int instrumentId;
         private final long[] values = DEFAULTS.clone();
-        private String clientOrderId = "";
+        private CharSequence clientOrderId = "";
 
         private Builder(int instrumentId) {
             this.instrumentId = instrumentId;
+        }
+
+        /** Starts another order, as {@link NewOrder#of(int)} does. */
+        public Builder reset(int instrument) {
+            instrumentId = instrument;
+            clientOrderId = "";
+            System.arraycopy(DEFAULTS, 0, values, 0, values.length);
+            return this;
         }
 
         /** Sets any field. */
@@ -287,7 +293,7 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
         }
 
         /** Sets the id that the client chose: up to 36 printable ASCII characters. */
-        public Builder clientOrderId(String id) {
+        public Builder clientOrderId(CharSequence id) {
             clientOrderId = id;
             return this;
         }
@@ -328,7 +334,12 @@ public record NewOrder(int instrumentId, String clientOrderId, long[] values) im
 
         /** Returns the order. The builder can be used further. */
         public NewOrder build() {
-            return new NewOrder(instrumentId, clientOrderId, values);
+            return new NewOrder(instrumentId, clientOrderId.toString(), values);
+        }
+
+        /** Encodes the same bytes as {@link NewOrder#command}, without building the order. */
+        public void encode(long correlationId, int accountId, EncodedOrder into) {
+            into.place(correlationId, accountId, instrumentId, clientOrderId, values);
         }
     }
 }

@@ -39,12 +39,22 @@ public record OrderKey(long id, long maxOrderValue, long maxDayValue, int collar
             return limited;
         }
         byte[] limited = Arrays.copyOf(command, HEADER + PlaceOrderWithOptionsEncoder.BLOCK_LENGTH);
-        new PlaceOrderWithOptionsEncoder()
-                .wrapAndApplyHeader(new UnsafeBuffer(limited), 0, new MessageHeaderEncoder())
-                .keyId(id)
+        write(new PlaceOrderWithOptionsEncoder()
+                .wrapAndApplyHeader(new UnsafeBuffer(limited), 0, new MessageHeaderEncoder()));
+        return limited;
+    }
+
+    /** Adds these limits to a new order. */
+    public void limit(EncodedOrder command) {
+        if (id != 0) {
+            write(command.options());
+        }
+    }
+
+    private void write(PlaceOrderWithOptionsEncoder command) {
+        command.keyId(id)
                 .keyMaxOrderValue(maxOrderValue)
                 .keyMaxDayValue(maxDayValue)
                 .keyCollarBps(collarBps);
-        return limited;
     }
 }

@@ -44,6 +44,13 @@ public final class TickDivisor {
         return named;
     }
 
+    /** Adds the sender's tick divisor to a new order. */
+    public static void name(EncodedOrder command, int divisor) {
+        if (divisor != 1) {
+            command.options().tickDivisor(divisor);
+        }
+    }
+
     static boolean replaces(byte[] command) {
         int template =
                 new MessageHeaderDecoder().wrap(new UnsafeBuffer(command), 0).templateId();

@@ -33,6 +33,16 @@ public final class OutputDecoder {
      *     does not know. To skip what it adds would give wrong balances
      */
     public void decode(DirectBuffer buffer, int offset) {
+        listener.onHeader(checkHeader(buffer, offset), buffer.getLong(offset + TIME, MessageHeaderDecoder.BYTE_ORDER));
+        if (widening.widen(buffer, offset)) {
+            dispatcher.dispatch(widening.message(), 0, listener);
+        } else {
+            dispatcher.dispatch(buffer, offset, listener);
+        }
+    }
+
+    /** Returns the number of the next output, for a reader that skips its content. Throws as {@link #decode} does. */
+    public long checkHeader(DirectBuffer buffer, int offset) {
         long number = buffer.getLong(offset + NUMBER, MessageHeaderDecoder.BYTE_ORDER);
         if (number != listener.number() + 1) {
             throw new IllegalStateException("output " + number + " came after output " + listener.number());
@@ -40,11 +50,6 @@ public final class OutputDecoder {
         if (header.wrap(buffer, offset).version() > DataVersion.NEWEST) {
             DataVersion.require("output " + number + " of the exchange", header.version());
         }
-        listener.onHeader(number, buffer.getLong(offset + TIME, MessageHeaderDecoder.BYTE_ORDER));
-        if (widening.widen(buffer, offset)) {
-            dispatcher.dispatch(widening.message(), 0, listener);
-        } else {
-            dispatcher.dispatch(buffer, offset, listener);
-        }
+        return number;
     }
 }

@@ -4,13 +4,16 @@ import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.Sides;
 import dev.bourse.market.position.FifoLots;
 import dev.bourse.market.snapshot.Snapshot;
+import java.util.AbstractCollection;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,9 +28,12 @@ public final class Account {
     /** By asset number. */
     private final TreeMap<Integer, FifoLots> taxLots = new TreeMap<>();
 
-    final TreeMap<Long, Order> open = new TreeMap<>();
+    /** Finds the entries of {@link #balances} without boxing. */
+    private final Int2ObjectHashMap<Balance> balanceIndex = new Int2ObjectHashMap<>();
+
+    private final SortedIds open = new SortedIds();
     /** Open and ended orders. */
-    private final SortedIds orders = new SortedIds();
+    final SortedIds orders = new SortedIds();
     /** The output number of the latest mass cancel, by {@link #massCancelKey}. */
     final TreeMap<Integer, Long> massCancels = new TreeMap<>();
 
@@ -71,6 +77,11 @@ public final class Account {
     /** The number of the account's firm, 0 if it has none. */
     public int firm() {
         return firm == null ? 0 : firm.id;
+    }
+
+    /** The number of the account's firm, or its own if it has none. */
+    public int holder() {
+        return firm == null ? id : firm.id;
     }
 
     /** Whether this stands for all accounts of a firm. */
@@ -159,7 +170,19 @@ public final class Account {
 
     /** Open orders with an id above {@code afterId}, oldest first. */
     public Collection<Order> openOrders(long afterId) {
-        return Collections.unmodifiableCollection(open.tailMap(afterId, false).values());
+        return new AbstractCollection<>() {
+            @Override
+            public Iterator<Order> iterator() {
+                return open.after(afterId)
+                        .mapToObj(each -> model.orderOf(each).share())
+                        .iterator();
+            }
+
+            @Override
+            public int size() {
+                return afterId == 0 ? open.size() : (int) open.after(afterId).count();
+            }
+        };
     }
 
     /** Stored orders with an id above {@code afterId}, open or ended, oldest first. */
@@ -251,7 +274,11 @@ public final class Account {
 
     /** The balance of an asset, for a caller that will change it. */
     Balance balanceOf(Asset asset) {
-        Balance balance = balances.computeIfAbsent(asset.id(), added -> new Balance());
+        Balance balance = balanceIndex.get(asset.id());
+        if (balance == null) {
+            balance = balances.computeIfAbsent(asset.id(), added -> new Balance());
+            balanceIndex.put(asset.id(), balance);
+        }
         model.balanceChanges.touch(this, asset, balance);
         return balance;
     }
@@ -269,13 +296,13 @@ public final class Account {
     /** Updates the position after the balance of its base asset has changed for an unknown reason. */
     void found(ListedInstrument instrument, long unitsBefore) {
         long units = balance(instrument.base()).total();
-        if (units != unitsBefore) {
+        if (units != unitsBefore && model.isFull()) {
             positionOf(instrument).found(units);
         }
     }
 
     void add(Order order) {
-        open.put(order.id(), order);
+        open.add(order.id());
         orders.add(order.id());
         if (firm != null) {
             firm.add(order);
@@ -289,10 +316,10 @@ public final class Account {
         }
     }
 
-    void delete(Order order) {
-        orders.remove(order.id());
+    void delete(long orderId) {
+        orders.remove(orderId);
         if (firm != null) {
-            firm.delete(order);
+            firm.delete(orderId);
         }
     }
 
@@ -324,8 +351,27 @@ public final class Account {
         }
     }
 
+    /** Forgets what {@link MemberState} has loaded, once the history has removed the orders. */
+    void clear() {
+        open.clear();
+        orders.clear();
+        balances.clear();
+        balanceIndex.clear();
+    }
+
+    /** Saves or loads what order entry needs for a member, except for orders. */
+    void transferMemberState(Snapshot snapshot) {
+        forgotten = snapshot.number("forgotten", forgotten);
+        lastLiquidation = snapshot.number("last liquidation", lastLiquidation);
+        transferBalances(snapshot);
+    }
+
+    private void transferBalances(Snapshot snapshot) {
+        snapshot.objects("balances", balances, int.class, _ -> new Balance(), balance -> balance.transfer(snapshot));
+    }
+
     /** Saves or loads everything except orders, events and the firm, which the model adds again. */
-    void transfer(Snapshot snapshot) {
+    void transfer(Snapshot snapshot, boolean full) {
         kyc = snapshot.value("kyc", kyc);
         kycMicros = snapshot.number("kyc micros", kycMicros);
         kycChange = snapshot.number("kyc change", kycChange);
@@ -334,13 +380,15 @@ public final class Account {
         closed = snapshot.flag("closed", closed);
         operatorLimits = snapshot.value("limits of the operator", operatorLimits);
         firmLimits = snapshot.value("limits of the firm", firmLimits);
+        if (!full) {
+            return;
+        }
         forgotten = snapshot.number("forgotten", forgotten);
         forgottenBalances = snapshot.number("forgotten balances", forgottenBalances);
         lastLiquidation = snapshot.number("last liquidation", lastLiquidation);
         since = snapshot.number("since", since);
         snapshot.values("mass cancels", massCancels, int.class, long.class);
-        snapshot.objects(
-                "balances", balances, int.class, asset -> new Balance(), balance -> balance.transfer(snapshot));
+        transferBalances(snapshot);
         snapshot.objects("tax lots", taxLots, int.class, asset -> new FifoLots(), lots -> lots.transfer(snapshot));
         snapshot.objects(
                 "positions",

@@ -1,10 +1,9 @@
 package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.account.Accounts;
-import dev.bourse.gateway.model.BalanceEvent.Amounts;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,8 +12,9 @@ import org.jspecify.annotations.Nullable;
  * fees of the exchange. Not thread-safe.
  */
 final class BalanceChanges {
-    private final List<Touched> before = new ArrayList<>();
-    private final Consumer<BalanceEvent> events;
+    private final Touched[] before =
+            Stream.generate(Touched::new).limit(BalanceEventRows.MAX_BALANCES).toArray(Touched[]::new);
+    private int touched;
     private @Nullable Account owner;
     /** The number of the output that is being applied, or 0. */
     private long sequence;
@@ -23,10 +23,13 @@ final class BalanceChanges {
     BalanceEvent.Cause cause = BalanceEvent.Cause.ORDER;
 
     /** A balance, with the amounts that it had before the output. */
-    private record Touched(Asset asset, Balance now, long available, long held) {}
+    private static final class Touched {
+        @Nullable
+        Asset asset;
 
-    BalanceChanges(Consumer<BalanceEvent> events) {
-        this.events = events;
+        Balance now = new Balance();
+        long available;
+        long held;
     }
 
     void begin(long output, long time) {
@@ -42,38 +45,52 @@ final class BalanceChanges {
         }
         assert owner == null || owner.equals(account) : "an output changes the balances of one account";
         owner = account;
-        for (Touched known : before) {
-            if (known.asset().id() == asset.id()) {
+        for (int index = 0; index < touched; index++) {
+            if (before[index].now.equals(balance)) {
                 return;
             }
         }
-        before.add(new Touched(asset, balance, balance.available, balance.held));
+        Touched next = before[touched++];
+        next.asset = asset;
+        next.now = balance;
+        next.available = balance.available;
+        next.held = balance.held;
     }
 
-    /** Passes on the margin of an account, whose limit or state the output has changed. */
-    void add(int account, MarginStatus margin) {
-        events.accept(
-                new BalanceEvent(sequence, timeMicros, account, BalanceEvent.Cause.MARGIN, List.of(), List.of(margin)));
+    /** Stores the margin of an account, whose limit or state the output has changed. */
+    void add(Account account, MarginStatus margin) {
+        account.model.history.store(new BalanceEvent(
+                sequence, timeMicros, account.id(), BalanceEvent.Cause.MARGIN, List.of(), List.of(margin)));
+        account.model.changed = account;
     }
 
-    /** Passes on the event of the output, if it has changed a balance. */
+    /** Stores the event of the output, if it has changed a balance. */
     void end() {
         if (owner != null) {
-            List<Amounts> changed = new ArrayList<>(before.size());
-            for (Touched old : before) {
-                Balance now = old.now();
-                if (now.available != old.available() || now.held != old.held()) {
-                    owner.model.loans.changed(old.asset().id(), old.available(), now.available);
-                    changed.add(new Amounts(old.asset(), now.available, now.held));
-                }
-            }
-            if (!changed.isEmpty()) {
-                events.accept(
-                        new BalanceEvent(sequence, timeMicros, owner.id(), cause, List.copyOf(changed), List.of()));
-            }
+            store(owner);
         }
         owner = null;
         sequence = 0;
-        before.clear();
+        touched = 0;
+    }
+
+    private void store(Account account) {
+        ReadModel model = account.model;
+        BalanceEventRows rows = model.history.balanceRows;
+        int row = 0;
+        int changed = 0;
+        for (int index = 0; index < touched; index++) {
+            Touched old = before[index];
+            if (old.now.available != old.available || old.now.held != old.held) {
+                Asset asset = Objects.requireNonNull(old.asset);
+                model.loans.changed(asset.id(), old.available, old.now.available);
+                row = changed == 0 ? rows.begin(sequence, timeMicros, account.id(), cause) : row;
+                rows.setBalance(row, changed++, asset, old.now.available, old.now.held);
+            }
+        }
+        if (changed > 0) {
+            model.history.storeBalances(account, row);
+            model.changed = account;
+        }
     }
 }

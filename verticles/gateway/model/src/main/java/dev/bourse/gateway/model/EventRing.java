@@ -88,7 +88,7 @@ public final class EventRing<T extends Sequenced> {
         return sequence;
     }
 
-    private int row(int position) {
+    int row(int position) {
         return rows[(first + Objects.checkIndex(position, size)) & (rows.length - 1)];
     }
 }

@@ -112,6 +112,9 @@ public final class FirmDirectory {
         model.accountOf(allocation.account())
                 .balanceOf(portion.buy() ? instrument.base() : instrument.quote())
                 .hold(-sign * delivery);
+        if (!model.isFull()) {
+            return;
+        }
         int owner = allocation.state() == AllocationState.BOOKED ? allocation.receiver() : allocation.account();
         if (model.accountOf(owner).block) {
             unallocated.add(
@@ -157,6 +160,9 @@ public final class FirmDirectory {
                                 .toList(),
                         Member.class,
                         member -> join(member.id(), firm.id(), member.name(), member.block())));
+    }
+
+    void transferAllocations(Snapshot snapshot) {
         unallocated.transfer(snapshot);
         snapshot.values(
                 "allocations",

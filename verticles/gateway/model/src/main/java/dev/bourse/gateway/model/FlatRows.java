@@ -23,6 +23,8 @@ final class FlatRows {
     private final BitSet shared = new BitSet();
 
     private final IntArrayList free = new IntArrayList();
+    private final Columns writer = new Columns(false);
+    private final Columns reader = new Columns(true);
     private int end;
 
     private static final class Page {
@@ -71,31 +73,59 @@ final class FlatRows {
         return Objects.requireNonNull(pages.get(row / PAGE).objects[row % PAGE * objects + column]);
     }
 
-    /** Sets the numbers from a column on. */
-    void set(int row, int column, long... values) {
-        System.arraycopy(values, 0, own(row).numbers, row % PAGE * numbers + column, values.length);
+    /** Sets one number. */
+    void set(int row, int column, long value) {
+        own(row).numbers[row % PAGE * numbers + column] = value;
     }
 
     void setObject(int row, int column, @Nullable Object value) {
         own(row).objects[row % PAGE * objects + column] = value;
     }
 
-    /**
-     * Exposes a row's numbers, from a column on, as a snapshot to which an object can save its fields or from which it
-     * can load them.
-     */
-    Snapshot columns(int row, int from, boolean loading) {
-        long[] page = (loading ? pages.get(row / PAGE) : own(row)).numbers;
-        return new Snapshot(loading) {
-            private int column = from;
+    /** Writes a row's numbers from a column on. The result is valid until the next call. */
+    Columns write(int row, int from) {
+        return writer.moveTo(own(row), row, from);
+    }
 
-            @Override
-            public long number(String name, long value) {
-                int at = row % PAGE * numbers + Objects.checkIndex(column++, numbers);
-                page[at] = loading ? page[at] : value;
-                return page[at];
+    /** Reads a row's numbers from a column on. The result is valid until the next call. */
+    Snapshot read(int row, int from) {
+        return reader.moveTo(pages.get(row / PAGE), row, from);
+    }
+
+    /** Consecutive columns of a row, as a snapshot through which an object saves or loads its fields. */
+    final class Columns extends Snapshot {
+        private long[] page = {};
+        private int at;
+        private int rowEnd;
+
+        private Columns(boolean loading) {
+            super(loading);
+        }
+
+        private Columns moveTo(Page ofRow, int row, int column) {
+            page = ofRow.numbers;
+            at = row % PAGE * numbers + column;
+            rowEnd = at - column + numbers;
+            return this;
+        }
+
+        Columns put(long value) {
+            page[Objects.checkIndex(at++, rowEnd)] = value;
+            return this;
+        }
+
+        Columns put(boolean flag) {
+            return put(flag ? 1 : 0);
+        }
+
+        @Override
+        public long number(String name, long value) {
+            if (isLoading()) {
+                return page[Objects.checkIndex(at++, rowEnd)];
             }
-        };
+            put(value);
+            return value;
+        }
     }
 
     /** Returns the present rows, which another thread may read while this table changes. Copies no row. */

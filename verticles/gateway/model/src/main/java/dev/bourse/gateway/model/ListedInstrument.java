@@ -336,6 +336,11 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
         return prices.previousClose / tickQuoteUnits;
     }
 
+    void executedAt(long priceTicks) {
+        traded(priceTicks);
+        marketPrice = priceTicks;
+    }
+
     void traded(long priceTicks) {
         prices.trade(value(priceTicks, 1));
     }
@@ -391,7 +396,7 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
         return new Listing(id, symbol, base, quote, lotBaseUnits, tickQuoteUnits);
     }
 
-    void transfer(Snapshot snapshot) {
+    void transfer(Snapshot snapshot, boolean full) {
         fees = fees.transfer(snapshot);
         feeAsset = snapshot.value("fee asset", feeAsset);
         durations = snapshot.value("durations", durations);
@@ -405,8 +410,10 @@ public final class ListedInstrument implements OrderSteps, PricedInstrument {
         delisted = snapshot.flag("delisted", delisted);
         rules = snapshot.value("rules", rules);
         prices.transfer(snapshot);
-        book.transfer(snapshot);
-        volume.transfer(snapshot);
+        if (full) {
+            book.transfer(snapshot);
+            volume.transfer(snapshot);
+        }
         setTicks(snapshot.value("tick divisors", ticks), snapshot.value("tick table", grid));
     }
 }

@@ -74,7 +74,7 @@ public final class Loans {
 
     /** Follows the available balance of a customer. */
     void changed(int asset, long before, long after) {
-        if (before < 0 || after < 0) {
+        if ((before < 0 || after < 0) && model.isFull()) {
             lent.merge(asset, Math.min(0, before) - Math.min(0, after), Long::sum);
         }
     }
@@ -89,7 +89,7 @@ public final class Loans {
     private MarginStatus value(Account account, ExchangeCredit credit) {
         portfolio.begin(credit.currency());
         account.balances.forEach((asset, balance) -> portfolio.addAvailable(asset, balance.available));
-        for (Order order : account.open.reversed().values()) {
+        for (Order order : List.copyOf(account.openOrders(0)).reversed()) {
             boolean exit = order.placed().isExit();
             if (order.isBuy()) {
                 portfolio.addBuy(order.instrument, order.remaining, order.held, exit);

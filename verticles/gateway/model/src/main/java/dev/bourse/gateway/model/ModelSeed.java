@@ -229,11 +229,16 @@ final class ModelSeed implements ExchangeStateVisitor {
 
     @Override
     public void balance(int account, int asset, long available, long held) {
-        model.setBalance(model.accountOf(account), asset(asset), available, held);
+        if (model.isFull()) {
+            model.setBalance(model.accountOf(account), asset(asset), available, held);
+        }
     }
 
     @Override
     public void order(ExchangeOrder state) {
+        if (!model.isFull()) {
+            return;
+        }
         ListedInstrument instrument = Objects.requireNonNull(model.instruments.get(state.instrument()));
         Order order = new Order(state.id(), state.account(), instrument, exchangeState.time(), state.terms());
         order.complete = false;

@@ -2,8 +2,10 @@ package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.Flag;
+import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
 import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
 import dev.bourse.exchange.protocol.OrderType;
@@ -11,23 +13,35 @@ import dev.bourse.exchange.protocol.Side;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.market.snapshot.Snapshot;
+import java.util.Arrays;
+import org.agrona.MutableDirectBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An order in its current state. Prices are in ticks, quantities in lots, times in microseconds since 1970 UTC. Not
  * thread-safe.
  */
+@SuppressWarnings("EnumOrdinal") // The ordinal of a field is the index of its value.
 public final class Order {
     /** How many numbers {@link #transferProgress} has. */
     static final int PROGRESS_NUMBERS = 15;
 
     private static final Status[] STATES = Status.values();
 
-    final ListedInstrument instrument;
-    final int account;
-    private final long id;
-    private final long createdMicros;
-    private NewOrder placed;
+    /** The values of the placed order, by the ordinal of their field. Grows only for an order with options. */
+    private long[] values = new long[NewOrder.PLAIN];
+    /** See {@link ClientOrderIds}. */
+    final long[] clientId = new long[ClientOrderIds.WORDS];
+
+    ListedInstrument instrument;
+    int account;
+    /** Whether a reader may hold a reference. If not, the model reuses this object once the order has ended. */
+    boolean shared;
+
+    private long id;
+    private long createdMicros;
+    /** Built on demand. */
+    private @Nullable NewOrder placed;
     /**
      * The terms after the latest corporate action or change of a peak, an expiry, a trail or a bracket, or null if
      * there was none.
@@ -69,22 +83,85 @@ public final class Order {
         CANCELLED
     }
 
-    Order(long id, int account, ListedInstrument instrument, long createdMicros, NewOrder placed) {
-        this(id, account, instrument, createdMicros, placed, instrument.tickDivisor());
+    /** An empty order, for {@link #reset}. */
+    Order(ListedInstrument instrument) {
+        this.instrument = instrument;
     }
 
-    Order(long id, int account, ListedInstrument instrument, long createdMicros, NewOrder placed, int tickDivisor) {
-        this.id = id;
-        this.account = account;
-        this.instrument = instrument;
-        this.createdMicros = createdMicros;
-        this.placed = placed;
+    Order(long id, int account, ListedInstrument instrument, long createdMicros, NewOrder placed) {
+        this(instrument);
+        reset(id, account, instrument, createdMicros);
+        ClientOrderIds.pack(placed.clientOrderId(), clientId);
+        setPlaced(placed);
+        open();
+        shared = true;
+    }
+
+    /** Turns this object into the order that an output has accepted. */
+    void accept(OrderAcceptedDecoder event, ListedInstrument traded) {
+        reset(event.orderId(), event.accountId(), traded, event.timestamp());
+        NewOrder.readPlain(event, values);
+        ClientOrderIds.read(
+                event.buffer(), event.offset() + OrderAcceptedDecoder.clientOrderIdEncodingOffset(), clientId);
+        open();
+    }
+
+    /** Gives this object another identity. The caller then sets the terms and the progress. */
+    void reset(long orderId, int owner, ListedInstrument traded, long timeMicros) {
+        id = orderId;
+        account = owner;
+        instrument = traded;
+        createdMicros = timeMicros;
+        Arrays.fill(values, 0);
+        placed = null;
+        restated = null;
+        announced = OrderChange.NONE;
+        suspended = false;
+        cancelReason = null;
+    }
+
+    /** Sets each field of {@link #transferProgress} to its initial value. */
+    private void open() {
+        complete = true;
+        tickDivisor = instrument.tickDivisor();
+        stopPrice = placedStopPrice();
+        price = placed(OrderField.PRICE);
+        quantity = placed(OrderField.QUANTITY);
+        remaining = quantity;
+        filled = 0;
+        held = 0;
+        value = 0;
+        fee = 0;
+        baseFee = 0;
+        tradedBefore = false;
         updatedMicros = createdMicros;
-        this.tickDivisor = tickDivisor;
-        price = placed.price();
-        stopPrice = placed.triggerPrice();
-        quantity = placed.quantity();
-        remaining = placed.quantity();
+        triggered = false;
+        status = Status.NEW;
+    }
+
+    private void setPlaced(NewOrder terms) {
+        placed = null;
+        values = terms.values();
+    }
+
+    /** Sets a value of the placed order after a {@link #reset}. */
+    void setPlaced(int field, long number) {
+        if (field >= values.length) {
+            makeRoomForOptions();
+        }
+        values[field] = number;
+    }
+
+    private void makeRoomForOptions() {
+        if (values.length < OrderField.ALL.size()) {
+            values = Arrays.copyOf(values, OrderField.ALL.size());
+        }
+    }
+
+    /** Marks the order as {@link #shared}. */
+    Order share() {
+        shared = true;
+        return this;
     }
 
     public long id() {
@@ -93,7 +170,12 @@ public final class Order {
 
     /** The client order id, empty if there is none. */
     public String clientOrderId() {
-        return placed.clientOrderId();
+        return placed().clientOrderId();
+    }
+
+    /** Writes the client order ID as 36 zero-padded ASCII bytes. */
+    public void writeClientOrderId(MutableDirectBuffer buffer, int offset) {
+        ClientOrderIds.write(clientId, buffer, offset);
     }
 
     public int account() {
@@ -113,15 +195,15 @@ public final class Order {
     }
 
     public Side side() {
-        return placed.side();
+        return isBuy() ? Side.BUY : Side.SELL;
     }
 
     public OrderType type() {
-        return placed.type();
+        return placed().type();
     }
 
     public TimeInForce timeInForce() {
-        return placed.timeInForce();
+        return placed().timeInForce();
     }
 
     /** The divisor of the ticks in which this order's prices are expressed. An order that has ended keeps its ticks. */
@@ -140,7 +222,7 @@ public final class Order {
     }
 
     void refine(int factor) {
-        placed = placed.refined(factor);
+        setPlaced(placed().refined(factor));
         restated = restated == null ? null : restated.refined(factor);
         price *= factor;
         stopPrice *= factor;
@@ -182,12 +264,35 @@ public final class Order {
 
     /** The order as the exchange accepted it, before any change. */
     public NewOrder placed() {
-        return placed;
+        NewOrder built = buildPlaced();
+        placed = built;
+        return built;
+    }
+
+    /** One field of {@link #placed()}. Allocates nothing. */
+    public long placed(OrderField field) {
+        return field.ordinal() < values.length ? values[field.ordinal()] : 0;
+    }
+
+    /** The {@link NewOrder#triggerPrice} of {@link #placed()}. Allocates nothing. */
+    public long placedStopPrice() {
+        long ofStopLeg = placed(OrderField.OCO_STOP_PRICE);
+        return ofStopLeg == 0 ? placed(OrderField.STOP_PRICE) : ofStopLeg;
+    }
+
+    /** The number of leading fields of {@link #placed()} that can have a value. */
+    int placedFields() {
+        return values.length;
+    }
+
+    private NewOrder buildPlaced() {
+        NewOrder built = placed;
+        return built == null ? new NewOrder(instrument.id(), ClientOrderIds.unpack(clientId), values) : built;
     }
 
     /** As {@link #placed}, with what corporate actions and an {@link OrderChange} have changed. */
     public NewOrder terms() {
-        return restated == null ? placed : restated;
+        return restated == null ? placed() : restated;
     }
 
     /** Returns true if {@link #placed} no longer has all terms. */
@@ -225,8 +330,10 @@ public final class Order {
     }
 
     void setOptions(OrderOptionsSetDecoder event) {
-        placed = placed.with(event);
-        stopPrice = placed.triggerPrice();
+        makeRoomForOptions();
+        NewOrder.readOptions(event, values);
+        placed = null;
+        stopPrice = placedStopPrice();
         suspended = event.suspended() == Flag.YES;
     }
 
@@ -276,8 +383,8 @@ public final class Order {
         return !triggered && (type() == OrderType.STOP || type() == OrderType.STOP_LIMIT);
     }
 
-    boolean isBuy() {
-        return placed.isBuy();
+    public boolean isBuy() {
+        return placed(OrderField.SIDE) == Side.BUY.value();
     }
 
     /** The data needed to create an order. */
@@ -288,7 +395,7 @@ public final class Order {
     }
 
     Placement placement() {
-        return new Placement(id, account, instrument, createdMicros, placed);
+        return new Placement(id, account, instrument, createdMicros, buildPlaced());
     }
 
     /** Transfers the fields that change while the order trades. */

@@ -2,16 +2,19 @@ package dev.bourse.gateway.model;
 
 import dev.bourse.exchange.order.OrderChange;
 import dev.bourse.exchange.protocol.CancelReason;
+import dev.bourse.exchange.protocol.ExecutedDecoder;
 import dev.bourse.exchange.protocol.Liquidity;
+import dev.bourse.exchange.protocol.OrderCancelledDecoder;
 
 /**
  * The events of orders. The object of a row tells its kind: the liquidity of an execution, the reason of a cancel, a
  * {@link Kind}, or the event itself if it is a rare one.
  */
 final class OrderEventRows extends EventRows<AccountEvent> {
-    private static final int EXECUTION_NUMBERS = 8;
+    static final int EXECUTION_NUMBERS = 8;
 
     private final OrderRows orders;
+    private final EventVisitor.Execution execution = new EventVisitor.Execution();
 
     private enum Kind {
         ACCEPTED,
@@ -29,38 +32,85 @@ final class OrderEventRows extends EventRows<AccountEvent> {
 
     @Override
     int add(AccountEvent event) {
-        int row = rows.add();
-        long owner = ((long) orders.retain(event.order()) << Integer.SIZE) | event.order().account;
-        rows.set(row, SEQUENCE, event.sequence(), event.timeMicros(), owner);
-        rows.setObject(row, 0, setDetails(row, event));
+        int row = begin(event.sequence(), event.timeMicros(), event.order().share());
+        rows.setObject(row, 0, setDetails(rows.write(row, DETAILS), event));
         return row;
     }
 
+    /** As {@link #add}, without an event object. The next two methods do the same. */
+    int addAccepted(long sequence, Order order) {
+        int row = begin(sequence, order.createdMicros(), order);
+        rows.write(row, DETAILS).put(order.isSuspended());
+        rows.setObject(row, 0, Kind.ACCEPTED);
+        return row;
+    }
+
+    int addExecuted(long id, ExecutedDecoder fill, Order order) {
+        int row = begin(fill.outputNumber(), fill.timestamp(), order);
+        FlatRows.Columns details = rows.write(row, DETAILS);
+        details.put(id).put(fill.matchId()).put(fill.price()).put(fill.quantity());
+        details.put(fill.value()).put(fill.fee()).put(fill.baseFee()).put(fill.remaining());
+        rows.setObject(row, 0, fill.liquidity());
+        return row;
+    }
+
+    int addCancelled(OrderCancelledDecoder cancel, Order order) {
+        int row = begin(cancel.outputNumber(), cancel.timestamp(), order);
+        rows.set(row, DETAILS, cancel.quantity());
+        rows.setObject(row, 0, cancel.reason());
+        return row;
+    }
+
+    private int begin(long sequence, long timeMicros, Order order) {
+        int row = rows.add();
+        long owner = ((long) orders.retain(order) << Integer.SIZE) | order.account;
+        rows.write(row, SEQUENCE).put(sequence).put(timeMicros).put(owner);
+        return row;
+    }
+
+    /** Passes an event to a visitor. The frequent kinds need no object. */
+    void visit(int row, EventVisitor visitor) {
+        Object kind = rows.object(row, 0);
+        long time = rows.number(row, TIME);
+        if (kind == Kind.ACCEPTED) {
+            visitor.onAccepted(sequence(row), time, orders.peek(orderRow(row)), detail(row, 0) != 0);
+        } else if (kind instanceof CancelReason reason) {
+            visitor.onCancelled(sequence(row), time, orders.peek(orderRow(row)), detail(row, 0), reason);
+        } else if (kind instanceof Liquidity liquidity) {
+            visitor.onExecuted(
+                    sequence(row),
+                    time,
+                    orders.peek(orderRow(row)),
+                    execution.load(rows.read(row, DETAILS)),
+                    liquidity);
+        } else {
+            visitor.onOther(get(row));
+        }
+    }
+
     /** Returns the object of the row. */
-    private Object setDetails(int row, AccountEvent event) {
+    private static Object setDetails(FlatRows.Columns details, AccountEvent event) {
         return switch (event) {
             case AccountEvent.Accepted accepted -> {
-                rows.set(row, DETAILS, accepted.suspended() ? 1 : 0);
+                details.put(accepted.suspended());
                 yield Kind.ACCEPTED;
             }
             case AccountEvent.Executed fill -> {
-                rows.set(row, DETAILS, fill.id(), fill.match(), fill.price(), fill.quantity());
-                rows.set(row, DETAILS + 4, fill.value(), fill.fee(), fill.baseFee(), fill.remaining());
+                details.put(fill.id()).put(fill.match()).put(fill.price()).put(fill.quantity());
+                details.put(fill.value()).put(fill.fee()).put(fill.baseFee()).put(fill.remaining());
                 yield fill.liquidity();
             }
             case AccountEvent.Cancelled cancel -> {
-                rows.set(row, DETAILS, cancel.quantity());
+                details.put(cancel.quantity());
                 yield cancel.reason();
             }
             case AccountEvent.Replaced replace
             when replace.change().equals(OrderChange.NONE) -> {
-                rows.set(row, DETAILS, replace.price(), replace.quantity(), replace.stopPrice(), replace.remaining());
-                rows.set(
-                        row,
-                        DETAILS + 4,
-                        replace.keptPriority() ? 1 : 0,
-                        replace.automatic() ? 1 : 0,
-                        replace.suspended() ? 1 : 0);
+                details.put(replace.price())
+                        .put(replace.quantity())
+                        .put(replace.stopPrice())
+                        .put(replace.remaining());
+                details.put(replace.keptPriority()).put(replace.automatic()).put(replace.suspended());
                 yield Kind.REPLACED;
             }
             case AccountEvent.Replaced _, AccountEvent.Triggered _, AccountEvent.Amended _, AccountEvent.Adjusted _ ->

@@ -13,7 +13,6 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.agrona.collections.IntArrayList;
-import org.agrona.collections.IntArrayQueue;
 import org.agrona.collections.Long2ObjectHashMap;
 import org.agrona.collections.LongHashSet;
 
@@ -30,16 +29,15 @@ final class OrderHistory {
     final ClientOrderIndex byClientOrderId = new ClientOrderIndex(orderRows);
 
     private final ReadModel model;
-    private final FairHistory<Integer> ended;
-    private final FairHistory<Integer> events;
-    private final FairHistory<Integer> balanceEvents;
+    private final FairRows ended;
+    private final FairRows events;
+    private final FairRows balanceEvents;
 
     OrderHistory(ReadModel model, ReadModel.Bounds bounds) {
         this.model = model;
-        ended = new FairHistory<>(bounds.orders(), row -> model.holderOf(orderRows.account(row)), IntArrayQueue::new);
-        events = new FairHistory<>(bounds.events(), row -> model.holderOf(eventRows.account(row)), IntArrayQueue::new);
-        balanceEvents = new FairHistory<>(
-                Math.ceilDiv(bounds.events(), 4), row -> model.holderOf(balanceRows.account(row)), IntArrayQueue::new);
+        ended = new FairRows(bounds.orders());
+        events = new FairRows(bounds.events());
+        balanceEvents = new FairRows(Math.ceilDiv(bounds.events(), 4));
     }
 
     Optional<Order> order(long id) {
@@ -66,35 +64,61 @@ final class OrderHistory {
     /** The order must have its final state. */
     void end(Order order) {
         open.remove(order.id());
-        model.accountOf(order.account).end(order);
+        Account account = model.accountOf(order.account);
+        account.end(order);
         orderRows.flattenIfEnded(order);
-        Integer oldest = ended.add(order.row);
-        if (oldest != null) {
-            Order dropped = orderRows.get(oldest);
-            model.accountOf(dropped.account).delete(dropped);
-            byClientOrderId.remove(dropped);
-            orderRows.release(oldest);
-        }
+        evictOrder(ended.add(order.row, account.holder()));
     }
 
     void store(AccountEvent event) {
-        int row = eventRows.add(event);
-        model.accountOf(event.order().account).storeEvent(row);
-        // The history evicts a firm's oldest event, which is also the oldest event of the account that it belongs to.
-        Integer oldest = events.add(row);
-        if (oldest != null) {
-            model.accountOf(eventRows.account(oldest)).forgetOldestEvent();
-            eventRows.remove(oldest);
-        }
+        storeEvent(model.accountOf(event.order().account), eventRows.add(event));
     }
 
     void store(BalanceEvent event) {
-        int row = balanceRows.add(event);
-        model.accountOf(event.account()).storeBalances(row);
-        Integer oldest = balanceEvents.add(row);
-        if (oldest != null) {
-            model.accountOf(balanceRows.account(oldest)).forgetOldestBalances();
-            balanceRows.remove(oldest);
+        storeBalances(model.accountOf(event.account()), balanceRows.add(event));
+    }
+
+    void storeEvent(Account account, int row) {
+        account.storeEvent(row);
+        evictEvent(events.add(row, account.holder()));
+    }
+
+    void storeBalances(Account account, int row) {
+        account.storeBalances(row);
+        evictBalances(balanceEvents.add(row, account.holder()));
+    }
+
+    /** Removes the orders and events of a firm, or of an account without one. */
+    void removeAll(Account holder) {
+        events.removeAll(holder.id(), this::evictEvent);
+        balanceEvents.removeAll(holder.id(), this::evictBalances);
+        ended.removeAll(holder.id(), this::evictOrder);
+        for (Order order : List.copyOf(holder.openOrders(0))) {
+            open.remove(order.id());
+            evictOrder(order.row);
+        }
+    }
+
+    private void evictOrder(int row) {
+        if (row != FairRows.NONE) {
+            model.accountOf(orderRows.account(row)).delete(orderRows.id(row));
+            byClientOrderId.remove(row);
+            orderRows.release(row);
+        }
+    }
+
+    /** The oldest event of a firm is also the oldest event of the account that it belongs to. */
+    private void evictEvent(int row) {
+        if (row != FairRows.NONE) {
+            model.accountOf(eventRows.account(row)).forgetOldestEvent();
+            eventRows.remove(row);
+        }
+    }
+
+    private void evictBalances(int row) {
+        if (row != FairRows.NONE) {
+            model.accountOf(balanceRows.account(row)).forgetOldestBalances();
+            balanceRows.remove(row);
         }
     }
 
@@ -105,13 +129,13 @@ final class OrderHistory {
      */
     void transfer(Snapshot snapshot, List<Account> accounts, Runnable release) {
         List<Order> openOrders = new ArrayList<>();
-        accounts.stream().filter(each -> !each.isFirm).forEach(each -> openOrders.addAll(each.open.values()));
+        accounts.stream().filter(each -> !each.isFirm).forEach(each -> openOrders.addAll(each.openOrders(0)));
         OrderRows pastOrders = orderRows.frozen();
         OrderEventRows pastEvents = eventRows.frozen(pastOrders);
         BalanceEventRows pastBalances = balanceRows.frozen();
-        IntArrayList endedOrders = rowsOf(ended);
-        IntArrayList ofOrders = rowsOf(events);
-        IntArrayList ofBalances = rowsOf(balanceEvents);
+        IntArrayList endedOrders = ended.list();
+        IntArrayList ofOrders = events.list();
+        IntArrayList ofBalances = balanceEvents.list();
         List<Order> loadedOpen = transferOrders(snapshot, openOrders);
         release.run();
 
@@ -154,12 +178,6 @@ final class OrderHistory {
                 },
                 order -> order.transfer(snapshot));
         return loaded;
-    }
-
-    private static IntArrayList rowsOf(FairHistory<Integer> history) {
-        IntArrayList rows = new IntArrayList(history.size(), IntArrayList.DEFAULT_NULL_VALUE);
-        history.forEach(rows::addInt);
-        return rows;
     }
 
     /** Creates the objects lazily, so that they are never all in memory at once. */

@@ -1,11 +1,8 @@
 package dev.bourse.gateway.model;
 
-import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.CancelReason;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
+import java.util.ArrayDeque;
 import java.util.Optional;
 import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * ended no longer changes, so it is stored as a row of numbers, and later readers get a copy. Not thread-safe.
  */
 final class OrderRows {
-    private static final int ID_WORDS = 5;
+    private static final int MAX_SPARE_ORDERS = 4_096;
     private static final int MAX_TERMS = 8;
 
     private static final int REFERENCES = 0;
@@ -27,7 +24,7 @@ final class OrderRows {
 
     private static final int TERMS = 5;
     private static final int CLIENT_ID = TERMS + MAX_TERMS;
-    private static final int PROGRESS = CLIENT_ID + ID_WORDS;
+    private static final int PROGRESS = CLIENT_ID + ClientOrderIds.WORDS;
 
     /** The order, or only its instrument once the order is stored as a row of numbers. */
     private static final int SUBJECT = 0;
@@ -41,12 +38,21 @@ final class OrderRows {
     /** Connections ask for it at once, to send the event that has ended it. */
     private @Nullable Order lastEnded;
 
+    private final ArrayDeque<Order> spare = new ArrayDeque<>();
+    private @Nullable Order peeked;
+
     OrderRows() {
         this(new FlatRows(PROGRESS + Order.PROGRESS_NUMBERS, 2));
     }
 
     private OrderRows(FlatRows rows) {
         this.rows = rows;
+    }
+
+    /** An object for a new order. It is that of an ended order, if no reader has seen that one. */
+    Order obtain(ListedInstrument instrument) {
+        Order reused = spare.pollLast();
+        return reused == null ? new Order(instrument) : reused;
     }
 
     /** Returns the row of an order, and retains it until {@link #release} has been called once for each such call. */
@@ -57,7 +63,12 @@ final class OrderRows {
         } else {
             order.row = rows.add();
             byId.put(order.id(), order.row);
-            rows.set(order.row, REFERENCES, 1, order.id(), order.account, order.createdMicros());
+            rows.write(order.row, REFERENCES)
+                    .put(1)
+                    .put(order.id())
+                    .put(order.account)
+                    .put(order.createdMicros());
+            rows.write(order.row, CLIENT_ID).numbers("client order ID", order.clientId, 0, ClientOrderIds.WORDS);
             rows.setObject(order.row, SUBJECT, order);
             flattenIfEnded(order);
         }
@@ -82,41 +93,68 @@ final class OrderRows {
         if (order.status == Order.Status.NEW || order.isRestated()) {
             return;
         }
-        long[] values = order.placed().values();
         long present = 0;
-        int count = 0;
-        for (int field = 0; field < values.length; field++) {
-            if (values[field] != 0) {
-                present |= 1L << field;
-                values[count++] = values[field];
-            }
+        for (int field = order.placedFields() - 1; field >= 0; field--) {
+            present |= order.placed(OrderField.ALL.get(field)) == 0 ? 0 : 1L << field;
         }
-        if (count <= MAX_TERMS) {
-            rows.set(order.row, PRESENT, present);
-            rows.set(order.row, TERMS, Arrays.copyOf(values, count));
-            rows.set(order.row, CLIENT_ID, words(order.clientOrderId()));
-            order.transferProgress(rows.columns(order.row, PROGRESS, false));
-            lastEnded = order;
-            rows.setObject(order.row, SUBJECT, order.instrument);
-            rows.setObject(order.row, OUTCOME, order.cancelReason == null ? order.status : order.cancelReason);
+        if (Long.bitCount(present) > MAX_TERMS) {
+            return;
         }
+        FlatRows.Columns terms = rows.write(order.row, PRESENT).put(present);
+        for (long left = present; left != 0; left &= left - 1) {
+            terms.put(order.placed(OrderField.ALL.get(Long.numberOfTrailingZeros(left))));
+        }
+        order.transferProgress(rows.write(order.row, PROGRESS));
+        rows.setObject(order.row, SUBJECT, order.instrument);
+        rows.setObject(order.row, OUTCOME, order.cancelReason == null ? order.status : order.cancelReason);
+        if (lastEnded != null && !lastEnded.shared && spare.size() < MAX_SPARE_ORDERS) {
+            spare.add(lastEnded);
+        }
+        lastEnded = order;
     }
 
+    /** An order that the caller may keep. */
     Order get(int row) {
-        Object subject = rows.object(row, SUBJECT);
-        if (subject instanceof Order order) {
+        Order order = object(row);
+        return (order == null ? load(row, new Order(instrument(row))) : order).share();
+    }
+
+    /** An order that is valid until the next call or output. */
+    Order peek(int row) {
+        Order order = object(row);
+        if (order != null) {
             return order;
         }
-        if (lastEnded != null && lastEnded.id() == id(row)) {
-            return lastEnded;
+        peeked = load(row, peeked == null ? new Order(instrument(row)) : peeked);
+        return peeked;
+    }
+
+    private @Nullable Order object(int row) {
+        if (rows.object(row, SUBJECT) instanceof Order order) {
+            return order;
         }
-        ListedInstrument instrument = (ListedInstrument) subject;
-        NewOrder placed = new NewOrder(instrument.id(), clientOrderId(row), terms(row));
-        Order order = new Order(id(row), account(row), instrument, rows.number(row, CREATED), placed, 1);
-        order.transferProgress(rows.columns(row, PROGRESS, true));
+        return lastEnded != null && lastEnded.id() == id(row) ? lastEnded : null;
+    }
+
+    private ListedInstrument instrument(int row) {
+        return (ListedInstrument) rows.object(row, SUBJECT);
+    }
+
+    private Order load(int row, Order order) {
+        order.reset(id(row), account(row), instrument(row), rows.number(row, CREATED));
+        readClientId(row, order.clientId);
+        int column = TERMS;
+        for (long left = rows.number(row, PRESENT); left != 0; left &= left - 1) {
+            order.setPlaced(Long.numberOfTrailingZeros(left), rows.number(row, column++));
+        }
+        order.transferProgress(rows.read(row, PROGRESS));
         order.cancelReason = rows.object(row, OUTCOME) instanceof CancelReason reason ? reason : null;
         order.row = row;
         return order;
+    }
+
+    void readClientId(int row, long[] words) {
+        rows.read(row, CLIENT_ID).numbers("client order ID", words, 0, words.length);
     }
 
     long id(int row) {
@@ -135,34 +173,5 @@ final class OrderRows {
     /** See {@link FlatRows#frozen}. The copy cannot look orders up by id, and may read only the id of an open order. */
     OrderRows frozen() {
         return new OrderRows(rows.frozen());
-    }
-
-    private long[] terms(int row) {
-        long[] values = new long[OrderField.ALL.size()];
-        int column = TERMS;
-        for (long left = rows.number(row, PRESENT); left != 0; left &= left - 1) {
-            values[Long.numberOfTrailingZeros(left)] = rows.number(row, column++);
-        }
-        return values;
-    }
-
-    /** Packs a client order id into longs. The last byte holds its length. */
-    private static long[] words(String clientOrderId) {
-        long[] words = new long[ID_WORDS];
-        ByteBuffer.allocate(ID_WORDS * Long.BYTES)
-                .put(clientOrderId.getBytes(StandardCharsets.US_ASCII))
-                .put(ID_WORDS * Long.BYTES - 1, (byte) clientOrderId.length())
-                .rewind()
-                .asLongBuffer()
-                .get(words);
-        return words;
-    }
-
-    private String clientOrderId(int row) {
-        ByteBuffer bytes = ByteBuffer.allocate(ID_WORDS * Long.BYTES);
-        for (int word = 0; word < ID_WORDS; word++) {
-            bytes.putLong(rows.number(row, CLIENT_ID + word));
-        }
-        return new String(bytes.array(), 0, bytes.get(bytes.capacity() - 1), StandardCharsets.US_ASCII);
     }
 }

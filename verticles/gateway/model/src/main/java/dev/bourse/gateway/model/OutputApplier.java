@@ -1,11 +1,13 @@
 package dev.bourse.gateway.model;
 
+import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.BlockTrades;
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.margin.MarginTerms;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderChange;
+import dev.bourse.exchange.order.OrderField;
 import dev.bourse.exchange.protocol.AccountClosedDecoder;
 import dev.bourse.exchange.protocol.AccountLimitsSetDecoder;
 import dev.bourse.exchange.protocol.AccountListener;
@@ -138,12 +140,14 @@ final class OutputApplier
 
     @Override
     public void onOrderAccepted(OrderAcceptedDecoder event) {
-        ListedInstrument instrument = Objects.requireNonNull(
-                model.instruments.get(event.instrumentId()), "an order refers to an unknown instrument");
-        Order order = new Order(event.orderId(), event.accountId(), instrument, event.timestamp(), NewOrder.of(event));
+        ListedInstrument instrument = instrument(event.instrumentId());
+        Order order = model.history.orderRows.obtain(instrument);
+        order.accept(event, instrument);
         model.history.add(order);
         hold(order, event.held());
-        position(order).open(order.isBuy(), order.remaining);
+        if (model.isFull()) {
+            position(order).open(order.isBuy(), order.remaining);
+        }
         if (event.hasOptions() == Flag.NO) {
             publishAccepted(event.outputNumber(), order);
         }
@@ -175,38 +179,46 @@ final class OutputApplier
         order.baseFee += event.baseFee();
         order.updatedMicros = event.timestamp();
         settle(order, event);
-        position(order).open(order.isBuy(), -event.quantity());
-        order.instrument.traded(event.price());
-        order.instrument.marketPrice = event.price();
-        if (event.liquidity() != Liquidity.TAKER) {
-            order.instrument.book().execute(order.id(), event.quantity());
+        if (model.isFull()) {
+            recordTrade(order, event);
         }
-        if (order.isBuy()) {
-            order.instrument.volume().add(event.timestamp(), event.quantity());
-        }
-        position(order)
-                .trade(
-                        order.isBuy(),
-                        event.matchId(),
-                        event.timestamp(),
-                        new Fill(event.quantity(), event.value(), event.fee(), event.baseFee()));
         if (ends) {
             order.status = Status.FILLED;
             model.history.end(order);
         }
-        model.publish(new AccountEvent.Executed(
-                model.timelines.current().idOf(event.outputNumber()),
-                event.outputNumber(),
-                event.timestamp(),
-                order,
+        long id = model.timelines.current().idOf(event.outputNumber());
+        model.publish(order, model.history.eventRows.addExecuted(id, event, order));
+    }
+
+    /** Updates what only queries need: the book, the position, the fee account and unallocated trades. */
+    private void recordTrade(Order order, ExecutedDecoder event) {
+        ListedInstrument instrument = order.instrument;
+        Account exchange = model.accountOf(Accounts.EXCHANGE);
+        exchange.balanceOf(instrument.quote()).available += event.fee();
+        if (event.baseFee() != 0) {
+            exchange.balanceOf(instrument.base()).available += event.baseFee();
+        }
+        if (model.accountOf(order.account).block) {
+            model.firms.unallocated.add(
+                    BlockTrades.key(order.account, instrument.id(), order.isBuy()),
+                    event.quantity(),
+                    event.value(),
+                    event.fee());
+        }
+        Position position = position(order);
+        position.open(order.isBuy(), -event.quantity());
+        instrument.executedAt(event.price());
+        if (event.liquidity() != Liquidity.TAKER) {
+            instrument.book().execute(order.id(), event.quantity());
+        }
+        if (order.isBuy()) {
+            instrument.volume().add(event.timestamp(), event.quantity());
+        }
+        position.trade(
+                order.isBuy(),
                 event.matchId(),
-                event.price(),
-                event.quantity(),
-                event.value(),
-                event.fee(),
-                event.baseFee(),
-                event.remaining(),
-                event.liquidity()));
+                event.timestamp(),
+                new Fill(event.quantity(), event.value(), event.fee(), event.baseFee()));
     }
 
     @Override
@@ -215,8 +227,13 @@ final class OutputApplier
         TradeAmendment amendment = TradeAmendment.of(event);
         model.amended.add(amendment);
         instrument.restate(event.lastPrice(), event.closePrice());
-        amendPosition(event);
-        if (model.accountOf(event.accountId()).block) {
+        if (!model.tracks(event.accountId())) {
+            return;
+        }
+        if (model.isFull()) {
+            amendPosition(event);
+        }
+        if (model.isFull() && model.accountOf(event.accountId()).block) {
             model.firms.unallocated.add(
                     BlockTrades.key(event.accountId(), instrument.id(), amendment.buy()),
                     event.quantity() - event.oldQuantity(),
@@ -248,16 +265,17 @@ final class OutputApplier
     @Override
     public void onOrderCancelled(OrderCancelledDecoder event) {
         Order order = model.orderOf(event.orderId());
-        position(order).open(order.isBuy(), -event.quantity());
+        if (model.isFull()) {
+            position(order).open(order.isBuy(), -event.quantity());
+            order.instrument.book().remove(order.id());
+        }
         hold(order, 0);
-        order.instrument.book().remove(order.id());
         order.remaining = 0;
         order.status = Status.CANCELLED;
         order.cancelReason = event.reason();
         order.updatedMicros = event.timestamp();
         model.history.end(order);
-        model.publish(new AccountEvent.Cancelled(
-                event.outputNumber(), event.timestamp(), order, event.quantity(), event.reason()));
+        model.publish(order, model.history.eventRows.addCancelled(event, order));
     }
 
     @Override
@@ -277,11 +295,13 @@ final class OutputApplier
     @Override
     public void onOrderReplaced(OrderReplacedDecoder event) {
         Order order = model.orderOf(event.orderId());
-        position(order).open(order.isBuy(), event.remaining() - order.remaining);
-        if (event.keptPriority() == Flag.YES) {
-            order.instrument.book().reduce(order.id(), event.remaining());
-        } else {
-            order.instrument.book().remove(order.id());
+        if (model.isFull()) {
+            position(order).open(order.isBuy(), event.remaining() - order.remaining);
+            if (event.keptPriority() == Flag.YES) {
+                order.instrument.book().reduce(order.id(), event.remaining());
+            } else {
+                order.instrument.book().remove(order.id());
+            }
         }
         order.price = event.price();
         order.stopPrice = event.stopPrice() == 0 ? order.stopPrice : event.stopPrice();
@@ -342,8 +362,10 @@ final class OutputApplier
         account.balanceOf(instrument.base()).available +=
                 instrument.baseUnits(buy ? event.quantity() : -event.quantity());
         account.balanceOf(instrument.quote()).available += (buy ? -event.value() : event.value()) - event.fee();
-        account.positionOf(instrument)
-                .trade(buy, 0, event.timestamp(), new Fill(event.quantity(), event.value(), event.fee(), 0));
+        if (model.isFull()) {
+            account.positionOf(instrument)
+                    .trade(buy, 0, event.timestamp(), new Fill(event.quantity(), event.value(), event.fee(), 0));
+        }
     }
 
     @Override
@@ -382,9 +404,11 @@ final class OutputApplier
         Account account = model.accountOf(event.accountId());
         Asset asset = asset(event.assetId());
         account.balanceOf(asset).set(event.available(), event.held());
-        Position.Origin origin =
-                event.state() == TransferState.PAID ? paid(account, asset, event) : Position.Origin.NONE;
-        model.transfers.apply(event, origin);
+        if (model.isFull()) {
+            Position.Origin origin =
+                    event.state() == TransferState.PAID ? paid(account, asset, event) : Position.Origin.NONE;
+            model.transfers.apply(event, origin);
+        }
     }
 
     @Override
@@ -392,7 +416,8 @@ final class OutputApplier
         model.balanceChanges.cause = Cause.valueOf(event.cause().name());
         Account account = model.accountOf(event.accountId());
         account.balanceOf(asset(event.assetId())).set(event.available(), event.held());
-        if (event.cause() == AdjustmentCause.DIVIDEND || event.cause() == AdjustmentCause.FRACTION) {
+        if (model.isFull()
+                && (event.cause() == AdjustmentCause.DIVIDEND || event.cause() == AdjustmentCause.FRACTION)) {
             ListedInstrument named = instrument(event.instrumentId());
             Position position = account.positionOf(named);
             if (event.assetId() == named.base().id()) {
@@ -459,7 +484,10 @@ final class OutputApplier
     }
 
     private void publishMargin(int account) {
-        model.balanceChanges.add(account, model.loans.status(account).orElseThrow());
+        if (model.tracks(account)) {
+            model.balanceChanges.add(
+                    model.accountOf(account), model.loans.status(account).orElseThrow());
+        }
     }
 
     @Override
@@ -533,9 +561,11 @@ final class OutputApplier
     @Override
     public void onOrderAdjusted(OrderAdjustedDecoder event) {
         Order order = model.orderOf(event.orderId());
-        position(order).open(order.isBuy(), event.remaining() - order.remaining);
-        if (event.moved() == Flag.YES) {
-            order.instrument.book().remove(order.id());
+        if (model.isFull()) {
+            position(order).open(order.isBuy(), event.remaining() - order.remaining);
+            if (event.moved() == Flag.YES) {
+                order.instrument.book().remove(order.id());
+            }
         }
         order.adjust(event);
         hold(order, event.held());
@@ -663,7 +693,7 @@ final class OutputApplier
     }
 
     private ListedInstrument instrument(int id) {
-        return Objects.requireNonNull(model.instruments.get(id), "an output refers to an unknown instrument");
+        return model.instrumentOf(id);
     }
 
     private void amendPosition(TradeAmendedDecoder event) {
@@ -690,10 +720,10 @@ final class OutputApplier
     }
 
     private void publishAccepted(long sequence, Order order) {
-        if (order.placed().isLiquidation()) {
+        if (order.placed(OrderField.LIQUIDATION) != 0) {
             model.accountOf(order.account).liquidated(model.applied);
         }
-        model.publish(new AccountEvent.Accepted(sequence, order.createdMicros(), order, order.isSuspended()));
+        model.publish(order, model.history.eventRows.addAccepted(sequence, order));
     }
 
     private void settle(Order order, ExecutedDecoder event) {
@@ -711,17 +741,6 @@ final class OutputApplier
             base.held -= baseUnits;
             order.held -= baseUnits;
             quote.available += event.value() - event.fee();
-        }
-        model.accountOf(0).balanceOf(order.instrument.quote()).available += event.fee();
-        if (event.baseFee() != 0) {
-            model.accountOf(0).balanceOf(order.instrument.base()).available += event.baseFee();
-        }
-        if (account.block) {
-            model.firms.unallocated.add(
-                    BlockTrades.key(order.account, order.instrument.id(), order.isBuy()),
-                    event.quantity(),
-                    event.value(),
-                    event.fee());
         }
     }
 

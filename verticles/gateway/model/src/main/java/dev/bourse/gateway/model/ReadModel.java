@@ -5,15 +5,18 @@ import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.protocol.Kyc;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.risk.Capacities;
+import dev.bourse.exchange.session.Messages;
 import dev.bourse.exchange.state.AmendedTrades;
 import dev.bourse.exchange.state.ExchangeModel;
 import dev.bourse.exchange.state.ExchangeState;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.exchange.state.Timelines;
+import dev.bourse.market.snapshot.ByteSnapshot;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import java.nio.ByteOrder;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -23,6 +26,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -30,28 +34,40 @@ import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Accounts, orders, events and instruments after output {@link #applied} of the exchange. The model is built from all
  * outputs, or from the state of the exchange and the outputs after it. It stores everything that is open, and a limited
  * number of ended orders and events, of which each account has a share. Not thread-safe.
+ *
+ * <p>Queries use the <em>full</em> model. Order entry uses a <em>member</em> model, which has the reference data of the
+ * whole market, but orders, balances and events only for its {@link #members}, and no positions, books or transfers.
  */
 public final class ReadModel implements ExchangeModel {
-    private final Consumer<AccountEvent> listener;
+    private final @Nullable Consumer<AccountEvent> eventListener;
+    private final IntConsumer accountListener;
+    private final @Nullable Members members;
     final TreeMap<Integer, Asset> assets = new TreeMap<>();
     final TreeMap<Integer, ListedInstrument> instruments = new TreeMap<>();
     private final TreeMap<String, ListedInstrument> bySymbol = new TreeMap<>();
+    /** Unsorted indexes, which find the instrument of an order without boxing or comparisons. */
+    private final Int2ObjectHashMap<ListedInstrument> idIndex = new Int2ObjectHashMap<>();
+
+    private final Map<String, ListedInstrument> symbolIndex = new HashMap<>();
+    private final Int2ObjectHashMap<Asset> renamedAssets = new Int2ObjectHashMap<>();
     /** For each base asset, its instruments by number. */
     private final Map<Integer, List<ListedInstrument>> byBase = new HashMap<>();
 
     private final Set<Integer> quoteAssets = new HashSet<>();
     final Int2ObjectHashMap<Account> accounts = new Int2ObjectHashMap<>();
     final OrderHistory history;
-    private final IntConsumer balanceListener;
-    /** The events of the present output. The listener gets them when its balances are known too. */
-    private final List<AccountEvent> published = new ArrayList<>();
+    /** The account for which the current output has an event. Listeners are called once its balances are known too. */
+    @Nullable
+    Account changed;
 
-    final BalanceChanges balanceChanges = new BalanceChanges(this::publish);
+    private int eventRow = FairRows.NONE;
+    final BalanceChanges balanceChanges = new BalanceChanges();
     final LinkedHashSet<Account> pending = new LinkedHashSet<>();
     final MarketPlan plan = new MarketPlan();
     final ActionDirectory actions = new ActionDirectory(this);
@@ -86,33 +102,91 @@ public final class ReadModel implements ExchangeModel {
      *
      * @param orders ended orders, and also transfers that have a final state
      * @param events events of the orders of all accounts, and a quarter as many of their balances
+     * @param full false for a member model
      */
-    public record Bounds(int orders, int events) {}
+    public record Bounds(int orders, int events, boolean full) {
+        /** Order entry fetches older events from the full model. */
+        private static final int MAX_MEMBER_EVENTS = 65_536;
+
+        /** The bounds of a full model. */
+        public Bounds(int orders, int events) {
+            this(orders, events, true);
+        }
+
+        /** The bounds of the member model that goes with this full one. */
+        public Bounds ofMembers() {
+            return new Bounds(orders, Math.min(events, MAX_MEMBER_EVENTS), false);
+        }
+    }
 
     /** @param listener called with each event after it was applied */
     public ReadModel(Bounds bounds, Consumer<AccountEvent> listener) {
         this(bounds, listener, account -> {});
     }
 
-    /** @param balanceListener called with an account whose balances have changed without an event of an order */
-    public ReadModel(Bounds bounds, Consumer<AccountEvent> listener, IntConsumer balanceListener) {
-        this.balanceListener = balanceListener;
+    private ReadModel(Bounds bounds, @Nullable Consumer<AccountEvent> eventListener, IntConsumer accountListener) {
+        this.eventListener = eventListener;
+        this.accountListener = accountListener;
         history = new OrderHistory(this, bounds);
         transfers = new Transfers(
                 assets,
                 this::firstInstrument,
                 new FairHistory<>(bounds.orders(), transfer -> holderOf(transfer.account())));
         firms = new FirmDirectory(this, bounds.orders());
-        this.listener = listener;
+        members = bounds.full() ? null : new Members(this);
+    }
+
+    /** A model that reports only the number of each account with a new event, and so creates no event objects. */
+    public static ReadModel notifying(Bounds bounds, IntConsumer listener) {
+        return new ReadModel(bounds, null, listener);
     }
 
     @Override
     public void onOutput(DirectBuffer buffer, int offset, int length) {
         version = header.wrap(buffer, offset).version();
+        if (members != null && members.skips(buffer, offset, length)) {
+            applied = decoder.checkHeader(buffer, offset);
+            return;
+        }
+        apply(buffer, offset);
+        if (eventListener != null && eventRow != FairRows.NONE) {
+            eventListener.accept(history.eventRows.get(eventRow));
+        }
+        if (changed != null) {
+            accountListener.accept(changed.id());
+        }
+    }
+
+    private void apply(DirectBuffer buffer, int offset) {
+        changed = null;
+        eventRow = FairRows.NONE;
         decoder.decode(buffer, offset);
         balanceChanges.end();
-        published.forEach(listener);
-        published.clear();
+    }
+
+    /** Applies an output that was skipped while its member was loading. Calls no listener. */
+    void applySkipped(DirectBuffer buffer, int offset) {
+        long latest = applied;
+        applied = Messages.numberOfOutput(buffer, offset) - 1;
+        try {
+            apply(buffer, offset);
+        } finally {
+            applied = latest;
+        }
+    }
+
+    /** Returns false for a member model. */
+    public boolean isFull() {
+        return members == null;
+    }
+
+    /** The members that a member model tracks. */
+    public Members members() {
+        return Objects.requireNonNull(members, "the full model tracks all accounts");
+    }
+
+    boolean tracks(int account) {
+        return members == null || members.tracks(account);
     }
 
     @Override
@@ -130,6 +204,29 @@ public final class ReadModel implements ExchangeModel {
     }
 
     private void transfer(Snapshot snapshot, Runnable release) {
+        List<Account> sorted = transferDirectory(snapshot, true);
+        transfers.transfer(snapshot);
+        history.transfer(snapshot, sorted, release);
+    }
+
+    /** The reference data, such as instruments, firms and account states, from which a member model starts. */
+    public byte[] saveReferenceData() {
+        ByteSnapshot snapshot = ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN);
+        snapshot.version("the reference data", version);
+        transferDirectory(snapshot, false);
+        return snapshot.toByteArray();
+    }
+
+    /** Fills an empty member model with the result of {@link #saveReferenceData}. */
+    public void loadReferenceData(byte[] saved) {
+        ByteSnapshot snapshot = ByteSnapshot.loading(saved, ByteOrder.LITTLE_ENDIAN);
+        snapshot.version("the reference data", 0);
+        transferDirectory(snapshot, false);
+        snapshot.finish();
+    }
+
+    /** Returns the accounts that it has saved. */
+    private List<Account> transferDirectory(Snapshot snapshot, boolean full) {
         if (snapshot.isLoading()) {
             version = snapshot.versionInUse();
         }
@@ -143,6 +240,27 @@ public final class ReadModel implements ExchangeModel {
         snapshot.values("fee schedules", feeSchedules, int.class, FeeSchedule.class);
         dayEnd = snapshot.number("end of the last day", dayEnd);
         maxima = snapshot.value("capacities", maxima);
+        transferListings(snapshot, full);
+        List<Account> sorted = sortedAccounts();
+        snapshot.objects(
+                "accounts",
+                sorted,
+                int.class,
+                Account::id,
+                this::accountOf,
+                account -> account.transfer(snapshot, full));
+        snapshot.storeAsNumber(Account.class, Account::id, id -> accounts.get((int) id));
+        snapshot.values("accounts to verify", pending, Account.class, pending::add);
+        loans.transfer(snapshot);
+        firms.transfer(snapshot);
+        if (full) {
+            firms.transferAllocations(snapshot);
+        }
+        amended.transfer(snapshot);
+        return sorted;
+    }
+
+    private void transferListings(Snapshot snapshot, boolean full) {
         snapshot.values("assets", assets.values(), Asset.class, asset -> assets.put(asset.id(), asset));
         snapshot.storeAsNumber(Asset.class, Asset::id, id -> assets.get((int) id));
         snapshot.objects(
@@ -155,19 +273,9 @@ public final class ReadModel implements ExchangeModel {
                     add(instrument);
                     return instrument;
                 },
-                instrument -> instrument.transfer(snapshot));
+                instrument -> instrument.transfer(snapshot, full));
         snapshot.storeAsNumber(ListedInstrument.class, ListedInstrument::id, id -> instruments.get((int) id));
         actions.transfer(snapshot);
-        List<Account> sorted = sortedAccounts();
-        snapshot.objects(
-                "accounts", sorted, int.class, Account::id, this::accountOf, account -> account.transfer(snapshot));
-        snapshot.storeAsNumber(Account.class, Account::id, id -> accounts.get((int) id));
-        snapshot.values("accounts to verify", pending, Account.class, pending::add);
-        loans.transfer(snapshot);
-        firms.transfer(snapshot);
-        amended.transfer(snapshot);
-        transfers.transfer(snapshot);
-        history.transfer(snapshot, sorted, release);
     }
 
     @Override
@@ -295,6 +403,10 @@ public final class ReadModel implements ExchangeModel {
 
     /** The instrument with the given symbol. Fails with {@code unknown-instrument} if there is none. */
     public ListedInstrument listed(String symbol) {
+        ListedInstrument current = symbolIndex.get(symbol);
+        if (current != null) {
+            return current;
+        }
         return instrument(symbol)
                 .orElseThrow(
                         () -> Problem.of(ErrorCode.UNKNOWN_INSTRUMENT, "No instrument has the symbol '" + symbol + "'")
@@ -314,6 +426,12 @@ public final class ReadModel implements ExchangeModel {
     /** The account with the given number. */
     public Optional<Account> account(int id) {
         return Optional.ofNullable(accounts.get(id));
+    }
+
+    /** Whether an account exists and has passed its identity check. */
+    public boolean isVerified(int id) {
+        Account account = accounts.get(id);
+        return account != null && account.kyc == Kyc.VERIFIED;
     }
 
     /** All accounts. */
@@ -336,7 +454,7 @@ public final class ReadModel implements ExchangeModel {
         return history.order(id);
     }
 
-    /** The open orders of all accounts. */
+    /** The open orders of all accounts. They are valid until the model changes. */
     public Collection<Order> openOrders() {
         return Collections.unmodifiableCollection(history.open.values());
     }
@@ -355,6 +473,8 @@ public final class ReadModel implements ExchangeModel {
         instruments.put(instrument.id(), instrument);
         instrument.breaker = breaker;
         bySymbol.put(instrument.symbol(), instrument);
+        idIndex.put(instrument.id(), instrument);
+        symbolIndex.put(instrument.symbol(), instrument);
         quoteAssets.add(instrument.quote().id());
         List<ListedInstrument> all = new ArrayList<>(instrumentsOf(instrument.base()));
         all.add(instrument);
@@ -374,11 +494,14 @@ public final class ReadModel implements ExchangeModel {
 
     void rename(ListedInstrument instrument, String symbol, boolean withAsset) {
         bySymbol.remove(instrument.symbol);
+        symbolIndex.remove(instrument.symbol);
         instrument.symbol = symbol;
         bySymbol.put(symbol, instrument);
+        symbolIndex.put(symbol, instrument);
         if (withAsset) {
             Asset renamed = new Asset(instrument.base.id(), symbol, instrument.base.decimals());
             assets.put(renamed.id(), renamed);
+            renamedAssets.put(renamed.id(), renamed);
             instruments.values().stream()
                     .filter(each -> each.base.id() == renamed.id())
                     .forEach(each -> each.base = renamed);
@@ -386,13 +509,30 @@ public final class ReadModel implements ExchangeModel {
         }
     }
 
+    /** The asset of an earlier event, with its current symbol. */
+    Asset current(Asset asset) {
+        return renamedAssets.getOrDefault(asset.id(), asset);
+    }
+
+    ListedInstrument instrumentOf(int id) {
+        return Objects.requireNonNull(idIndex.get(id), "an output refers to an unknown instrument");
+    }
+
     Account accountOf(int id) {
-        highestAccount = id < Accounts.FIRST_OF_FIRMS ? Math.max(highestAccount, id) : highestAccount;
-        return accounts.computeIfAbsent(id, added -> new Account(added, this));
+        Account account = accounts.get(id);
+        if (account == null) {
+            highestAccount = id < Accounts.FIRST_OF_FIRMS ? Math.max(highestAccount, id) : highestAccount;
+            account = new Account(id, this);
+            accounts.put(id, account);
+            if (members != null) {
+                members.onOpened(id);
+            }
+        }
+        return account;
     }
 
     /** The firm of an account, or the account itself if it has none. */
-    int holderOf(int account) {
+    public int holderOf(int account) {
         int firm = firms.firmOf(account);
         return firm == 0 ? account : firm;
     }
@@ -415,15 +555,14 @@ public final class ReadModel implements ExchangeModel {
     }
 
     void publish(AccountEvent event) {
-        history.store(event);
-        published.add(event);
+        publish(event.order(), history.eventRows.add(event));
     }
 
-    private void publish(BalanceEvent event) {
-        history.store(event);
-        if (published.isEmpty()) {
-            balanceListener.accept(event.account());
-        }
+    void publish(Order order, int row) {
+        assert eventRow == FairRows.NONE : "an output has at most one event of an order";
+        changed = accountOf(order.account);
+        eventRow = row;
+        history.storeEvent(changed, row);
     }
 
     /** Sorts by number, so that equal models have equal bytes. Uses no iterator, which other readers would share. */

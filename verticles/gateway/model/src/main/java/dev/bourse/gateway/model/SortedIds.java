@@ -6,6 +6,7 @@ import java.util.stream.LongStream;
 /** A sorted set of ids from 0 to 2^62 in one array, for ids that mostly arrive in their order. Not thread-safe. */
 final class SortedIds {
     private static final long[] NONE = {};
+    private static final int MAX_IDLE_LENGTH = 256;
 
     /** Each entry is twice its id, plus 1 if the id was removed. */
     private long[] entries = NONE;
@@ -55,15 +56,27 @@ final class SortedIds {
         return 0;
     }
 
+    int size() {
+        return size;
+    }
+
+    void clear() {
+        entries = NONE;
+        end = 0;
+        size = 0;
+    }
+
+    /** Works in place unless the size has changed a lot. */
     private void compact() {
-        long[] kept = new long[size + size / 2 + 4];
         int count = 0;
         for (int at = 0; at < end; at++) {
             if (entries[at] % 2 == 0) {
-                kept[count++] = entries[at];
+                entries[count++] = entries[at];
             }
         }
-        entries = kept;
         end = count;
+        if (entries.length <= size + size / 4 || entries.length > 8 * size + MAX_IDLE_LENGTH) {
+            entries = Arrays.copyOf(entries, 2 * size + 4);
+        }
     }
 }

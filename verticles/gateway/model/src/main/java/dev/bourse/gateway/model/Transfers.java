@@ -6,6 +6,7 @@ import dev.bourse.exchange.state.ExchangeTransfer;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -166,7 +167,7 @@ public final class Transfers {
     void transfer(Snapshot snapshot) {
         snapshot.values("approval limits", approvalLimits, int.class, long.class);
         marketFrozen = snapshot.flag("withdrawals frozen", marketFrozen);
-        List<Transfer> saved = closed.list();
+        List<Transfer> saved = new ArrayList<>(closed.list());
         all.values().stream().filter(Transfer::isOpen).forEach(saved::add);
         snapshot.objects("transfers", saved, Saved.class, Saved::of, Saved::transfer, transfer -> {
             transfer.updatedMicros = snapshot.number("time of the change", transfer.updatedMicros);

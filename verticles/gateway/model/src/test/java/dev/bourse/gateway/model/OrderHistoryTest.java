@@ -103,7 +103,7 @@ class OrderHistoryTest {
             stored.add(order);
             if (stored.size() > 2_400) {
                 Order dropped = stored.remove(random.nextInt(stored.size()));
-                index.remove(dropped);
+                index.remove(dropped.row);
                 rows.release(dropped.row);
                 newest.remove(List.of(dropped.account, dropped.clientOrderId()), dropped);
             }
