@@ -1,5 +1,5 @@
-# Accepts FIX. The pods are equal: sessions are in the exchange, and a client can log on to any pod. Each has a volume
-# for snapshots of its model.
+# Order entry over FIX and the binary protocol. A member can log on to any pod, and a pod tracks only its own members,
+# so more replicas add capacity. Each has a volume for snapshots of FIX market data.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
@@ -83,6 +83,11 @@ spec:
               value: /etc/bourse-exchange
             - name: BOURSE_FIX_HOST
               value: 0.0.0.0
+            - name: BOURSE_FIX_BINARY_PORT
+              value: "8095"
+            # At logon, the gateway's query model supplies a member's orders and balances.
+            - name: BOURSE_SESSIONS_GATEWAY
+              value: http://bourse-gateway
             - name: BOURSE_FIX_FOLDER
               value: /data/fix
             - name: BOURSE_GATEWAY_TLS_CERTIFICATE
@@ -102,6 +107,8 @@ spec:
               containerPort: 9080
             - name: fix
               containerPort: 9878
+            - name: binary
+              containerPort: 8095
           startupProbe:
             httpGet:
               path: /health/live
@@ -201,6 +208,9 @@ spec:
     - name: fix
       port: 9878
       targetPort: fix
+    - name: binary
+      port: 8095
+      targetPort: binary
   # Keeps the addresses of clients, which the limits and the networks of keys need.
   type: LoadBalancer
   externalTrafficPolicy: Local

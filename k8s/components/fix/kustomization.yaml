@@ -1,4 +1,4 @@
-# Adds FIX to a running exchange. The secret bourse-fix, of the type kubernetes.io/tls, has its certificate.
+# Adds FIX and binary order entry. The secret bourse-fix, of the type kubernetes.io/tls, has its certificate.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 resources:

@@ -13,7 +13,16 @@ spec:
     - ports:
         - protocol: TCP
           port: fix
+        - protocol: TCP
+          port: binary
   egress:
+    - to:
+        - podSelector:
+            matchLabels:
+              app.kubernetes.io/component: gateway
+      ports:
+        - protocol: TCP
+          port: http
     - ports:
         - protocol: TCP
           port: 5432

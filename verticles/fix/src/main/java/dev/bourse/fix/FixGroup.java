@@ -3,9 +3,9 @@ package dev.bourse.fix;
 import dev.bourse.fix.session.FixAcceptor;
 import dev.bourse.fix.session.FixOptions;
 import dev.bourse.fix.session.FixService;
+import dev.bourse.gateway.EntryGateway;
 import dev.bourse.gateway.GatewayGroup;
 import dev.bourse.gateway.GatewayServices;
-import dev.bourse.gateway.OrderEntry;
 import dev.bourse.gateway.call.Contexts;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.HostPort;
@@ -27,7 +27,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The FIX gateway as a group. It runs on the {@link OrderEntry} of a gateway. As a separate process, it has no query
+ * The FIX gateway as a group. It runs on the {@link EntryGateway} of a gateway. As a separate process, it has no query
  * model, and can accept binary sessions too.
  */
 public final class FixGroup implements Group {
@@ -116,7 +116,7 @@ public final class FixGroup implements Group {
                 });
     }
 
-    private void register(FixAcceptor acceptor, OrderEntry entry, Vertx console) {
+    private void register(FixAcceptor acceptor, EntryGateway entry, Vertx console) {
         Runnable unregister = FixSurvey.register(
                 console, query -> Contexts.call(entry.context(), () -> Future.succeededFuture(acceptor.answer(query))));
         stop = () -> {
@@ -126,7 +126,7 @@ public final class FixGroup implements Group {
     }
 
     /** A separate process listens without waiting for the exchange, and exits later if the kind of market differs. */
-    private Future<?> prepare(OrderEntry entry, HostPort address, Settings settings) {
+    private Future<?> prepare(EntryGateway entry, HostPort address, Settings settings) {
         Future<?> checked = entry.exchange().declared();
         if (own.isEmpty()) {
             return checked.compose(_ -> entry.exchange().caughtUp().otherwiseEmpty());

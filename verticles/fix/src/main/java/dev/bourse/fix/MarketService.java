@@ -6,8 +6,8 @@ import dev.bourse.fix.market.MarketSubscriber;
 import dev.bourse.fix.market.MarketSubscriptions;
 import dev.bourse.fix.session.Counterparty;
 import dev.bourse.fix.session.FixService;
+import dev.bourse.gateway.EntryGateway;
 import dev.bourse.gateway.GatewayServices;
-import dev.bourse.gateway.OrderEntry;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.market.bar.Period;
 import dev.bourse.marketdata.market.MarketLimits;
@@ -22,6 +22,7 @@ import io.vertx.core.Future;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -56,7 +57,7 @@ final class MarketService implements FixService {
     private @Nullable ModelHost<MarketModel> host;
     private boolean running;
 
-    MarketService(GatewayServices gateway, OrderEntry entry, Telemetry telemetry) {
+    MarketService(GatewayServices gateway, EntryGateway entry, Telemetry telemetry) {
         context = entry.context();
         exchange = entry.exchange();
         hosts = () -> new ModelHost<>(
@@ -125,14 +126,23 @@ final class MarketService implements FixService {
         }
         market.ask(
                 model -> served.stream().map(each -> each.write(model)).reduce(true, Boolean::logicalAnd),
-                complete -> context.runOnContext(later -> {
-                    served.forEach(Recipient::flush);
-                    schedule(market, complete ? ROUND_MILLIS : 1);
-                }),
+                complete -> flush(served.iterator(), () -> schedule(market, complete ? ROUND_MILLIS : 1)),
                 fault -> context.runOnContext(later -> {
                     LOG.error("cannot write FIX market data", fault);
                     fail();
                 }));
+    }
+
+    /** Serves one client per task, so that execution reports are sent in between. */
+    private void flush(Iterator<Recipient> served, Runnable done) {
+        context.runOnContext(later -> {
+            if (served.hasNext()) {
+                served.next().flush();
+                flush(served, done);
+            } else {
+                done.run();
+            }
+        });
     }
 
     /** A client must not mistake missing updates for a quiet market. The next request starts a new model. */

@@ -17,7 +17,6 @@ import java.util.function.Function;
  * @param snapshots snapshots of the model
  * @param readers opens further readers of the outputs
  * @param clock the time of the exchange
- * @param remote whether the exchange runs in other processes, so that other gateways are likely
  * @param orderEntry starts order entry for a gateway. Called once at most, on the gateway's context
  */
 record ExchangeAccess(
@@ -26,8 +25,8 @@ record ExchangeAccess(
         ModelSnapshots snapshots,
         FollowedOutputs.Source readers,
         Clock clock,
-        boolean remote,
-        Function<Gateway, Future<OrderEntry>> orderEntry) {
+
+        Function<Gateway, Future<EntryGateway>> orderEntry) {
     /** For a core in this process. Order entry shares the gateway's event loop, and nothing has snapshots. */
     static ExchangeAccess inProcess(
             GatewayVerticle verticle, Exchange commands, Outputs outputs, FollowedOutputs.Source readers, Clock clock) {
@@ -37,7 +36,6 @@ record ExchangeAccess(
                 new ModelSnapshots(Gateway.NAME, SnapshotOptions.none()),
                 readers,
                 clock,
-                /* remote= */ false,
-                gateway -> Future.succeededFuture(OrderEntry.beside(gateway, verticle, commands, outputs)));
+                gateway -> Future.succeededFuture(EntryGateway.beside(gateway, verticle, commands, outputs)));
     }
 }

@@ -8,7 +8,6 @@ import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Audit;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.call.FeatureContext;
-import dev.bourse.gateway.call.ReadBarrier;
 import dev.bourse.gateway.entry.QueryModel;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.port.OutputQueue;
@@ -22,6 +21,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.security.SecureRandom;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,8 +44,8 @@ final class Gateway {
     private final UsersFeature users;
     private final ClientAdmission admission;
     private final StoreChecks storeChecks;
-    private final ReadBarrier barrier;
-    private @Nullable Future<OrderEntry> orderEntry;
+
+    private @Nullable Future<EntryGateway> orderEntry;
 
     /** @param clock the time of clients */
     Gateway(
@@ -62,7 +62,7 @@ final class Gateway {
         exchange = new ExchangeService(
                 vertxContext, vertx, access.commands(), options.model().limits(), telemetry);
         queue = new OutputQueue(MAX_WAITING_OUTPUTS, vertxContext, exchange);
-        Users known = new Users(options.market().real());
+        Users known = new Users(options.market().real(), ConcurrentHashMap::new);
         AccountAccess accounts = new AccountAccess(known, exchange);
         Audit audit = new Audit(stores.audit(), known, exchange, clock);
         context = new FeatureContext(
@@ -70,14 +70,10 @@ final class Gateway {
         users = new UsersFeature(context, options.identity(), stores, new SecureRandom());
         admission = ClientAdmission.of(vertx, options, known, users.signatures(), audit, clock, telemetry);
         storeChecks = new StoreChecks(context, stores.audit(), options.storage().accepted());
-        barrier = new ReadBarrier(context);
-        if (access.remote()) {
-            barrier.enable();
-        }
     }
 
     /** Starts order entry with the first call. Completes on any thread. */
-    Future<OrderEntry> orderEntry() {
+    Future<EntryGateway> orderEntry() {
         if (orderEntry == null) {
             orderEntry = access.orderEntry().apply(this);
         }
@@ -86,10 +82,6 @@ final class Gateway {
 
     QueryModel queryModel() {
         return new LocalQueryModel(context.context(), exchange);
-    }
-
-    ReadBarrier barrier() {
-        return barrier;
     }
 
     GatewayOptions options() {
@@ -128,6 +120,7 @@ final class Gateway {
         return new GatewayServices(
                 context.context(),
                 exchange,
+                access.commands(),
                 this::orderEntry,
                 access.readers(),
                 options.exchange() == GatewayOptions.ExchangeKind.SEQUENCER

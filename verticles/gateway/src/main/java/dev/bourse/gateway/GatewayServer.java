@@ -16,6 +16,7 @@ import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.CallsInProgress;
 import dev.bourse.gateway.call.Feature;
 import dev.bourse.gateway.call.FeatureContext;
+import dev.bourse.gateway.call.ReadBarrier;
 import dev.bourse.gateway.call.RecordedTrades;
 import dev.bourse.gateway.call.ReportedReads;
 import dev.bourse.gateway.rest.Authentication;
@@ -80,7 +81,9 @@ final class GatewayServer {
         for (Feature feature : features) {
             feature.addTo(calls);
         }
-        gateway.barrier().addTo(calls);
+        if (options.exchange() == GatewayOptions.ExchangeKind.SEQUENCER) {
+            new ReadBarrier(context).addTo(calls);
+        }
         if (!options.market().trading()) {
             TRADING_CALLS.forEach(call -> calls.guard(
                     call,

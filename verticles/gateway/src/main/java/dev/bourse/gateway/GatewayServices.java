@@ -6,6 +6,7 @@ import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Calls;
 import dev.bourse.gateway.call.Contexts;
 import dev.bourse.gateway.call.ExchangeService;
+import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.trading.EventStreams;
 import dev.bourse.platform.config.HostPort;
 import dev.bourse.platform.http.HttpListener;
@@ -28,7 +29,8 @@ import java.util.function.Supplier;
 public record GatewayServices(
         Context context,
         ExchangeService exchange,
-        Supplier<Future<OrderEntry>> orderEntry,
+        Exchange commands,
+        Supplier<Future<EntryGateway>> orderEntry,
         FollowedOutputs.Source outputs,
         SnapshotOptions snapshots,
         AccountAccess accounts,

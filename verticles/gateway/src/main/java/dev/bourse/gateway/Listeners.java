@@ -68,10 +68,7 @@ final class Listeners {
         GatewayApi rest = new GatewayApi(
                 calls, authentication, rateLimiter, clock, options.network().sizes(), telemetry);
         router = Router.router(vertx);
-        RemoteQueryModel.serve(router, gateway.stores().secret(), query -> {
-            gateway.barrier().enable();
-            return gateway.queryModel().fetch(query);
-        });
+        RemoteQueryModel.serve(router, gateway.stores().secret(), gateway.queryModel());
         rest.mount(router, vertx, contract, handshake -> {
             Address address = ConnectionGuard.of(handshake).client();
             socketServer.accept(handshake, Party.of(address), connection -> sockets.open(connection, address));

@@ -62,7 +62,7 @@ final class SequencerLinks {
             SequencerLink link = open(ORDER_ENTRY, noSnapshots()).startingWith(gateway.queryModel()::start);
             return GatewayVerticle.deploy(
                     eventLoops.apply(ORDER_ENTRY),
-                    verticle -> Future.succeededFuture(OrderEntry.beside(gateway, verticle, link, link)));
+                    verticle -> Future.succeededFuture(EntryGateway.beside(gateway, verticle, link, link)));
         });
     }
 
@@ -74,7 +74,7 @@ final class SequencerLinks {
                 link,
                 snapshots,
                 gateway -> Future.succeededFuture(
-                        new OrderEntry(gateway, gateway.context().context(), gateway.exchange(), link, queries)));
+                        new EntryGateway(gateway, gateway.context().context(), gateway.exchange(), link, queries)));
     }
 
     Future<Void> close() {
@@ -83,11 +83,11 @@ final class SequencerLinks {
     }
 
     private ExchangeAccess access(
-            SequencerLink link, ModelSnapshots snapshots, Function<Gateway, Future<OrderEntry>> orderEntry) {
+            SequencerLink link, ModelSnapshots snapshots, Function<Gateway, Future<EntryGateway>> orderEntry) {
         measure(link);
         FollowedOutputs.Source readers = ConnectedOutputs.over(() -> connect(
                 timeout -> ExchangeConnection.remotePart(address, Gateway.NAME, timeout, SequencerLinks::warn)));
-        return new ExchangeAccess(link, link, snapshots, readers, clock, ownNode.isEmpty(), orderEntry);
+        return new ExchangeAccess(link, link, snapshots, readers, clock, orderEntry);
     }
 
     private SequencerLink open(String purpose, ModelSnapshots snapshots) {

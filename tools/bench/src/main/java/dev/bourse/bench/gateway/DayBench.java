@@ -40,8 +40,9 @@ public final class DayBench implements Callable<Integer> {
     static final int OPEN_RATE = 215_000;
     /** Members send all requests that become due within this interval together. */
     static final long PACE_NANOS = 100_000;
-    /** A node takes a snapshot when half of the retained outputs are new. */
-    static final String NO_SNAPSHOTS = "exchange.retained-output-bytes=" + (8L << 30);
+    /** Snapshots have a separate benchmark. */
+    static final List<String> NO_SNAPSHOTS =
+            List.of("exchange.snapshot-interval=0s", "exchange.retained-output-bytes=" + (8L << 30));
 
     private static final Duration LONGEST_CATCH_UP = Duration.ofMinutes(10);
     /** The metric with the last output of each reader. */
@@ -111,13 +112,13 @@ public final class DayBench implements Callable<Integer> {
                 "--identity.answer=none",
                 "--exchange.port=" + FreePorts.firstOf(NodePorts.OF_A_NODE),
                 "--exchange.sync-level=0",
-                "--" + NO_SNAPSHOTS,
                 "--gateway.attempts-per-minute=1000000",
                 "--gateway.binary=true",
                 "--gateway.binary-port=0"));
         Stream.of("management", "gateway", "marketdata", "web", "fix", "reporting", "history")
                 .forEach(server -> command.add("--" + server + ".port=0"));
-        MeasuredServer.UNLIMITED.forEach(setting -> command.add("--" + setting));
+        Stream.concat(MeasuredServer.UNLIMITED.stream(), NO_SNAPSHOTS.stream())
+                .forEach(setting -> command.add("--" + setting));
         return new GroupProcess(
                 "bourse", new ProcessBuilder(command).directory(folder.toFile()), folder.resolve("out.log"), line -> {
                     if (line.contains("listening ")) {

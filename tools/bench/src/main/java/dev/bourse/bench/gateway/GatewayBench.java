@@ -195,7 +195,7 @@ public final class GatewayBench implements Callable<Integer> {
 
     private ChildJvm start(ServerKind kind, Path folder) {
         List<String> settings = new ArrayList<>(MeasuredServer.UNLIMITED);
-        settings.add(DayBench.NO_SNAPSHOTS);
+        settings.addAll(DayBench.NO_SNAPSHOTS);
         if (kind == ServerKind.ORDER_ENTRY) {
             settings.add("sessions.gateway=http://127.0.0.1:" + restPort);
         }

@@ -182,6 +182,7 @@ final class Packages {
         "dev.bourse.cli.develop.TestCommand",
         // The thread of a model that starts from the market's state.
         "dev.bourse.sandbox.market.SandboxMarket",
+        "dev.bourse.gateway.entry.QueryModel",
         // The thread of the simulated participants, and the one that starts their group.
         "dev.bourse.standalone.participants.GatewayMarket",
         // The thread of the analysis' feed, while the node starts.

@@ -58,7 +58,9 @@ class SettingsDocumentTest {
     void noTwoListenersHaveTheSameDefaultPort() {
         assertThat(rows().values().stream()
                         .filter(row -> row.setting().key().matches(".*[.-]port"))
-                        .flatMap(row -> row.defaults().values().stream().distinct()))
+                        .flatMap(row -> row.defaults().values().stream().distinct())
+                        // This default opens no listener.
+                        .filter(port -> !port.equals("-1")))
                 .contains("8080", "9080")
                 .doesNotHaveDuplicates();
     }

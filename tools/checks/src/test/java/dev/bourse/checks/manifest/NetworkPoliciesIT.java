@@ -55,7 +55,7 @@ class NetworkPoliciesIT {
         fix FIX: (anywhere) (monitoring)
         fix answers and outputs: exchange
         gateway answers and outputs: exchange
-        gateway http: (anywhere) (monitoring) history marketdata reporting web
+        gateway http: (anywhere) (monitoring) fix history marketdata reporting web
         gateway metrics and changes: (monitoring)
         history answers and outputs: exchange
         history grid: classification data history marketdata state web

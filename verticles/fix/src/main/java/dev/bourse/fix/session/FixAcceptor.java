@@ -2,7 +2,7 @@ package dev.bourse.fix.session;
 
 import dev.bourse.fix.store.ExchangeLink;
 import dev.bourse.fix.store.SessionLog;
-import dev.bourse.gateway.OrderEntry;
+import dev.bourse.gateway.EntryGateway;
 import dev.bourse.platform.survey.FixSessionReport;
 import dev.bourse.platform.survey.SurveyQuery;
 import dev.bourse.platform.telemetry.Telemetry;
@@ -30,7 +30,7 @@ public final class FixAcceptor {
     private boolean stopped;
 
     public FixAcceptor(
-            OrderEntry gateway, FixOptions options, List<FixService> services, Clock clock, Telemetry telemetry) {
+            EntryGateway gateway, FixOptions options, List<FixService> services, Clock clock, Telemetry telemetry) {
         vertx = gateway.context().owner();
         ExchangeLink link =
                 new ExchangeLink(gateway.context(), gateway.exchange(), gateway.commands(), gateway.outputs());

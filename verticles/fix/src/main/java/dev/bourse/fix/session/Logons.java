@@ -6,7 +6,7 @@ import dev.bourse.fix.order.OrderReporter;
 import dev.bourse.fix.order.OrderReports;
 import dev.bourse.fix.store.SessionPosition;
 import dev.bourse.gateway.ClientAdmission;
-import dev.bourse.gateway.OrderEntry;
+import dev.bourse.gateway.EntryGateway;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.ExchangeService;
@@ -81,12 +81,12 @@ final class Logons {
 
     /** The session needs its member's orders from the start, to recover and to answer status requests. */
     private Future<Void> admit(FixSocket connection, LogonRequest logon) {
-        OrderEntry entry = host.gateway();
+        EntryGateway entry = host.gateway();
         return entry.onGateway(() -> Future.succeededFuture(authenticate(connection, logon)))
                 .compose(principal -> {
                     connection.guarded.usedBy(entry.admission().rates().party(principal, connection.address));
                     entry.exchange().requireCurrent();
-                    MemberLeases.Lease lease = entry.members().open(principal, principal.role() == Role.AUDITOR);
+                    MemberLeases.Lease lease = lease(logon, principal);
                     connection.closed().onComplete(_ -> lease.close());
                     return entry.exchange()
                             .caughtUp()
@@ -96,6 +96,14 @@ final class Logons {
                             })
                             .compose(_ -> open(connection, logon, principal));
                 });
+    }
+
+    private MemberLeases.Lease lease(LogonRequest logon, Principal principal) {
+        MemberLeases members = host.gateway().members();
+        if (principal.role() != Role.AUDITOR || !logon.dropCopy()) {
+            return members.open(principal);
+        }
+        return members.open(() -> logon.copiedAccount() == 0 ? MemberLeases.EVERYONE : logon.copiedAccount());
     }
 
     private Principal authenticate(FixSocket connection, LogonRequest logon) {

@@ -42,7 +42,15 @@ public final class OutputFeed {
     public OutputFeed(ExchangeLink gateway) {
         this.gateway = gateway;
         gateway.exchange().onOutputs((number, buffer, offset, length) -> routeLive(number, buffer, offset));
-        gateway.exchange().onReplaced(() -> logOut(live, "The gateway has restarted its model"));
+        gateway.exchange().onReplaced(this::onModelReplaced);
+    }
+
+    /** The new model has no members yet, so sessions that are catching up must log on again too. */
+    private void onModelReplaced() {
+        List<DurableSession> all = new ArrayList<>(live);
+        all.addAll(waiting);
+        replays.forEach(replay -> all.addAll(replay.sessions));
+        logOut(all, "The gateway has restarted its model");
     }
 
     void add(DurableSession session) {

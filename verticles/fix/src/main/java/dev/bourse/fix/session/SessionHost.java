@@ -1,7 +1,7 @@
 package dev.bourse.fix.session;
 
 import dev.bourse.fix.store.SessionLog;
-import dev.bourse.gateway.OrderEntry;
+import dev.bourse.gateway.EntryGateway;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
@@ -9,7 +9,7 @@ import java.util.List;
 
 /** What all sessions of a process share. Use it on the gateway's context. */
 record SessionHost(
-        OrderEntry gateway,
+        EntryGateway gateway,
         FixOptions options,
         List<FixService> services,
         SessionLog store,

@@ -3,7 +3,7 @@ package dev.bourse.fix.session;
 import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.fix.message.FixBody;
 import dev.bourse.fix.order.OrderClient;
-import dev.bourse.gateway.OrderEntry;
+import dev.bourse.gateway.EntryGateway;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.AccountAccess;
@@ -22,7 +22,7 @@ final class SessionRights implements OrderClient {
     /** Status reports are stored, so they are rate-limited. The limit is separate, so that it never delays cancels. */
     private static final int STATUS_REPORTS_A_SECOND = 1_000;
 
-    private final OrderEntry gateway;
+    private final EntryGateway gateway;
     private final FixSession session;
     private final Principal principal;
     private final int copied;

@@ -6,9 +6,11 @@ import dev.bourse.client.protocol.LogonDecoder;
 import dev.bourse.client.protocol.LogoutReason;
 import dev.bourse.client.protocol.MessageHeaderDecoder;
 import dev.bourse.client.protocol.SubscribeDecoder;
+import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.binary.BinaryCalls.BinaryAnswer;
+import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.call.Request;
 import dev.bourse.gateway.entry.MemberLeases;
@@ -16,6 +18,7 @@ import dev.bourse.gateway.identity.Key;
 import dev.bourse.gateway.identity.Signatures.Signed;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.model.Account;
+import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.trading.TradingSession;
 import dev.bourse.platform.http.ConnectionGuard;
@@ -30,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 import org.agrona.DirectBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,6 +56,7 @@ final class BinarySession {
     private final BinaryFraming input;
     private final BinaryWriter output;
     private final TradingSession session;
+    private final Int2ObjectHashMap<OrderKey> keyLimits = new Int2ObjectHashMap<>();
     private Request caller;
     private RateLimiter.Client rates;
     /** The version of the user for which the key and the rate limits were looked up. */
@@ -315,7 +320,7 @@ final class BinarySession {
         }
         session.logIn(principal);
         caller = newCaller();
-        lease = services.members().open(principal, /* everyone= */ false);
+        lease = services.members().open(principal);
         lease.ready();
         connection.usedBy(services.rates().party(principal, session.address()));
         timeoutMillis = seconds * 1_000;
@@ -361,12 +366,40 @@ final class BinarySession {
 
     void flush() {
         if (!session.hasEnded()) {
+            write();
+            resume();
+        }
+    }
+
+    /** Keeps a burst of events, such as a mass cancel, from leaving a fast client behind. */
+    void writeIfFull() {
+        if (output.length() >= MAX_BYTES_PER_WRITE / 2) {
+            write();
+        }
+    }
+
+    /** Counts a large response against the rate limits. */
+    void charge(int bytes) {
+        services.rates().answered(principal(), session.address(), bytes);
+    }
+
+    private void write() {
+        if (output.length() > 0) {
             writing = true;
             connection.write(socket, output.bytes(), output.length());
             writing = false;
             output.clear();
-            resume();
         }
+    }
+
+    /** The limits of the session's key, which never change. Fails if the key may not trade the instrument. */
+    OrderKey keyLimits(ListedInstrument instrument) {
+        OrderKey limits = keyLimits.get(instrument.id());
+        if (limits == null) {
+            limits = AccountAccess.keyLimits(principal(), instrument);
+            keyLimits.put(instrument.id(), limits);
+        }
+        return limits;
     }
 
     private void resume() {

@@ -51,8 +51,13 @@ final class BinarySubscription implements EventSink {
             }
             long upTo = services.exchange().model().applied();
             return services.members()
-                    .fetch(new QueryModel.Events(member, sequence, upTo, balances))
+                    .fetchEvents(new QueryModel.Events(member, sequence, upTo, balances))
                     .map(bytes -> {
+                        if (!fetching || closed) {
+                            // The socket paces the pages that are sent, but a client can discard this one by
+                            // resubscribing.
+                            session.charge(bytes.length);
+                        }
                         EventPage next = EventPage.of(bytes);
                         EventStreams.requireStored(sequence, next.forgotten());
                         page.addAll(next.events());
@@ -110,6 +115,7 @@ final class BinarySubscription implements EventSink {
     @Override
     public void send(EventCursor events) {
         events.visit(session.output());
+        session.writeIfFull();
     }
 
     @Override

@@ -33,7 +33,7 @@ final class SingleOrders {
     private final CancelOrderDecoder cancel = new CancelOrderDecoder();
     private final BinaryOrder order = new BinaryOrder();
     private final StringBuilder clientOrderId = new StringBuilder();
-    private final Symbols symbols = new Symbols();
+    private final SymbolCache symbols = new SymbolCache();
     private final ArrayDeque<Pending> free = new ArrayDeque<>();
 
     SingleOrders(ExchangeService exchange, AccountAccess accounts, OrderService orders) {
@@ -57,7 +57,7 @@ final class SingleOrders {
         if (cancels) {
             encodeCancel(caller, cancel.wrap(block, 0, block.capacity(), VERSION), next);
         } else {
-            encodeOrder(caller, placement.wrap(block, 0, block.capacity(), VERSION), next);
+            encodeOrder(session, caller, placement.wrap(block, 0, block.capacity(), VERSION), next);
         }
         next.requestId = BinaryRequest.idOf(block);
         next.slot.send(next.command, cancels);
@@ -65,11 +65,12 @@ final class SingleOrders {
         free.removeLast();
     }
 
-    private void encodeOrder(Request caller, PlaceOrderDecoder message, Pending into) {
+    private void encodeOrder(BinarySession session, Request caller, PlaceOrderDecoder message, Pending into) {
         order.read(message);
         into.account = accounts.trading(caller.principal(), BinaryOrder.account(message.account()));
         ListedInstrument instrument = symbols.instrumentOf(message, exchange.model());
-        orders.encode(caller, into.account, instrument, order.in(instrument), into.command);
+        orders.encode(
+                caller, into.account, instrument, order.in(instrument), session.keyLimits(instrument), into.command);
         into.instrument = instrument;
         into.namedOrder = 0;
     }

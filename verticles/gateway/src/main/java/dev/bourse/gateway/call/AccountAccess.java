@@ -74,9 +74,7 @@ public final class AccountAccess {
 
     /** The limits of the caller's API key for an order. Fails if the key may not trade the instrument. */
     public static OrderKey keyLimits(Principal principal, ListedInstrument instrument) {
-        if (principal.limits().isNone()) {
-            return OrderKey.NONE;
-        }
+
         return principal
                 .limits()
                 .forOrder(

@@ -65,7 +65,7 @@ public final class ExchangeService implements Outputs.Owner {
     private final List<NumberedOutputConsumer> followers = new ArrayList<>();
     private final Queue<Runnable> replaced = new ArrayDeque<>();
     private final Promise<Void> declared = Promise.promise();
-    private final CommandWindow window;
+    private final CommandLimit window;
     private final OrderChannel orders;
     private final OutputDemand demand;
     /** The latest output that a client of this process has seen. Both services of a pair share it. */
@@ -102,7 +102,7 @@ public final class ExchangeService implements Outputs.Owner {
         this.limits = limits;
         timeouts = new Timeouts(vertx, limits.timeout());
         model = newModel();
-        window = new CommandWindow(limits.maxInFlight(), telemetry);
+        window = new CommandLimit(limits.maxInFlight(), telemetry);
         orders = new OrderChannel(context, exchange, window, 2 * limits.maxInFlight(), this::onAnswered);
         demand = new OutputDemand(exchange);
     }

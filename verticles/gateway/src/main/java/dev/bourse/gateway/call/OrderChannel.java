@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public final class OrderChannel {
     private final Context context;
     private final Exchange exchange;
-    private final CommandWindow window;
+    private final CommandLimit window;
     private final LongConsumer answered;
     private final ManyToOneConcurrentArrayQueue<Slot> completed;
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -35,7 +35,7 @@ public final class OrderChannel {
         void completed(Future<CommittedAnswer> outcome);
     }
 
-    OrderChannel(Context context, Exchange exchange, CommandWindow window, int capacity, LongConsumer answered) {
+    OrderChannel(Context context, Exchange exchange, CommandLimit window, int capacity, LongConsumer answered) {
         this.context = context;
         this.exchange = exchange;
         this.window = window;

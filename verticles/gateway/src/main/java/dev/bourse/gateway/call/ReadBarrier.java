@@ -23,17 +23,12 @@ public final class ReadBarrier {
     private static final long MAX_WAIT_MILLIS = 1_000;
 
     private final FeatureContext gateway;
-    private boolean enabled;
+
     private boolean inFlight;
     private @Nullable Promise<Void> next;
 
     public ReadBarrier(FeatureContext gateway) {
         this.gateway = gateway;
-    }
-
-    /** Notes that other processes may accept orders. */
-    public void enable() {
-        enabled = true;
     }
 
     /** Guards the queries of orders and balances. */
@@ -47,8 +42,7 @@ public final class ReadBarrier {
 
     /** Order entry needs an API key. An unverified user must not cause commands, because anybody can register. */
     private boolean applies(Principal caller) {
-        return enabled
-                && caller.role() == Role.TRADER
+        return caller.role() == Role.TRADER
                 && gateway.users()
                         .user(caller.user())
                         .filter(user -> !user.credentials().keys().isEmpty()

@@ -5,7 +5,7 @@ import dev.bourse.gateway.call.AccountAccess;
 import dev.bourse.gateway.call.Contexts;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.model.MemberLoad;
-import dev.bourse.gateway.model.Members;
+import dev.bourse.gateway.model.TrackedMembers;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.telemetry.Counter;
@@ -20,7 +20,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.Set;
+import java.util.function.IntSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,12 +32,13 @@ import org.slf4j.LoggerFactory;
  * on the context of order entry.
  */
 public final class MemberLeases {
+    /** Stands for all members, whose orders an auditor's drop copy reports. */
+    public static final int EVERYONE = -1;
+
     /** The number of {@link #check} calls for which a member without a session is kept. */
     static final int LINGER_CHECKS = 60;
 
     private static final Logger LOG = LoggerFactory.getLogger(MemberLeases.class);
-    /** Stands for all members, whose orders an auditor's drop copy reports. */
-    private static final int EVERYONE = -1;
 
     private static final int MAX_MEMBERS_PER_LOAD = 1_000;
     /** Orders that are installed before the event loop serves other sessions again. */
@@ -50,9 +53,13 @@ public final class MemberLeases {
     /** The check at which each member was last needed. */
     private final Map<Integer, Long> neededAt = new HashMap<>();
 
-    private final Map<Integer, Promise<Void>> waiting = new LinkedHashMap<>();
+    private final SequencedMap<Integer, Promise<Void>> waiting = new LinkedHashMap<>();
+    /** The latest query for events of each member that has one in flight. */
+    private final Map<Integer, Future<byte[]>> paging = new HashMap<>();
+
     private long checks;
     private boolean loading;
+    private boolean dropping;
     private boolean failing;
 
     public MemberLeases(
@@ -70,36 +77,46 @@ public final class MemberLeases {
         telemetry.gauge("gateway.entry.members", "members that order entry tracks or loads", neededAt::size);
     }
 
-    /**
-     * Tracks the accounts of a session's user, until the lease is closed.
-     *
-     * @param everyone whether the session needs the orders of the whole market
-     */
-    public Lease open(Principal principal, boolean everyone) {
-        Lease lease = new Lease(principal, everyone);
+    /** Tracks the accounts of a session's user, until the lease is closed. The user may open an account later. */
+    public Lease open(Principal principal) {
+        return open(() -> accounts.homeOrZero(principal));
+    }
+
+    /** Tracks the member of an account, none for 0, or {@link #EVERYONE}, until the lease is closed. */
+    public Lease open(IntSupplier account) {
+        Lease lease = new Lease(account);
         leases.add(lease);
         exchange.demand().watch();
         return lease;
     }
 
-    /** Waits until the model has an account's state. Callers continue in order. Fails as {@link #fetch} does. */
+    /** Waits until the model has an account's state. Callers continue in order. Fails with {@code model-behind}. */
     public Future<Void> loaded(int account) {
         int member = exchange.model().holderOf(account);
         neededAt.put(member, checks);
         if (!waiting.containsKey(member) && members().tracks(member)) {
             return Future.succeededFuture();
         }
-        Future<Void> result =
-                waiting.computeIfAbsent(member, _ -> Promise.promise()).future();
+        // The latest request goes first, so that a logon does not queue behind a load of the whole market.
+        Promise<Void> promise = waiting.getOrDefault(member, Promise.promise());
+        waiting.putFirst(member, promise);
         if (!loading) {
             loading = true;
             context.runOnContext(_ -> loadNext());
         }
-        return result;
+        return promise.future();
     }
 
-    /** Runs a query, and completes on this context. Fails with {@code model-behind}, which a client can retry. */
-    public Future<byte[]> fetch(QueryModel.Query query) {
+    /** Fetches a page of events. A member's queries run one at a time, so that it cannot flood the query model. */
+    public Future<byte[]> fetchEvents(QueryModel.Events query) {
+        Future<byte[]> page =
+                paging.getOrDefault(query.member(), Future.succeededFuture()).transform(_ -> fetch(query));
+        paging.put(query.member(), page);
+        return page.onComplete(_ -> paging.remove(query.member(), page));
+    }
+
+    /** Completes on this context. */
+    private Future<byte[]> fetch(QueryModel.Query query) {
         return Contexts.on(context, queries.fetch(query)).transform(result -> {
             failing &= result.failed();
             return result.succeeded()
@@ -115,14 +132,14 @@ public final class MemberLeases {
             return;
         }
         for (Lease lease : leases) {
-            if (lease.everyone) {
+            if (lease.wanted.getAsInt() == EVERYONE) {
                 neededAt.put(EVERYONE, checks);
             } else {
                 lease.ready();
             }
         }
         neededAt.values().removeIf(check -> checks - check > LINGER_CHECKS);
-        if (!neededAt.containsKey(EVERYONE)) {
+        if (!neededAt.containsKey(EVERYONE) && !dropping) {
             members().trackNewAccounts(false);
             dropUnused();
         }
@@ -137,7 +154,8 @@ public final class MemberLeases {
     }
 
     private void drop(Iterator<Integer> unused) {
-        if (unused.hasNext() && !neededAt.containsKey(EVERYONE)) {
+        dropping = unused.hasNext() && !neededAt.containsKey(EVERYONE);
+        if (dropping) {
             int member = unused.next();
             if (!neededAt.containsKey(member) && members().tracks(member)) {
                 members().drop(member);
@@ -146,7 +164,7 @@ public final class MemberLeases {
         }
     }
 
-    private Members members() {
+    private TrackedMembers members() {
         return exchange.model().members();
     }
 
@@ -204,18 +222,16 @@ public final class MemberLeases {
 
     /** A session's hold on its member. */
     public final class Lease implements AutoCloseable {
-        private final Principal principal;
-        private final boolean everyone;
+        private final IntSupplier wanted;
 
-        private Lease(Principal principal, boolean everyone) {
-            this.principal = principal;
-            this.everyone = everyone;
+        private Lease(IntSupplier wanted) {
+            this.wanted = wanted;
         }
 
-        /** Waits until the model has all accounts that the user may read. */
+        /** Waits until the model has the accounts. */
         public Future<Void> ready() {
-            if (!everyone) {
-                int home = accounts.homeOrZero(principal);
+            int home = wanted.getAsInt();
+            if (home != EVERYONE) {
                 return home == 0 ? Future.succeededFuture() : loaded(home);
             }
             neededAt.put(EVERYONE, checks);

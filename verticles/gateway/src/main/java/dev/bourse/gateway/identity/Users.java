@@ -15,12 +15,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All users in memory. Names, keys and accounts are unique. One thread changes and lists them. Any thread can look up a
- * user by name, key or account.
+ * All users in memory. Names, keys and accounts are unique. One thread changes and lists them. With concurrent indexes,
+ * any thread can look up a user by name, key or account.
  */
 public final class Users {
     /** The prefix of the names of programs that run in the gateway's process. Nobody can register such a name. */
@@ -28,9 +27,9 @@ public final class Users {
 
     private final Map<String, User> users = new LinkedHashMap<>();
     private final Map<String, User> bySignInName = new HashMap<>();
-    private final Map<String, User> byKey = new ConcurrentHashMap<>();
-    private final Map<String, User> byName = new ConcurrentHashMap<>();
-    private final Map<Integer, User> byAccount = new ConcurrentHashMap<>();
+    private final Map<String, User> byKey;
+    private final Map<String, User> byName;
+    private final Map<Integer, User> byAccount;
     /** Users that have registered and are not verified yet, oldest first. */
     private final Set<String> registered = new LinkedHashSet<>();
 
@@ -39,6 +38,20 @@ public final class Users {
 
     /** @param requiresSecondFactors true in a real market */
     public Users(boolean requiresSecondFactors) {
+        this(requiresSecondFactors, HashMap::new);
+    }
+
+    /** Creates the maps in which users are looked up. */
+    @FunctionalInterface
+    public interface Indexes {
+        /** Returns an empty map. */
+        <K> Map<K, User> create();
+    }
+
+    public Users(boolean requiresSecondFactors, Indexes indexes) {
+        byKey = indexes.create();
+        byName = indexes.create();
+        byAccount = indexes.create();
         this.requiresSecondFactors = requiresSecondFactors;
     }
 

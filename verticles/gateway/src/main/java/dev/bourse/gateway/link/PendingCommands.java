@@ -8,6 +8,7 @@ import dev.bourse.gateway.port.CommandListener;
 import dev.bourse.gateway.port.ExchangeFailure;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -74,7 +75,11 @@ final class PendingCommands implements AnswerListener {
 
     /** Fails all commands that were sent, because their answers are lost. */
     void failAll(String reason) {
-        ids().forEach(id -> fail(id, ExchangeFailure.unknownOutcome(reason)));
+        failOlderThan(Long.MIN_VALUE, reason);
+    }
+
+    void failOlderThan(long nanos, String reason) {
+        idsOlderThan(nanos).forEach(id -> fail(id, ExchangeFailure.unknownOutcome(reason)));
     }
 
     /** Returns true if there was no leader for longer than a failover takes. */
@@ -156,8 +161,16 @@ final class PendingCommands implements AnswerListener {
         return pending.remove(correlationId);
     }
 
-    private synchronized List<Long> ids() {
-        return pending.keySet().stream().sorted().toList();
+    private synchronized List<Long> idsOlderThan(long nanos) {
+        long now = nanoTime.getAsLong();
+        List<Long> ids = new ArrayList<>();
+        sentNanos.forEachLong((id, sent) -> {
+            if (now - sent > nanos) {
+                ids.add(id);
+            }
+        });
+        ids.sort(null);
+        return ids;
     }
 
     private static long correlation(byte[] command) {

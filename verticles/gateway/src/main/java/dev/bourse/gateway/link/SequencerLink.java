@@ -144,6 +144,11 @@ public final class SequencerLink implements Exchange, Outputs {
     }
 
     @Override
+    public void failOverdue(Duration timeout) {
+        commands.failOlderThan(timeout.toNanos(), "no response within " + timeout.toMillis() + " ms");
+    }
+
+    @Override
     public void setOutputsUrgent(boolean urgent) {
         Host begun = host;
         if (begun != null) {

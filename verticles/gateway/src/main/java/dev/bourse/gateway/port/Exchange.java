@@ -3,6 +3,7 @@ package dev.bourse.gateway.port;
 import dev.bourse.exchange.order.EncodedOrder;
 import dev.bourse.gateway.order.CommittedAnswer;
 import io.vertx.core.Future;
+import java.time.Duration;
 import java.util.List;
 
 /** Executes commands. */
@@ -35,4 +36,7 @@ public interface Exchange {
      * Says whether a client waits for outputs. If not, they may arrive a few milliseconds late, which saves CPU time.
      */
     default void setOutputsUrgent(boolean urgent) {}
+
+    /** Reports an unknown outcome for commands that have waited longer than this, even in the send queue. */
+    default void failOverdue(Duration timeout) {}
 }

@@ -3,6 +3,7 @@ package dev.bourse.gateway.trading;
 import dev.bourse.exchange.order.EncodedOrder;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.order.OrderField;
+import dev.bourse.exchange.order.OrderKey;
 import dev.bourse.exchange.order.SpotFlags;
 import dev.bourse.exchange.order.TickDivisor;
 import dev.bourse.exchange.protocol.RejectReason;
@@ -81,7 +82,7 @@ public final class OrderService {
     /** Prepares a new order. */
     public PreparedCommand<Confirmation> place(
             Request request, int account, ListedInstrument instrument, OrderValues values) {
-        encode(request, account, instrument, values, encoded);
+        encode(request, account, instrument, values, AccountAccess.keyLimits(request.principal(), instrument), encoded);
         byte[] strict = paid(request, account, encoded.toByteArray());
         byte[] command = request.spot().orElse(SpotTerms.PLAIN).lenient() ? SpotFlags.lenient(strict) : strict;
         return new PreparedCommand<>(command, answer -> placed(account, instrument, command, answer));
@@ -89,11 +90,16 @@ public final class OrderService {
 
     /** The first half of {@link #place}: validates a new order and encodes it, without allocating. */
     public void encode(
-            Request request, int account, ListedInstrument instrument, OrderValues values, EncodedOrder into) {
+            Request request,
+            int account,
+            ListedInstrument instrument,
+            OrderValues values,
+            OrderKey limits,
+            EncodedOrder into) {
         OrderReader.fill(builder.reset(instrument.id()), values, request.connectionId())
                 .encode(exchange.commands().nextCorrelationId(), account, into);
         TickDivisor.name(into, instrument.tickDivisor());
-        AccountAccess.keyLimits(request.principal(), instrument).limit(into);
+        limits.limit(into);
     }
 
     /** The second half of {@link #place}: confirms or rejects the order. */

@@ -46,6 +46,7 @@ final class CoveringTests {
             covered("verticles/binance", SANDBOX + "binance", "FaultMatrixIT"),
             covered("verticles/dialect", SANDBOX + "alpaca", SANDBOX + "binance", "FaultMatrixIT"),
             covered("verticles/exchange/client", "verticles/exchange/node"),
+            covered("verticles/gateway/model", "verticles/gateway", "OrderEntryIT"),
             covered("verticles/sandbox", CLI + "sandbox"),
             covered("verticles/simulator", CLI + "simulate"),
             covered("verticles/standalone", "RunIT", "SmokeIT"),

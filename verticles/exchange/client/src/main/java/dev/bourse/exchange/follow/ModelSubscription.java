@@ -3,6 +3,7 @@ package dev.bourse.exchange.follow;
 import dev.bourse.exchange.output.ClientRuntime;
 import dev.bourse.exchange.output.ExchangeReplacedException;
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.output.OutputsPurgedException;
 import dev.bourse.exchange.protocol.MessageHeaderDecoder;
 import dev.bourse.exchange.protocol.TimelineBeganDecoder;
@@ -87,6 +88,7 @@ public final class ModelSubscription implements AutoCloseable {
     private final Backoff backoff;
     private final AtomicLong missed = new AtomicLong();
     private final AtomicLong timesSeeded = new AtomicLong();
+    private final NumberedOutputConsumer taker = this::take;
     private Stage stage = new Empty();
     private Link link = Link.CLOSED;
     private @Nullable FollowedOutputs outputs;
@@ -159,7 +161,7 @@ public final class ModelSubscription implements AutoCloseable {
             stage = new Unconfirmed();
         }
         try {
-            int read = current.poll(this::take);
+            int read = current.poll(taker);
             if (link == Link.WITHHOLDING || !isOnHistory(current)) {
                 doubt();
                 return 0;

@@ -29,6 +29,9 @@ public final class ReconnectingOutputs implements FollowedOutputs {
     private @Nullable FollowedOutputs open;
     private @Nullable RuntimeException fault;
     private final LastOutput last = new LastOutput();
+    private NumberedOutputConsumer target = (_, _, _, _) -> {};
+    private final NumberedOutputConsumer taker =
+            (number, buffer, offset, length) -> take(target, number, buffer, offset, length);
     private long next;
     private long time;
     private long end;
@@ -70,7 +73,8 @@ public final class ReconnectingOutputs implements FollowedOutputs {
                 current = inArchive ? source.archived(from) : source.open(from);
                 open = current;
             }
-            read = current.poll((number, buffer, offset, length) -> take(consumer, number, buffer, offset, length));
+            target = consumer;
+            read = current.poll(taker);
             state = current.state();
             time = Math.max(time, current.time());
             end = current.end();

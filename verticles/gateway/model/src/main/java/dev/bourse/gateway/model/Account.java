@@ -28,9 +28,10 @@ public final class Account {
     /** By asset number. */
     private final TreeMap<Integer, FifoLots> taxLots = new TreeMap<>();
 
-    /** Finds the entries of {@link #balances} without boxing. */
+    /** The two indexes find the entries of {@link #balances} and {@link #positions} without boxing. */
     private final Int2ObjectHashMap<Balance> balanceIndex = new Int2ObjectHashMap<>();
 
+    private final Int2ObjectHashMap<Position> positionIndex = new Int2ObjectHashMap<>();
     private final SortedIds open = new SortedIds();
     /** Open and ended orders. */
     final SortedIds orders = new SortedIds();
@@ -285,7 +286,12 @@ public final class Account {
 
     /** The position in an instrument, for a caller that will change it. */
     Position positionOf(ListedInstrument instrument) {
-        return positions.computeIfAbsent(instrument.id(), added -> newPosition(instrument));
+        Position position = positionIndex.get(instrument.id());
+        if (position == null) {
+            position = positions.computeIfAbsent(instrument.id(), added -> newPosition(instrument));
+            positionIndex.put(instrument.id(), position);
+        }
+        return position;
     }
 
     private Position newPosition(ListedInstrument instrument) {

@@ -42,7 +42,7 @@ final class FlatRows {
         this.objects = objects;
     }
 
-    /** Returns a new row. It has no objects, and its numbers are those of an earlier row. */
+    /** Returns a new row. Its objects and numbers are those of an earlier row. */
     int add() {
         if (!free.isEmpty()) {
             return free.popInt();
@@ -54,9 +54,6 @@ final class FlatRows {
     }
 
     void remove(int row) {
-        for (int column = 0; column < objects; column++) {
-            setObject(row, column, null);
-        }
         free.pushInt(row);
     }
 
@@ -79,7 +76,12 @@ final class FlatRows {
     }
 
     void setObject(int row, int column, @Nullable Object value) {
-        own(row).objects[row % PAGE * objects + column] = value;
+        @Nullable Object[] page = own(row).objects;
+        int at = row % PAGE * objects + column;
+        // A reused row often has the same constant, and a store would run the collector's write barrier.
+        if (page[at] != value) {
+            page[at] = value;
+        }
     }
 
     /** Writes a row's numbers from a column on. The result is valid until the next call. */

@@ -28,15 +28,10 @@ public final class MemberState {
 
     /**
      * @param members those that are included
-     * @param truncated those of them that have further ended orders
+     * @param horizons for each of them, the output up to which its ended orders may be missing
      */
     record Head(
-            long sequence,
-            Timelines timelines,
-            List<Integer> members,
-            List<Integer> truncated,
-            int accounts,
-            int orders) {}
+            long sequence, Timelines timelines, List<Integer> members, List<Long> horizons, int accounts, int orders) {}
 
     MemberState(ReadModel model, byte[] saved) {
         this.model = model;
@@ -49,22 +44,18 @@ public final class MemberState {
     /** Saves the first of the wanted members, and further ones while the result is small. */
     public static byte[] save(ReadModel full, List<Integer> wanted) {
         List<Integer> members = new ArrayList<>();
-        List<Integer> truncated = new ArrayList<>();
+        List<Long> horizons = new ArrayList<>();
         List<Account> accounts = new ArrayList<>();
         List<Order> orders = new ArrayList<>();
         for (Iterator<Integer> next = wanted.iterator(); next.hasNext() && orders.size() < RECENT; ) {
             members.add(next.next());
             accounts.addAll(accountsOf(full, members.getLast()));
-            full.account(members.getLast()).ifPresent(member -> {
-                orders.addAll(ordersOf(member));
-                if (member.orders.size() > RECENT) {
-                    truncated.add(member.id());
-                }
-            });
+            Optional<Account> member = full.account(members.getLast());
+            member.map(MemberState::ordersOf).ifPresent(orders::addAll);
+            horizons.add(member.map(MemberState::horizonOf).orElse(0L));
         }
         ByteSnapshot snapshot = begin(full, ByteSnapshot.saving(ByteOrder.LITTLE_ENDIAN));
-        snapshot.value(
-                WHAT, new Head(full.applied, full.timelines, members, truncated, accounts.size(), orders.size()));
+        snapshot.value(WHAT, new Head(full.applied, full.timelines, members, horizons, accounts.size(), orders.size()));
         for (Account account : accounts) {
             snapshot.integer("account", account.id());
             account.transferMemberState(snapshot);
@@ -82,9 +73,8 @@ public final class MemberState {
             accountsLeft--;
             Account account = model.accountOf(snapshot.integer("account", 0));
             account.transferMemberState(snapshot);
-            if (head.truncated().contains(account.holder())) {
-                account.forgotten = head.sequence();
-            }
+            long horizon = head.horizons().get(head.members().indexOf(account.holder()));
+            account.forgotten = Math.max(account.forgotten, horizon);
             return true;
         }
         if (ordersLeft == 0) {
@@ -126,6 +116,11 @@ public final class MemberState {
                 .mapToObj(member::order)
                 .flatMap(Optional::stream)
                 .toList();
+    }
+
+    private static long horizonOf(Account member) {
+        int omitted = member.events.size() - RECENT;
+        return member.orders.size() > RECENT && omitted > 0 ? member.events.sequence(omitted - 1) : 0;
     }
 
     private static ByteSnapshot begin(ReadModel model, ByteSnapshot snapshot) {

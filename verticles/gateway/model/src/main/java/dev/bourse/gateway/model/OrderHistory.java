@@ -90,9 +90,16 @@ final class OrderHistory {
 
     /** Removes the orders and events of a firm, or of an account without one. */
     void removeAll(Account holder) {
-        events.removeAll(holder.id(), this::evictEvent);
-        balanceEvents.removeAll(holder.id(), this::evictBalances);
-        ended.removeAll(holder.id(), this::evictOrder);
+        // Each removal scans the latest rows of all holders.
+        if (holder.events.size() > 0) {
+            events.removeAll(holder.id(), this::evictEvent);
+        }
+        if (holder.balanceEvents.size() > 0) {
+            balanceEvents.removeAll(holder.id(), this::evictBalances);
+        }
+        if (holder.orders.size() > holder.openOrders(0).size()) {
+            ended.removeAll(holder.id(), this::evictOrder);
+        }
         for (Order order : List.copyOf(holder.openOrders(0))) {
             open.remove(order.id());
             evictOrder(order.row);

@@ -47,7 +47,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReadModel implements ExchangeModel {
     private final @Nullable Consumer<AccountEvent> eventListener;
     private final IntConsumer accountListener;
-    private final @Nullable Members members;
+    private final @Nullable TrackedMembers members;
     final TreeMap<Integer, Asset> assets = new TreeMap<>();
     final TreeMap<Integer, ListedInstrument> instruments = new TreeMap<>();
     private final TreeMap<String, ListedInstrument> bySymbol = new TreeMap<>();
@@ -133,7 +133,7 @@ public final class ReadModel implements ExchangeModel {
                 this::firstInstrument,
                 new FairHistory<>(bounds.orders(), transfer -> holderOf(transfer.account())));
         firms = new FirmDirectory(this, bounds.orders());
-        members = bounds.full() ? null : new Members(this);
+        members = bounds.full() ? null : new TrackedMembers(this);
     }
 
     /** A model that reports only the number of each account with a new event, and so creates no event objects. */
@@ -181,7 +181,7 @@ public final class ReadModel implements ExchangeModel {
     }
 
     /** The members that a member model tracks. */
-    public Members members() {
+    public TrackedMembers members() {
         return Objects.requireNonNull(members, "the full model tracks all accounts");
     }
 

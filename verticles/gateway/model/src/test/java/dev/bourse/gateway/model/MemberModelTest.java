@@ -9,6 +9,7 @@ import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.exchange.order.NewOrder;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.Side;
+import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.snapshot.StateHash;
 import java.lang.management.ManagementFactory;
 import java.util.List;
@@ -94,6 +95,33 @@ class MemberModelTest {
         advance(full, entry.applied());
         load(1);
         assertSame(1);
+    }
+
+    @Example
+    void aBusyMemberGetsItsOldOpenOrdersAndLearnsUpToWhereEndedOnesAreMissing() {
+        exchange.trade(0);
+        exchange.core.send(NewOrder.of(7)
+                .clientOrderId("old")
+                .price(99)
+                .quantity(1)
+                .build()
+                .command(9, 1));
+        for (int i = 0; i <= MemberState.RECENT; i++) {
+            exchange.core.send(NewOrder.of(7)
+                    .timeInForce(TimeInForce.IOC)
+                    .price(99)
+                    .quantity(1)
+                    .build()
+                    .command(9, 1));
+        }
+        advance(full, exchange.outputs.size());
+        advance(entry, full.applied());
+
+        load(1);
+
+        assertThat(entry.accountOf(1).orderOfClient("old")).isPresent();
+        assertThat(entry.orderCount()).isEqualTo(MemberState.RECENT + 1);
+        assertThat(entry.accountOf(1).forgotten()).isEqualTo(full.applied() - MemberState.RECENT);
     }
 
     @Example

@@ -7,13 +7,13 @@ import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 
 /** Limits the commands in flight, and turns their failures into errors for clients. Runs on the gateway's context. */
-final class CommandWindow {
+final class CommandLimit {
     private final int max;
     private final Counter unanswered;
     private final Counter overloaded;
     private int inFlight;
 
-    CommandWindow(int max, Telemetry telemetry) {
+    CommandLimit(int max, Telemetry telemetry) {
         this.max = max;
         unanswered = telemetry.counter("gateway.commands.unanswered", "commands whose outcome is unknown");
         overloaded = telemetry.counter("gateway.commands.refused", "commands rejected because too many were in flight");

@@ -33,7 +33,7 @@ import java.util.function.Supplier;
  * What binary and FIX sessions run on: an event loop, an exchange link and a member model, which queries never use.
  * Users, rate limits and the audit log are those of the gateway. Use it on its {@link #context}.
  */
-public final class OrderEntry {
+public final class EntryGateway {
     private static final long CHECK_INTERVAL_MILLIS = 1_000;
 
     private final Gateway gateway;
@@ -43,7 +43,7 @@ public final class OrderEntry {
     private final AccountAccess accounts;
     private final MemberLeases members;
 
-    OrderEntry(Gateway gateway, Context context, ExchangeService exchange, Exchange commands, QueryModel queries) {
+    EntryGateway(Gateway gateway, Context context, ExchangeService exchange, Exchange commands, QueryModel queries) {
         this.gateway = gateway;
         this.context = context;
         this.exchange = exchange;
@@ -53,12 +53,13 @@ public final class OrderEntry {
                 context, exchange, accounts, queries, gateway.context().telemetry());
         context.owner().setPeriodic(CHECK_INTERVAL_MILLIS, _ -> {
             members.check();
+            commands.failOverdue(exchange.limits().timeout());
             exchange.demand().check();
         });
     }
 
     /** Starts order entry beside a gateway's full model, once that gateway has checked its stores. */
-    static OrderEntry beside(Gateway gateway, GatewayVerticle verticle, Exchange commands, Outputs outputs) {
+    static EntryGateway beside(Gateway gateway, GatewayVerticle verticle, Exchange commands, Outputs outputs) {
         Context context = verticle.context();
         Telemetry telemetry = gateway.context().telemetry();
         GatewayOptions options = gateway.options();
@@ -83,7 +84,7 @@ public final class OrderEntry {
                 case IN_PROCESS -> exchange.assumeDeclared();
             }
         });
-        return new OrderEntry(gateway, context, exchange, commands, gateway.queryModel());
+        return new EntryGateway(gateway, context, exchange, commands, gateway.queryModel());
     }
 
     public Context context() {

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * and is named by that number. The model skips the outputs of all other accounts after reading their account number.
  * Not thread-safe.
  */
-public final class Members {
+public final class TrackedMembers {
     private static final ByteOrder ORDER = MessageHeaderDecoder.BYTE_ORDER;
     /** Stands for the account of an output that every model applies. */
     private static final int MARKET = -1;
@@ -44,7 +44,7 @@ public final class Members {
     private boolean tracksNew;
     private @Nullable MemberLoad load;
 
-    Members(ReadModel model) {
+    TrackedMembers(ReadModel model) {
         this.model = model;
     }
 
