@@ -223,9 +223,17 @@ public final class ExchangeGroup implements Group {
                 "Largest share in use of the allowed orders, accounts and holdings, 1 is full",
                 SequencerCounts::fullness);
         registerArchive(gauges);
-        gauges.gauge("exchange.snapshots", "Snapshots since the start", SequencerCounts::snapshots);
-        gauges.gauge("exchange.snapshot.seconds", "Duration of the last snapshot", c -> c.snapshotNanos() / 1e9);
+        registerSnapshots(gauges);
         telemetry.gauge("exchange.errors", "Errors of the node's components since the start", node::errors);
+    }
+
+    private static void registerSnapshots(Gauges gauges) {
+        gauges.gauge("exchange.snapshots", "Snapshots since the start", SequencerCounts::snapshots);
+        gauges.gauge(
+                "exchange.snapshot.failures",
+                "Background snapshots that failed, so that the next one paused trading",
+                SequencerCounts::snapshotFailures);
+        gauges.gauge("exchange.snapshot.seconds", "Duration of the last snapshot", c -> c.snapshotNanos() / 1e9);
     }
 
     private static void measureRepairs(Telemetry telemetry, SequencerNode node) {

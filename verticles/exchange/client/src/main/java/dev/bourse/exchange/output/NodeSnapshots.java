@@ -65,8 +65,10 @@ public final class NodeSnapshots {
                 List<ArchiveRecording> whole = ArchiveRecording.list(archive, ALIAS, STREAM).stream()
                         .filter(recording -> !recording.grows() && recording.stop() > recording.start())
                         .toList();
+                int before = found.size();
                 whole.forEach(recording -> find(archive, source, recording).ifPresent(found::add));
-                if (whole.isEmpty()) {
+                // A recording has no state until the node has completed the snapshot in the background.
+                if (found.size() == before) {
                     withoutSnapshot++;
                     failures.add(source.name() + " has no snapshot");
                 }

@@ -61,6 +61,23 @@ public final class ArchiveReplay implements AutoCloseable {
         }
     }
 
+    /**
+     * Returns the exchange at the head of a journal.
+     *
+     * @throws IOException if the files are damaged, or end before the head
+     */
+    public static SequencedExchange stateAtHead(ArchiveContents contents) throws IOException {
+        long end = contents.head().end();
+        try (ArchiveReplay replay = new ArchiveReplay(contents, contents.snapshots(), new Replayer())) {
+            replay.upTo(end);
+            if (replay.messages.position() != end) {
+                throw new IOException("the journal of " + contents.name() + " must end at position " + end
+                        + ", but ends at " + replay.messages.position());
+            }
+            return replay.exchange();
+        }
+    }
+
     /** Returns the end of a journal. It replays only what follows the last snapshot. */
     public static JournalPoint end(ArchiveContents contents) throws IOException {
         return at(contents, Long.MAX_VALUE);

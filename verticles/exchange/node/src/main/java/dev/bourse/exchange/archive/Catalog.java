@@ -109,6 +109,22 @@ public record Catalog(List<CatalogEntry> recordings, Set<Long> deleted, long nex
         return this;
     }
 
+    /** Returns the catalog in which these recordings are deleted. */
+    public Catalog without(Set<Long> ids) {
+        Set<Long> all = new HashSet<>(deleted);
+        all.addAll(ids);
+        return new Catalog(
+                recordings.stream().filter(each -> !ids.contains(each.id())).toList(), all, nextId);
+    }
+
+    /** Returns the catalog in which these recordings have no end yet. */
+    public Catalog reopened(Set<Long> ids) {
+        List<CatalogEntry> changed = recordings.stream()
+                .map(each -> ids.contains(each.id()) ? each.between(each.start(), CatalogEntry.OPEN) : each)
+                .toList();
+        return new Catalog(changed, deleted, nextId);
+    }
+
     /** Replaces a file in one step. Deleted recordings are left out, so that the file does not grow for ever. */
     public void write(Path file) throws IOException {
         List<byte[]> descriptors =

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -110,6 +111,7 @@ public final class NodeFiles {
     /** Returns the journal and the snapshots of a node up to the end of a head. Blocks. */
     public static ArchiveContents contents(Path directory, JournalHead head) throws IOException {
         List<RecordingLog.Entry> entries = entries(directory);
+        Set<Long> incomplete = new IncompleteSnapshots(directory).recordings();
         Map<Long, CatalogEntry> catalog = catalog(directory);
         Map<Long, List<Segment>> parts = new HashMap<>();
         recordings(directory, catalog)
@@ -123,6 +125,7 @@ public final class NodeFiles {
         List<ArchiveContents.Snapshot> snapshots = new ArrayList<>();
         List<RecordingLog.Entry> complete = entries.stream()
                 .filter(entry -> entry.type == RecordingLog.ENTRY_TYPE_SNAPSHOT && entry.isValid)
+                .filter(entry -> !incomplete.contains(entry.recordingId))
                 .filter(entry ->
                         isWhole(parts.getOrDefault(entry.recordingId, List.of()), catalog.get(entry.recordingId)))
                 .toList();
@@ -144,6 +147,16 @@ public final class NodeFiles {
         return new ArchiveContents(
                         directory.toString(), head, geometry, parts.getOrDefault(journal, List.of()), snapshots)
                 .upTo(head.end());
+    }
+
+    /** Returns a node's latest snapshot before a committed position, and its journal from there to that position. */
+    public static ArchiveContents neededFor(Path directory, long position) throws IOException {
+        JournalHead head = JournalHead.ofNode(directory);
+        ArchiveContents all = contents(directory, head.at(head.timelines(), position, head.time()));
+        long from = all.snapshots().isEmpty() ? 0 : all.snapshots().getLast().position();
+        List<Segment> journal =
+                all.journal().stream().map(part -> part.between(from, position)).toList();
+        return new ArchiveContents(all.name(), all.head(), all.geometry(), journal, all.snapshots());
     }
 
     private static List<Segment> parts(List<Segment> files, CatalogEntry recording) {

@@ -11,14 +11,18 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Checks all that a node will read when it starts: its lists, its newest snapshot, the journal after it, and the recent
@@ -26,6 +30,8 @@ import org.jspecify.annotations.Nullable;
  * that the next check accepts or repairs again. Not thread-safe.
  */
 final class FolderCheck {
+    private static final Logger LOG = LoggerFactory.getLogger(FolderCheck.class);
+
     /** Tolerance for file times: the outputs after a snapshot were written no earlier than this before the snapshot. */
     private static final long SLACK_MILLIS = 60_000;
 
@@ -134,7 +140,8 @@ final class FolderCheck {
             return null;
         }
         long journalId = terms.getLast().recording();
-        Catalog catalog = catalog(files, terms);
+        Set<Long> incomplete = incomplete(entries);
+        Catalog catalog = catalog(files, terms).without(incomplete);
         nextId = catalog.nextId();
         List<CatalogEntry> ended = new ArrayList<>();
         for (CatalogEntry each : catalog.recordings()) {
@@ -150,6 +157,7 @@ final class FolderCheck {
             }
             ended.add(each.between(each.start(), stop));
         }
+        List<RecordingLogEntry> complete = withdrawIncomplete(entries, incomplete);
         for (long id : catalog.deleted()) {
             for (Path left :
                     files.getOrDefault(id, Collections.emptyNavigableMap()).values()) {
@@ -157,7 +165,36 @@ final class FolderCheck {
             }
         }
         store(ended);
-        return new Inventory(entries, ended, seal.vote());
+        for (long id : incomplete) {
+            folder.incompleteSnapshots().remove(id);
+        }
+        return new Inventory(complete, ended, seal.vote());
+    }
+
+    /** Returns the recordings of both parts of each snapshot that was incomplete when the node stopped. */
+    private Set<Long> incomplete(List<RecordingLogEntry> entries) throws IOException {
+        Set<Long> recordings = new HashSet<>(folder.incompleteSnapshots().recordings());
+        Set<Long> positions = entries.stream()
+                .filter(entry -> entry.isSnapshot() && recordings.contains(entry.recording()))
+                .map(RecordingLogEntry::position)
+                .collect(Collectors.toSet());
+        entries.stream()
+                .filter(entry -> entry.isSnapshot() && positions.contains(entry.position()))
+                .forEach(entry -> recordings.add(entry.recording()));
+        return recordings;
+    }
+
+    /** The node then starts from its latest complete snapshot, and takes later ones again as it replays the journal. */
+    private List<RecordingLogEntry> withdrawIncomplete(List<RecordingLogEntry> entries, Set<Long> recordings)
+            throws IOException {
+        List<RecordingLogEntry> changed = entries.stream()
+                .map(entry -> entry.isSnapshot() && recordings.contains(entry.recording()) ? entry.withdrawn() : entry)
+                .toList();
+        if (!changed.equals(entries)) {
+            LOG.info("discarding the recordings {} of incomplete snapshots in {}", recordings, folder.path());
+            seal.replaceLog(changed);
+        }
+        return changed;
     }
 
     /** Reads the catalog, or else its copy. The copy does not know what was added to or deleted from a recording. */
@@ -292,8 +329,9 @@ final class FolderCheck {
     private @Nullable Damage outputs(Inventory inventory) throws IOException {
         long since = 0;
         for (Inventory.Snapshot snapshot : inventory.snapshots()) {
+            // The other part is written later, in the background.
             CatalogEntry state =
-                    inventory.recording(snapshot.service().recording()).orElseThrow();
+                    inventory.recording(snapshot.consensus().recording()).orElseThrow();
             since = folder.segment(state, 0).toFile().lastModified() - SLACK_MILLIS;
         }
         for (CatalogEntry each : inventory.outputs()) {

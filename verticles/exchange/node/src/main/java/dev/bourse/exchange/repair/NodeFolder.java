@@ -5,6 +5,7 @@ import static java.nio.file.StandardOpenOption.READ;
 import static java.nio.file.StandardOpenOption.WRITE;
 
 import dev.bourse.exchange.archive.CatalogEntry;
+import dev.bourse.exchange.archive.IncompleteSnapshots;
 import dev.bourse.platform.file.AtomicFiles;
 import io.aeron.cluster.NodeStateFile;
 import io.aeron.cluster.RecordingLog;
@@ -42,6 +43,10 @@ record NodeFolder(Path path) {
 
     Path catalogCopy() {
         return cluster().resolve("catalog.copy");
+    }
+
+    IncompleteSnapshots incompleteSnapshots() {
+        return new IncompleteSnapshots(path());
     }
 
     Path recordingLog() {

@@ -42,8 +42,10 @@ final class RunningFolder {
             return null;
         }
         seal.protectVote(term, false);
+        Set<Long> incomplete = folder.incompleteSnapshots().recordings();
         for (int tries = 1; tries <= TRIES; tries++) {
-            List<CatalogEntry> recordings = new ArrayList<>(catalog().recordings());
+            List<CatalogEntry> recordings =
+                    new ArrayList<>(catalog().without(incomplete).recordings());
             // The journal is measured last, so that it has the commands of all outputs.
             recordings.sort(Comparator.comparing(CatalogEntry::isJournal));
             recordings.replaceAll(each -> each.stop() == CatalogEntry.OPEN
@@ -71,7 +73,9 @@ final class RunningFolder {
         // Copy the catalog after each election, because by then it lists the new recording of outputs.
         copyIsOld |= !progress.isElected();
         if (copyIsOld && progress.isElected()) {
-            catalog().write(folder.catalogCopy());
+            // An incomplete snapshot will grow, so a restore from the copy must find its end in the files.
+            Set<Long> incomplete = folder.incompleteSnapshots().recordings();
+            catalog().reopened(incomplete).write(folder.catalogCopy());
             copyIsOld = false;
         }
     }

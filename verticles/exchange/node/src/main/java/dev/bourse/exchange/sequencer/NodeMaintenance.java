@@ -6,6 +6,7 @@ import dev.bourse.platform.file.AtomicFiles;
 import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.exceptions.AeronException;
+import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -43,7 +44,10 @@ final class NodeMaintenance implements AutoCloseable {
     /** Outputs that the previous check selected for deletion. A slow reader can delay the deletion of some of them. */
     private List<Purge.Deletion> due = List.of();
 
-    /** @param counts has the last output in the newest snapshot, and receives the state of the archive */
+    /**
+     * @param snapshots changes when Aeron has listed a snapshot, and when a snapshot is complete
+     * @param counts has the last output in the newest snapshot, and receives the state of the archive
+     */
     NodeMaintenance(
             NodeOptions options,
             Keyring keys,
@@ -146,7 +150,7 @@ final class NodeMaintenance implements AutoCloseable {
                 due = purge.oldOutputs(lastPurgeable());
                 purgedAt = taken;
             }
-        } catch (AeronException | IllegalStateException failed) {
+        } catch (IOException | AeronException | IllegalStateException failed) {
             errors.onError(failed);
         }
     }

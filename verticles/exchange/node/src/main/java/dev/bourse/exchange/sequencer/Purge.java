@@ -1,5 +1,6 @@
 package dev.bourse.exchange.sequencer;
 
+import dev.bourse.exchange.archive.IncompleteSnapshots;
 import dev.bourse.exchange.output.ArchiveRecording;
 import dev.bourse.exchange.output.OutputRecording;
 import dev.bourse.exchange.output.OutputSource;
@@ -8,6 +9,7 @@ import io.aeron.Aeron;
 import io.aeron.archive.client.AeronArchive;
 import io.aeron.archive.client.ArchiveException;
 import io.aeron.cluster.RecordingLog;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -39,7 +41,7 @@ final class Purge {
     }
 
     /** Deletes the snapshots that are no longer retained, and the journal before the oldest retained one. */
-    void journal() {
+    void journal() throws IOException {
         List<RecordingLog.Entry> snapshots = new ArrayList<>();
         long journal;
         try (RecordingLog log = new RecordingLog(options.clusterDirectory().toFile(), false)) {
@@ -48,7 +50,10 @@ final class Purge {
                     .forEach(snapshots::add);
             journal = log.findLastTermRecordingId();
         }
+        IncompleteSnapshots incomplete = new IncompleteSnapshots(options.directory());
+        Set<Long> unusable = incomplete.recordings();
         List<Long> positions = snapshots.stream()
+                .filter(entry -> entry.serviceId >= 0 && !unusable.contains(entry.recordingId))
                 .map(entry -> entry.logPosition)
                 .distinct()
                 .sorted()
@@ -65,6 +70,7 @@ final class Purge {
         for (RecordingLog.Entry entry : snapshots) {
             if (entry.logPosition < keepFrom && stored.remove(entry.recordingId)) {
                 archive.purgeRecording(entry.recordingId);
+                incomplete.remove(entry.recordingId);
             }
         }
     }

@@ -25,6 +25,7 @@ public final class SequencerCounts {
     final AtomicLong closedSessions = new AtomicLong();
     final AtomicLong waitedAnswers = new AtomicLong();
     final AtomicLong snapshots = new AtomicLong();
+    final AtomicLong snapshotFailures = new AtomicLong();
     final AtomicLong snapshotNanos = new AtomicLong();
     final AtomicLong snapshotCommand = new AtomicLong();
     final AtomicLong snapshotOutput = new AtomicLong();
@@ -142,7 +143,21 @@ public final class SequencerCounts {
         return snapshots.get();
     }
 
-    /** Returns how long the last snapshot blocked the service. */
+    /** Returns how many snapshots could not be completed in the background. */
+    public long snapshotFailures() {
+        return snapshotFailures.get();
+    }
+
+    /** Counts a complete snapshot. Any thread may call it. */
+    void onSnapshot(SnapshotPoint point, long nanos) {
+        violated = false;
+        snapshotNanos.set(nanos);
+        snapshotCommand.accumulateAndGet(point.command(), Math::max);
+        snapshotOutput.accumulateAndGet(point.output(), Math::max);
+        snapshots.incrementAndGet();
+    }
+
+    /** Returns how long the last snapshot took. */
     public long snapshotNanos() {
         return snapshotNanos.get();
     }

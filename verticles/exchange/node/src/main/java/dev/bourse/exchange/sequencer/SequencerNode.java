@@ -16,6 +16,8 @@ import dev.bourse.platform.file.AtomicFiles;
 import dev.bourse.platform.file.FolderLock;
 import dev.bourse.platform.file.VersionFile;
 import dev.bourse.platform.time.Clock;
+import io.aeron.Aeron;
+import io.aeron.ExclusivePublication;
 import io.aeron.archive.Archive;
 import io.aeron.cluster.ConsensusModule;
 import io.aeron.cluster.service.Cluster;
@@ -27,6 +29,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.RejectedExecutionException;
@@ -72,6 +75,7 @@ public final class SequencerNode implements AutoCloseable {
     private @Nullable NodeMaintenance maintenance;
     private @Nullable JournalService readers;
     private volatile @Nullable NodeThreads pauses;
+    private volatile @Nullable BackgroundSnapshots snapshots;
     private volatile @Nullable Relay relay;
     private final ExchangeClock time;
     private final ClockWatch clockWatch;
@@ -130,7 +134,7 @@ public final class SequencerNode implements AutoCloseable {
                 node -> new SequencerService(
                         options,
                         (cluster, next) -> RecordedOutputs.start(cluster, next, options),
-                        node::requestSnapshot,
+                        node.new ServiceSnapshots(),
                         node::isServing,
                         node.counts,
                         node.new LoggedTimes()),
@@ -324,6 +328,7 @@ public final class SequencerNode implements AutoCloseable {
         stopped.set(true);
         CloseHelper.closeAll(
                 error -> LOG.warn("node {}: error while closing", options.node(), error),
+                snapshots,
                 pauses,
                 readers,
                 maintenance,
@@ -392,9 +397,11 @@ public final class SequencerNode implements AutoCloseable {
         counters = state;
         launchedPauses.watch(state);
         forceNames();
+        snapshots = new BackgroundSnapshots(options, keys, counts, errors);
         container = ClusteredServiceContainer.launch(contexts.service(service, pin));
         relay = options.isAlone() ? null : contexts.startRelay();
-        maintenance = new NodeMaintenance(options, keys, state::snapshots, counts, errors, this::end);
+        maintenance = new NodeMaintenance(
+                options, keys, () -> state.snapshots() + counts.snapshots(), counts, errors, this::end);
         maintenance.start(nodeRepair::isCopied);
         clockWatch.resume();
         maintenance.repeat(() -> clockWatch.check(isServing()));
@@ -498,6 +505,24 @@ public final class SequencerNode implements AutoCloseable {
         @Override
         public void end(Throwable why) {
             SequencerNode.this.end(String.valueOf(errors.explain(why).getMessage()));
+        }
+    }
+
+    /** Connects the service to the background snapshots, which each launch creates before it starts the service. */
+    private final class ServiceSnapshots implements SequencerService.Snapshots {
+        @Override
+        public void request() {
+            requestSnapshot();
+        }
+
+        @Override
+        public boolean shouldStart(boolean due) {
+            return Objects.requireNonNull(snapshots).shouldStart(due);
+        }
+
+        @Override
+        public boolean completeLater(SnapshotPoint point, ExclusivePublication publication, Aeron aeron) {
+            return Objects.requireNonNull(snapshots).offer(point, publication, aeron.countersReader());
         }
     }
 

@@ -39,20 +39,16 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     private static final long SECOND_MICROS = 1_000_000;
     private static final int MAX_POSTPONED_SNAPSHOTS = 3;
     private static final long MIN_WAIT_MICROS = 1_000;
+    /** The first data version whose builds skip incomplete snapshots. Before the switch, a rollback must find none. */
+    private static final int BACKGROUND_SNAPSHOTS_SINCE = 4;
 
     private final OutputSink.Opening opening;
     private final int node;
     private final Path directory;
     private final long unverifiedUntil;
     private final long answerTimeoutNanos;
-    private final long snapshotIntervalMicros;
-    /**
-     * If the outputs since the last snapshot exceed this size, the next snapshot is taken earlier. Outputs after a
-     * snapshot are never deleted.
-     */
-    private final long maxBytes;
-
-    private final Runnable takeSnapshot;
+    private final SnapshotSchedule snapshotSchedule;
+    private final Snapshots snapshots;
     private final BooleanSupplier isServing;
     private final SequencedExchange exchange;
     private final SequencerCounts counts;
@@ -65,11 +61,27 @@ public final class SequencerService implements ClusteredService, SequencedExchan
 
     private int postponedSnapshots;
     private @Nullable AgentTerminationException stopped;
-    private long snapshotTime;
-    private long snapshotCommands;
-    private long bytesSinceSnapshot;
     private long planChanges = -1;
     private long term = -1;
+
+    /** The node's part in taking snapshots. */
+    @FunctionalInterface
+    public interface Snapshots {
+        /** Requests a snapshot from the cluster. Called on the leader, must not block. */
+        void request();
+
+        /** Returns whether to request a snapshot now, given whether the schedule calls for one. */
+        default boolean shouldStart(boolean due) {
+            return due;
+        }
+
+        /**
+         * Returns true if the node appends the state to the recording later, and false if the service must write it.
+         */
+        default boolean completeLater(SnapshotPoint point, ExclusivePublication publication, Aeron aeron) {
+            return false;
+        }
+    }
 
     /** Receives the times in the log, so that the node can continue from them as the leader. */
     public interface LogTime {
@@ -97,28 +109,26 @@ public final class SequencerService implements ClusteredService, SequencedExchan
      *
      * @param options answer timeout, snapshot interval, expected orders
      * @param opening opens the sink of the outputs
-     * @param takeSnapshot requests a snapshot from the cluster. Called on the leader, must not block
      * @param isServing whether the node has applied its journal and serves clients
      * @param counts receives the counters and the state of the service
      */
     public SequencerService(
             NodeOptions options,
             OutputSink.Opening opening,
-            Runnable takeSnapshot,
+            Snapshots snapshots,
             BooleanSupplier isServing,
             SequencerCounts counts,
             LogTime logTime) {
         this.logTime = logTime;
         this.opening = opening;
-        this.takeSnapshot = takeSnapshot;
+        this.snapshots = snapshots;
         this.isServing = isServing;
         this.counts = counts;
         node = options.node();
         directory = options.directory();
         unverifiedUntil = options.journal().unverifiedUntil();
         answerTimeoutNanos = options.sessions().answerTimeout().toNanos();
-        snapshotIntervalMicros = options.journal().snapshotInterval().toNanos() / 1_000;
-        maxBytes = options.journal().retainedOutputBytes() / 2;
+        snapshotSchedule = new SnapshotSchedule(options.journal());
         exchange = new SequencedExchange(options.resources().expectedOrders(), this);
         exchange.reserveClientOrderIds(options.resources().expectedIds());
     }
@@ -136,7 +146,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
             SnapshotReader reader = new SnapshotReader(snapshot);
             exchange.transfer(reader);
             reader.finish();
-            snapshotCommands = exchange.commandNumber();
+            snapshotSchedule.restart(0, exchange.commandNumber());
             counts.snapshotOutput.lazySet(exchange.outputNumber());
         }
         outputs = new HeldOutputs(opening.open(started, exchange.outputNumber() + 1), exchange.outputNumber());
@@ -193,7 +203,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
             latency.applied(timestamp, began, (int) (exchange.commandNumber() - before), exchange.outputNumber());
         }
         if (exchange.takeSnapshotMark() && startedCluster().role() == Cluster.Role.LEADER) {
-            takeSnapshot.run();
+            snapshots.request();
         }
         SequencerCounts.add(counts.batches);
         updateCounts();
@@ -205,42 +215,50 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         logTime.onLogged(timestamp, term);
         long next = Math.max(timestamp + MIN_WAIT_MICROS, exchange.view().nextMoment());
         schedule(Math.min(timestamp + SECOND_MICROS, next));
-        if (snapshotTime == 0) {
-            snapshotTime = timestamp;
-        }
-        boolean intervalOver = timestamp - snapshotTime >= snapshotIntervalMicros || bytesSinceSnapshot > maxBytes;
-        boolean due = snapshotIntervalMicros > 0 && intervalOver && exchange.commandNumber() > snapshotCommands;
+        boolean due = snapshots.shouldStart(snapshotSchedule.isDue(timestamp, exchange.commandNumber()));
         if (due && startedCluster().role() == Cluster.Role.LEADER) {
-            takeSnapshot.run();
+            snapshots.request();
         }
         updateCounts();
     }
 
     @Override
     public void onTakeSnapshot(ExclusivePublication publication) {
-        saveSnapshot(new SnapshotOutput(publication, startedCluster().idleStrategy()));
+        SnapshotPoint point = beginSnapshot();
+        if (exchange.view().version() < BACKGROUND_SNAPSHOTS_SINCE
+                || !snapshots.completeLater(point, publication, startedCluster().aeron())) {
+            saveLiveState(
+                    point, new SnapshotOutput(publication, startedCluster().idleStrategy()));
+        }
     }
 
-    /** Takes a snapshot, and writes it to any destination. */
+    /** Takes a snapshot on the calling thread, and writes it to any destination. */
     public void saveSnapshot(SnapshotWriter.BlockOutput output) {
-        long began = System.nanoTime();
+        saveLiveState(beginSnapshot(), output);
+    }
+
+    private SnapshotPoint beginSnapshot() {
         requireRunning();
         requireVerified();
+        outputs.settle();
+        snapshotSchedule.restart(startedCluster().time(), exchange.commandNumber());
+        counts.position.lazySet(startedCluster().logPosition());
+        return new SnapshotPoint(startedCluster().logPosition(), exchange.commandNumber(), exchange.outputNumber());
+    }
+
+    /** Trading pauses meanwhile, but this needs none of the node's files, so it can replace damaged ones. */
+    private void saveLiveState(SnapshotPoint point, SnapshotWriter.BlockOutput output) {
+        long began = System.nanoTime();
         requireInvariants();
         SnapshotWriter writer = new SnapshotWriter(output);
         exchange.transfer(writer);
         writer.finish();
-        outputs.settle();
-        snapshotTime = startedCluster().time();
-        snapshotCommands = exchange.commandNumber();
-        bytesSinceSnapshot = 0;
         long nanos = System.nanoTime() - began;
-        counts.position.lazySet(startedCluster().logPosition());
-        counts.snapshotNanos.lazySet(nanos);
-        counts.snapshotCommand.lazySet(snapshotCommands);
-        counts.snapshotOutput.lazySet(exchange.outputNumber());
-        SequencerCounts.add(counts.snapshots);
-        LOG.info("snapshot of command {} taken in {} ms", snapshotCommands, TimeUnit.NANOSECONDS.toMillis(nanos));
+        counts.onSnapshot(point, nanos);
+        LOG.info(
+                "snapshot of command {} taken in {} ms, with trading paused",
+                point.command(),
+                TimeUnit.NANOSECONDS.toMillis(nanos));
     }
 
     @Override
@@ -311,7 +329,7 @@ public final class SequencerService implements ClusteredService, SequencedExchan
     @Override
     public void onOutputs(long first, int number, DirectBuffer buffer, int length) {
         outputs.onOutputs(first, number, buffer, length);
-        bytesSinceSnapshot += length;
+        snapshotSchedule.onOutputs(length);
     }
 
     @Override
@@ -390,8 +408,6 @@ public final class SequencerService implements ClusteredService, SequencedExchan
         Optional<String> violation = exchange.view().violation();
         counts.violated = violation.isPresent();
         if (violation.isPresent()) {
-            snapshotTime = startedCluster().time();
-            bytesSinceSnapshot = 0;
             throw new IllegalStateException("no snapshot is taken, because an invariant is violated after command "
                     + exchange.commandNumber() + ": " + violation.get());
         }

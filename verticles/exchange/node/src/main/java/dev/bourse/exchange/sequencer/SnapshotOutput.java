@@ -8,7 +8,7 @@ import org.agrona.concurrent.AgentTerminationException;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
 
-/** Sends the blocks of a snapshot to the archive, which records them. Used by the service's thread only. */
+/** Sends the blocks of a snapshot to the archive, which records them. Not thread-safe. */
 final class SnapshotOutput implements SnapshotWriter.BlockOutput {
     private static final long TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(10);
 

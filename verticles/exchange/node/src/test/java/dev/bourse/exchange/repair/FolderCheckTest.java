@@ -102,6 +102,40 @@ class FolderCheckTest {
     }
 
     @Test
+    @DisplayName("deletes an incomplete snapshot without calling it damage, and starts from the one before")
+    void discardsAnIncompleteSnapshot() throws IOException {
+        long older = node.purge().snapshot().end();
+        node.commands(10).snapshot().commands(10).write();
+
+        node.folder
+                .incompleteSnapshots()
+                .add(node.inventory().snapshots().getLast().service().recording());
+
+        assertThat(node.check().damage()).isNull();
+        assertThat(node.inventory().snapshots())
+                .map(Inventory.Snapshot::position)
+                .containsExactly(older);
+        assertThat(node.folder.incompleteSnapshots().recordings()).isEmpty();
+        assertThat(node.newestSnapshotFile()).doesNotExist();
+        assertThat(SetAside.folderOf(directory)).doesNotExist();
+    }
+
+    @Test
+    @DisplayName("keeps a complete snapshot that follows an incomplete one")
+    void keepsALaterSnapshot() throws IOException {
+        long later = node.snapshot().end();
+        node.write();
+
+        node.folder
+                .incompleteSnapshots()
+                .add(node.inventory().snapshots().getFirst().service().recording());
+
+        assertThat(node.inventory().snapshots())
+                .map(Inventory.Snapshot::position)
+                .containsExactly(later);
+    }
+
+    @Test
     @DisplayName("names the snapshot and changes nothing if there is no other way to start")
     void namesTheOnlySnapshot() throws IOException {
         String before = describe(node.purge().snapshot().write().inventory());

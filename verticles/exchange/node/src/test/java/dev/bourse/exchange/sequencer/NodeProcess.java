@@ -79,6 +79,10 @@ final class NodeProcess {
         return new NodeProcess(process, log);
     }
 
+    List<ProcessHandle> children() {
+        return process.children().toList();
+    }
+
     boolean isAlive() {
         return process.isAlive();
     }

@@ -474,7 +474,7 @@ class OneNodeTest {
             List<String> outputs = client.outputs(List.of(OutputSource.local(node.keys())), 1, client.lastOutput());
             assertThat(outputs).isEqualTo(ReplayedOutputs.outputs(sent, outputs));
             assertThat(node.repairs().repairs()).isEqualTo(5);
-            assertThat(node.counts().snapshots()).isEqualTo(2);
+            client.await("both snapshots again", () -> node.counts().snapshots() == 2);
         }
         assertThat(ends).isEmpty();
     }
