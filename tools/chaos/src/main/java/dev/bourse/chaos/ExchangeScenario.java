@@ -1,10 +1,15 @@
 package dev.bourse.chaos;
 
+import dev.bourse.exchange.archive.IncompleteSnapshots;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +28,7 @@ record ExchangeScenario(
         Map<String, String> settings,
         Consumer<ExchangeRun> script) {
 
+    private static final String SNAPSHOTS = "bourse_exchange_snapshots ";
     private static final long PAUSE_MILLIS = 2_000;
     private static final long DEAD_MILLIS = 1_000;
     private static final long FROZEN_MILLIS = 3_000;
@@ -64,6 +70,7 @@ record ExchangeScenario(
                 LostAnswers.scenario(),
                 ClockSteps.scenario(),
                 new ExchangeScenario("exchange-followers", false, ExchangeScenario::followers),
+                new ExchangeScenario("exchange-kill-snapshot", false, ExchangeScenario::killDuringSnapshots),
                 new ExchangeScenario("exchange-kill-all", false, ExchangeScenario::killAll));
     }
 
@@ -148,6 +155,61 @@ record ExchangeScenario(
             run.injectFault("SIGTERM of " + role, () -> run.terminate(each));
             run.restart(each);
         }
+    }
+
+    /** Each kill finds an incomplete snapshot on the leader. */
+    private static void killDuringSnapshots(ExchangeRun run) {
+        for (int i = 0; i < run.size().choose(3, 1); i++) {
+            int leader = run.leader();
+            run.injectFault("SIGKILL of the leader during a snapshot", () -> killDuringSnapshot(run, leader));
+            run.restart(leader);
+            awaitSnapshot(run, leader);
+            int successor = run.leader();
+            run.injectOutage("SIGKILL of all nodes during a snapshot", () -> {
+                killDuringSnapshot(run, successor);
+                IntStream.range(0, ExchangeRun.NODES)
+                        .filter(node -> node != successor)
+                        .forEach(run::kill);
+                run.startAll();
+            });
+            awaitSnapshot(run, successor);
+        }
+    }
+
+    /** Freezes the node first, so that the snapshot cannot complete between the check and the kill. */
+    private static void killDuringSnapshot(ExchangeRun run, int node) {
+        AtomicLong requestedAt = new AtomicLong(-1);
+        run.await("node " + node + " has an incomplete snapshot", () -> {
+            if (!hasIncompleteSnapshot(run, node)) {
+                long taken = run.metric(node, SNAPSHOTS);
+                if (requestedAt.getAndSet(taken) != taken) {
+                    run.snapshot();
+                }
+                return false;
+            }
+            run.signal(node, "STOP");
+            boolean caught = hasIncompleteSnapshot(run, node);
+            if (!caught) {
+                run.signal(node, "CONT");
+            }
+            return caught;
+        });
+        run.kill(node);
+    }
+
+    private static boolean hasIncompleteSnapshot(ExchangeRun run, int node) {
+        try {
+            return !new IncompleteSnapshots(run.directory(node)).recordings().isEmpty();
+        } catch (IOException unreadable) {
+            throw new UncheckedIOException(unreadable);
+        }
+    }
+
+    private static void awaitSnapshot(ExchangeRun run, int node) {
+        run.await("node " + node + " retakes the snapshot", () -> run.metric(node, SNAPSHOTS) > 0);
+        run.require(
+                run.metric(node, "bourse_exchange_snapshot_failures") == 0,
+                "a background snapshot of node " + node + " has failed");
     }
 
     private static void killAll(ExchangeRun run) {
