@@ -25,6 +25,9 @@ final class MeasuredOrders {
     /** Open orders of an account before the oldest one is cancelled. */
     private static final int MAX_ORDERS = 64;
 
+    /** On average, at least this many of them are not executed. */
+    private static final int UNEXECUTED_ORDERS = 56;
+
     private static final int IDS_PER_SECOND = 4_000_000;
 
     private final int instruments;
@@ -40,6 +43,8 @@ final class MeasuredOrders {
     private final long[] cancelled;
     private int account;
     private long setUpStep;
+    /** 0 keeps the default capacities. */
+    private int orderCapacity;
 
     MeasuredOrders(int instruments, int accounts) {
         this.instruments = instruments;
@@ -48,6 +53,17 @@ final class MeasuredOrders {
         resting = new long[(accounts + 1) * MAX_ORDERS];
         placed = new long[accounts + 1];
         cancelled = new long[accounts + 1];
+    }
+
+    /** Returns a flow that keeps at least this many orders open after {@link #commandsToFill} commands. */
+    static MeasuredOrders withOpenOrders(int instruments, int orders) {
+        MeasuredOrders flow = new MeasuredOrders(instruments, Math.ceilDiv(orders, UNEXECUTED_ORDERS));
+        flow.orderCapacity = orders + orders / 2;
+        return flow;
+    }
+
+    long commandsToFill() {
+        return 2L * MAX_ORDERS * accounts;
     }
 
     DirectBuffer buffer() {
@@ -69,6 +85,8 @@ final class MeasuredOrders {
         if (step < 0) {
             // At full speed, one second uses as many client order ids as 15 seconds do at a market's peak.
             return writer.lengthOf(writer.setCapacities(correlationId)
+                    .orders(orderCapacity)
+                    .holdings(orderCapacity == 0 ? 0 : 5 * accounts * instruments / 2)
                     .idsPerSecond(IDS_PER_SECOND)
                     .idSeconds(1));
         }
