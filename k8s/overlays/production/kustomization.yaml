@@ -34,6 +34,7 @@ configMapGenerator:
       - BOURSE_LOG_FOLDERS=9
 patches:
   - path: web-pods.yaml
+  - path: sizing.yaml
   # A pod stays pending rather than share a zone with another pod of its group, because its volume would keep it there.
   - target:
       kind: StatefulSet
