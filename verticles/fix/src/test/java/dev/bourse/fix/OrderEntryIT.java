@@ -27,7 +27,6 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import org.agrona.CloseHelper;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -205,23 +204,28 @@ class OrderEntryIT {
     /** A binary session of the buyer, which has subscribed to events and balances. */
     private final class Session implements BinaryListener, AutoCloseable {
         private final List<String> events = new ArrayList<>();
-        private BinaryClient client;
+        private final BinaryClient client;
         private String response = "";
         private long heldDollars = -1;
 
-        Session(int port, long after) throws IOException {
+        Session(int port, long after) {
             // Another process needs a moment to start, and to learn of a new key and its account.
-            Awaitility.await().until(() -> subscribes(port, after));
+            client = Awaitility.await().until(() -> logOn(port), _ -> response.equals("confirmed"));
+            Awaitility.await()
+                    .until(() -> await(client.subscribe(after, 0, true)).equals("confirmed"));
         }
 
-        private boolean subscribes(int port, long after) throws IOException {
-            CloseHelper.close(client);
-            client = new BinaryClient(new Socket(InetAddress.getLoopbackAddress(), port));
+        private BinaryClient logOn(int port) throws IOException {
+            BinaryClient attempt = new BinaryClient(new Socket(InetAddress.getLoopbackAddress(), port));
             ApiCredentials key = new ApiCredentials(buyer.key(), buyer.secret());
-            return await(client.logOn(logon ->
-                                    key.sign(logon, Clock.SYSTEM.micros()).timeoutSeconds(300)))
-                            .equals("confirmed")
-                    && await(client.subscribe(after, 0, true)).equals("confirmed");
+            attempt.await(
+                    attempt.logOn(
+                            logon -> key.sign(logon, Clock.SYSTEM.micros()).timeoutSeconds(300)),
+                    this);
+            if (!response.equals("confirmed")) {
+                attempt.close();
+            }
+            return attempt;
         }
 
         long send(String id, long ticks) throws IOException {

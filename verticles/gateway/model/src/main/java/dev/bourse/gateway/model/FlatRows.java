@@ -75,6 +75,7 @@ final class FlatRows {
         own(row).numbers[row % PAGE * numbers + column] = value;
     }
 
+    @SuppressWarnings("ReferenceEquality") // Only the same object makes the store redundant.
     void setObject(int row, int column, @Nullable Object value) {
         @Nullable Object[] page = own(row).objects;
         int at = row % PAGE * objects + column;
