@@ -33,7 +33,7 @@ final class SingleOrders {
     private final CancelOrderDecoder cancel = new CancelOrderDecoder();
     private final BinaryOrder order = new BinaryOrder();
     private final StringBuilder clientOrderId = new StringBuilder();
-    private final SymbolCache symbols = new SymbolCache();
+    private final WireSymbols symbols = new WireSymbols();
     private final ArrayDeque<Pending> free = new ArrayDeque<>();
 
     SingleOrders(ExchangeService exchange, AccountAccess accounts, OrderService orders) {

@@ -7,7 +7,7 @@ import java.util.stream.IntStream;
 import org.agrona.collections.Long2ObjectHashMap;
 
 /** Finds the instrument of an order without creating a string for its symbol. Not thread-safe. */
-final class SymbolCache {
+final class WireSymbols {
     private final Long2ObjectHashMap<Symbol> byHash = new Long2ObjectHashMap<>();
 
     /** The 16 bytes of a symbol, and their text. */
