@@ -220,7 +220,7 @@ public final class AccountAccess {
                             "account is missing. GET /v1/accounts lists the accounts of the user")
                     .field("account");
         }
-        return member.accounts().iterator().next();
+        return member.accounts().first();
     }
 
     private @Nullable Affiliation affiliation(Principal principal) {

@@ -11,9 +11,9 @@ import java.util.Set;
  * @param role what the user may do
  * @param accounts the accounts that the user is restricted to, empty for the whole firm
  */
-public record FirmMembership(int firm, FirmRole role, Set<Integer> accounts) implements Affiliation {
-    public FirmMembership {
-        accounts = Set.copyOf(accounts);
+public record FirmMembership(int firm, FirmRole role, AccountSet accounts) implements Affiliation {
+    public FirmMembership(int firm, FirmRole role, Set<Integer> accounts) {
+        this(firm, role, new AccountSet(accounts));
     }
 
     /** Another role for the same accounts. */
@@ -23,6 +23,6 @@ public record FirmMembership(int firm, FirmRole role, Set<Integer> accounts) imp
 
     /** Whether the user has a right to an account of the firm, or to the whole firm if the number is the firm's. */
     public boolean grants(FirmRight right, int account) {
-        return role.has(right) && (accounts.isEmpty() || accounts.contains(account));
+        return role.has(right) && (accounts.isEmpty() || accounts.has(account));
     }
 }
