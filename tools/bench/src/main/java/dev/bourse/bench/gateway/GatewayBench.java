@@ -26,7 +26,8 @@ import picocli.CommandLine.Option;
 /**
  * Measures the critical path with the order mix of {@link DayBench}: members, the binary gateway and one journaled
  * node. The query model runs in the same process. Then an order-entry process joins, to show how much of an order's
- * cost every gateway repeats.
+ * cost every gateway repeats. Finally the query model is stalled, which leaves the CPU to the critical path, as if the
+ * model ran on another machine.
  */
 @Command(name = "gateway", description = "The critical path: members, the binary gateway and one journaled node.")
 public final class GatewayBench implements Callable<Integer> {
@@ -48,7 +49,7 @@ public final class GatewayBench implements Callable<Integer> {
     @Option(names = "--forced", description = "Fsyncs the journal, as in production, and a file in the null server.")
     private boolean forced;
 
-    @Option(names = "--only", paramLabel = "PART", split = ",", description = "Parts to measure: path, curve, scaling.")
+    @Option(names = "--only", paramLabel = "PART", split = ",", description = "Of path, curve, scaling and isolated.")
     private List<Part> parts = List.of(Part.values());
 
     @Option(names = "--plot", paramLabel = "FILE", description = "The plot of latency over throughput, as SVG.")
@@ -62,7 +63,8 @@ public final class GatewayBench implements Callable<Integer> {
     private enum Part {
         PATH,
         CURVE,
-        SCALING
+        SCALING,
+        ISOLATED
     }
 
     @Override
@@ -92,6 +94,12 @@ public final class GatewayBench implements Callable<Integer> {
                 if (parts.contains(Part.SCALING)) {
                     measureScaling(folder, members, traders.subList(DayBench.MEMBERS, traders.size()));
                 }
+                if (parts.contains(Part.ISOLATED)) {
+                    server.send(MeasuredServer.STALL_QUERIES);
+                    System.out.printf("%nwithout the query model%n");
+                    measurePath(folder, members, own);
+                    printCosts("order entry and node", server, members);
+                }
             }
         } finally {
             IoUtil.delete(folder.toFile(), true);
@@ -104,7 +112,7 @@ public final class GatewayBench implements Callable<Integer> {
         Runs low = new Runs();
         Runs half = new Runs();
         int nodePort = FreePorts.firstOf(NodePorts.OF_A_NODE);
-        try (NodeAlone node = new NodeAlone(folder.resolve("alone"), nodePort, forced ? 1 : 0);
+        try (NodeAlone node = new NodeAlone(Files.createTempDirectory(folder, "alone"), nodePort, forced ? 1 : 0);
                 ChildJvm empty = start(ServerKind.NULL, folder);
                 OpenLoop ofEmpty = connect(Integer.parseInt(empty.await("binary")), traders)) {
             node.throughput(2 * seconds);

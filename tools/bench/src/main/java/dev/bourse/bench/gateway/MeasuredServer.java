@@ -16,6 +16,7 @@ import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.servers.EmbeddedPostgres;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.VertxOptions;
@@ -30,6 +31,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -73,6 +75,10 @@ final class MeasuredServer {
     /** With this key among the settings, a reader follows the outputs far too slowly. */
     static final String SLOW_READER = "slow-reader";
 
+    /** A command on the standard input: blocks the query model's event loop until the process exits. */
+    static final String STALL_QUERIES = "stall-queries";
+
+    private static final CompletableFuture<Void> STALL = new CompletableFuture<>();
     private static final ServerProbe PROBE = new ServerProbe();
 
     private MeasuredServer() {}
@@ -115,8 +121,16 @@ final class MeasuredServer {
         System.out.println("ready " + port);
         new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
                 .lines()
-                .forEach(PROBE::onCommand);
+                .forEach(MeasuredServer::onCommand);
         Runtime.getRuntime().exit(0);
+    }
+
+    private static void onCommand(String command) {
+        if (command.equals(STALL_QUERIES)) {
+            STALL.complete(null);
+        } else {
+            PROBE.onCommand(command);
+        }
     }
 
     private static int gateway(Path folder, Map<String, String> settings) throws IOException, TimeoutException {
@@ -151,7 +165,16 @@ final class MeasuredServer {
         settings.keySet().removeIf(key -> key.startsWith("exchange."));
         deploy(group, settings);
         startFix(group);
+        var _ = STALL.thenRun(() -> stall(group.services().context()));
         return group.port();
+    }
+
+    /** Sleeps for a second at a time, because Vert.x would log a longer task. */
+    private static void stall(Context queries) {
+        queries.runOnContext(_ -> {
+            new SleepingMillisIdleStrategy(1_000).idle();
+            stall(queries);
+        });
     }
 
     private static int orderEntry(Path folder, Map<String, String> settings) throws IOException, TimeoutException {
