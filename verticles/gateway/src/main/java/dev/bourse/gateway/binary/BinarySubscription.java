@@ -51,7 +51,7 @@ final class BinarySubscription implements EventSink {
             }
             long upTo = services.exchange().model().applied();
             return services.members()
-                    .fetchEvents(new QueryModel.Events(member, sequence, upTo, balances))
+                    .fetchEvents(principal().user(), new QueryModel.Events(member, sequence, upTo, balances))
                     .map(bytes -> {
                         if (!fetching || closed) {
                             // The socket paces the pages that are sent, but a client can discard this one by

@@ -54,8 +54,8 @@ public final class MemberLeases {
     private final Map<Integer, Long> neededAt = new HashMap<>();
 
     private final SequencedMap<Integer, Promise<Void>> waiting = new LinkedHashMap<>();
-    /** The latest query for events of each member that has one in flight. */
-    private final Map<Integer, Future<byte[]>> paging = new HashMap<>();
+    /** The latest query for events of each user that has one in flight. */
+    private final Map<String, Future<byte[]>> paging = new HashMap<>();
 
     private long checks;
     private boolean loading;
@@ -107,12 +107,12 @@ public final class MemberLeases {
         return promise.future();
     }
 
-    /** Fetches a page of events. A member's queries run one at a time, so that it cannot flood the query model. */
-    public Future<byte[]> fetchEvents(QueryModel.Events query) {
+    /** Fetches a page of events. A user's queries run one at a time, so that a flood of them delays only that user. */
+    public Future<byte[]> fetchEvents(String user, QueryModel.Events query) {
         Future<byte[]> page =
-                paging.getOrDefault(query.member(), Future.succeededFuture()).transform(_ -> fetch(query));
-        paging.put(query.member(), page);
-        return page.onComplete(_ -> paging.remove(query.member(), page));
+                paging.getOrDefault(user, Future.succeededFuture()).transform(_ -> fetch(query));
+        paging.put(user, page);
+        return page.onComplete(_ -> paging.remove(user, page));
     }
 
     /** Completes on this context. */

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import dev.bourse.exchange.protocol.Sides;
 import dev.bourse.gateway.access.Call;
 import dev.bourse.gateway.access.Principal;
+import dev.bourse.gateway.entry.MemberLeases;
+import dev.bourse.gateway.entry.QueryModel;
 import dev.bourse.gateway.identity.User;
 import dev.bourse.gateway.identity.Users;
 import dev.bourse.gateway.model.ReadModel;
@@ -22,6 +24,7 @@ import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.junit5.VertxExtension;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -69,12 +72,7 @@ class SlowExchangeTest {
     @Test
     void aCancelIsSentWhenTheWindowOfCommandsIsFull(Vertx vertx) {
         try (PrometheusTelemetry telemetry = new PrometheusTelemetry()) {
-            ExchangeService exchange = new ExchangeService(
-                    vertx.getOrCreateContext(),
-                    vertx,
-                    new Silent(),
-                    new ExchangeService.Limits(1, Duration.ofHours(1), new ReadModel.Bounds(1, 1)),
-                    telemetry);
+            ExchangeService exchange = silentExchange(vertx, telemetry);
             assertThat(exchange.submit(exchange.commands().tick()).isComplete()).isFalse();
 
             assertThat(exchange.submit(exchange.commands().tick()).failed()).isTrue();
@@ -82,6 +80,37 @@ class SlowExchangeTest {
                             .isComplete())
                     .isFalse();
         }
+    }
+
+    @Test
+    void aUsersQueriesForMissedEventsWaitForEachOtherButNotForAColleagues(Vertx vertx) {
+        try (PrometheusTelemetry telemetry = new PrometheusTelemetry()) {
+            ExchangeService exchange = silentExchange(vertx, telemetry);
+            List<QueryModel.Query> running = new ArrayList<>();
+            MemberLeases members = new MemberLeases(
+                    vertx.getOrCreateContext(),
+                    exchange,
+                    new AccountAccess(users, exchange),
+                    query -> Future.future(_ -> running.add(query)),
+                    telemetry);
+            QueryModel.Events ofEve = new QueryModel.Events(1, 0, 9, false);
+            QueryModel.Events ofAnn = new QueryModel.Events(1, 5, 9, false);
+
+            members.fetchEvents("eve", ofEve);
+            members.fetchEvents("eve", ofEve);
+            members.fetchEvents("ann", ofAnn);
+
+            assertThat(running).containsExactly(ofEve, ofAnn);
+        }
+    }
+
+    private static ExchangeService silentExchange(Vertx vertx, PrometheusTelemetry telemetry) {
+        return new ExchangeService(
+                vertx.getOrCreateContext(),
+                vertx,
+                new Silent(),
+                new ExchangeService.Limits(1, Duration.ofHours(1), new ReadModel.Bounds(1, 1)),
+                telemetry);
     }
 
     @Test
