@@ -12,6 +12,7 @@ import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.ExchangeService;
 import dev.bourse.gateway.entry.MemberLeases;
 import dev.bourse.platform.access.Role;
+import dev.bourse.platform.flow.LogThrottle;
 import dev.bourse.platform.http.limit.Address;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
@@ -19,6 +20,7 @@ import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Telemetry;
 import io.vertx.core.Future;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +38,7 @@ final class Logons {
 
     private final SessionHost host;
     private final Counter refused;
+    private final LogThrottle warnings;
     private final Runnable onOpening;
     private final Map<String, FixSession> sessions = new HashMap<>();
     private final Set<String> opening = new HashSet<>();
@@ -45,6 +48,7 @@ final class Logons {
     Logons(SessionHost host, Runnable onOpening, Telemetry telemetry) {
         this.onOpening = onOpening;
         this.host = host;
+        warnings = new LogThrottle(10, Duration.ofSeconds(10), host.clock().pacedNanos());
         refused = telemetry.counter("fix.logons.refused", "FIX logons that got no session");
         telemetry.gauge("fix.sessions", "FIX sessions of this process", sessions::size);
     }
@@ -145,7 +149,12 @@ final class Logons {
                         .map(reached -> new FixSession(host, connection, logon, principal, claim)))
                 .compose(session -> session.prepare().map(session))
                 .andThen(result -> opening.remove(key))
-                .onFailure(failure -> LOG.warn("cannot open the FIX session {}: {}", key, failure.toString()))
+                .onFailure(failure -> warnings.admit(host.clock().pacedNanos())
+                        .ifPresent(skipped -> LOG.warn(
+                                "cannot open the FIX session {}: {} ({} similar lines skipped)",
+                                key,
+                                failure.toString(),
+                                skipped)))
                 .onSuccess(session -> {
                     sessions.put(key, session);
                     session.durable.released().onComplete(released -> sessions.remove(key, session));

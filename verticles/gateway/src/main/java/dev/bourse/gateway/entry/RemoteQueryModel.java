@@ -7,6 +7,7 @@ import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Responses;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.VertxException;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.http.HttpClient;
 import io.vertx.core.http.HttpClientOptions;
@@ -80,7 +81,7 @@ public final class RemoteQueryModel implements QueryModel {
                                         .compose(RemoteQueryModel::read)
                                         .timeout(timeoutMillis, TimeUnit.MILLISECONDS)
                                         .onFailure(_ -> request.reset())))
-                .recover(failure -> Future.failedFuture(new IllegalStateException(
+                .recover(failure -> Future.failedFuture(new VertxException(
                         "the query to sessions.gateway " + gateway + " failed: " + failure.getMessage(), failure)));
     }
 
