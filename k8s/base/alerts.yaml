@@ -412,6 +412,14 @@ spec:
           annotations:
             summary: "{{ $labels.pod }} no longer follows the exchange"
             description: 'Its users see old data. The log has the reason. After a restart, it continues from its newest snapshot.'
+        - alert: BourseQueryModelLags
+          expr: bourse_gateway_model_applied < bourse_gateway_entry_applied offset 30s
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "The query model of {{ $labels.pod }} lags order entry by more than 30 s"
+            description: Queries and new FIX logons fail with model-behind, while connected members keep trading. The model runs on one thread, so more pods do not help. Check CPU throttling and GC, or lower gateway.caller-rate.
         - alert: BourseFixCannotStore
           expr: increase(bourse_fix_commits_failed_total[10m]) > 0
           for: 1m
