@@ -33,6 +33,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import quickfix.SessionID;
 
@@ -144,6 +145,50 @@ class OrderEntryIT {
 
                 assertThat(VENUE.call(buyer.token(), "GET", "/v1/orders", NONE).getJsonArray("orders"))
                         .hasSize(placed);
+            }
+        }
+    }
+
+    @Test
+    void restReplacesAnOrderAsSoonAsAnotherProcessHasConfirmedIt() throws IOException {
+        try (Session binary = new Session(separate.binaryPort(), 0)) {
+            for (int placed = 0; placed < 30; placed++) {
+                binary.buy("o" + placed, 1);
+
+                JsonObject replaced = VENUE.call(
+                        buyer.token(), "PUT", "/v1/orders/client:o" + placed, JsonObject.of("quantity", "2"));
+
+                assertThat(replaced.getString("quantity")).isEqualTo("2");
+            }
+        }
+    }
+
+    @Test
+    void binaryReplacesOfAnOrderThatTheModelStillLacksTakeEffectInOrder() throws IOException {
+        try (Session binary = new Session(separate.binaryPort(), 0)) {
+            binary.buy("loads-the-member", 1);
+            binary.send("a", 1);
+            long first = binary.client.replace(order -> order.clientOrderId("a").quantity(2));
+            long second =
+                    binary.client.replace(order -> order.clientOrderId("a").quantity(3));
+
+            assertThat(List.of(binary.await(first), binary.await(second))).containsOnly("confirmed");
+            assertThat(VENUE.call(buyer.token(), "GET", "/v1/orders/client:a", NONE)
+                            .getString("quantity"))
+                    .isEqualTo("3");
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"35=F|11=c%1$s|41=%1$s|60=20260101-00:00:00, 150=4", "35=H|11=%s, 150=I|39=0"})
+    void fixFindsAnOrderAsSoonAsAnotherProcessHasConfirmedIt(String request, String report) throws IOException {
+        try (Session binary = new Session(VENUE.binaryPort(), 0);
+                FixWire fix = new FixWire(buyer)) {
+            fix.logOn(separate.port(), "");
+            for (int placed = 0; placed < 30; placed++) {
+                binary.buy("o" + placed, 1);
+
+                fix.send(request.formatted("o" + placed) + "|54=1|55=" + symbol).expect(report);
             }
         }
     }

@@ -2,6 +2,7 @@ package dev.bourse.fix.order;
 
 import dev.bourse.exchange.protocol.Sides;
 import dev.bourse.fix.message.FixBody;
+import dev.bourse.fix.message.FixFrames;
 import dev.bourse.fix.message.RequestTags;
 import dev.bourse.fix.order.PendingRequest.Kind;
 import dev.bourse.gateway.access.Call;
@@ -79,6 +80,22 @@ public final class OrderMessages {
             }
         }
         return true;
+    }
+
+    /**
+     * Whether an unparsed message may refer to an order from another session or API, which the model can still lack.
+     */
+    public boolean needsLatestOrders(String message) {
+        return switch (FixFrames.field(message, MsgType.FIELD)) {
+            case MsgType.ORDER_CANCEL_REQUEST -> !isOwn(FixFrames.field(message, OrigClOrdID.FIELD));
+            case MsgType.ORDER_STATUS_REQUEST -> !isOwn(FixFrames.field(message, ClOrdID.FIELD));
+            case MsgType.ORDER_MASS_STATUS_REQUEST -> true;
+            default -> false;
+        };
+    }
+
+    private boolean isOwn(String clientId) {
+        return orders.findByAnyId(clientId) != null || orders.requests.find(clientId) != null;
     }
 
     /** Each order has the answer that a NewOrderSingle would have. */

@@ -12,6 +12,7 @@ import dev.bourse.platform.survey.FixSessionReport;
 import io.vertx.core.Future;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 import quickfix.FieldNotFound;
@@ -26,6 +27,7 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
     private static final int WRITABLE_BYTES = 1 << 19;
     private static final long CHECKPOINT_MILLIS = 30_000;
     private static final long LINGER_MILLIS = 30_000;
+    private static final long MAX_SYNCHRONISE_MILLIS = 1_000;
 
     /** A client is disconnected if more than this many bytes are queued for it. */
     private static final int MAX_UNREAD_BYTES = 16_000_000;
@@ -49,6 +51,8 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
     private boolean lacksUnconfirmed;
     private boolean caughtUp;
     private boolean ended;
+    private boolean synchronising;
+    private long synchronisedReads = -1;
 
     FixSession(SessionHost host, FixSocket connection, LogonRequest logon, Principal principal, SessionClaim claim) {
         this.host = host;
@@ -114,7 +118,9 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
 
     private boolean receive(String message) {
         boolean takesOrders = caughtUp && durable.requests().size() < MAX_REQUESTS;
-        if (!ended && !((takesOrders && isWritable()) || SessionEngine.isAdministrative(message))) {
+        if (!ended
+                && !((takesOrders && isWritable() && !waitsForModel(message))
+                        || SessionEngine.isAdministrative(message))) {
             return false;
         }
         if (!ended) {
@@ -128,6 +134,29 @@ final class FixSession implements Counterparty, SessionEngine.Listener, DurableS
             logOut("Too many messages above the rate limit");
         }
         return true;
+    }
+
+    /**
+     * Holds a message until the model has all orders that were confirmed before it arrived. One round trip to the
+     * sequencer covers all messages of a read. Without a response, the session uses the model as it is.
+     */
+    private boolean waitsForModel(String message) {
+        if (!synchronising
+                && synchronisedReads != connection.reads()
+                && messages.needsLatestOrders(message)
+                && rights.mayAskSequencer()) {
+            synchronising = true;
+            synchronisedReads = connection.reads();
+            host.gateway()
+                    .exchange()
+                    .synchronise()
+                    .timeout(MAX_SYNCHRONISE_MILLIS, TimeUnit.MILLISECONDS)
+                    .onComplete(_ -> host.gateway().context().runOnContext(_ -> {
+                        synchronising = false;
+                        connection.deliver();
+                    }));
+        }
+        return synchronising;
     }
 
     @Override

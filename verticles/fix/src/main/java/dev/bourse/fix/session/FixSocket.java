@@ -22,6 +22,7 @@ final class FixSocket {
     private final Promise<Void> closed = Promise.promise();
     private Predicate<String> receiver = message -> false;
     private @Nullable String refused;
+    private long reads;
 
     FixSocket(Vertx vertx, NetSocket socket, ConnectionGuard.Guarded guarded) {
         this.vertx = vertx;
@@ -29,11 +30,17 @@ final class FixSocket {
         this.guarded = guarded;
         address = guarded.client();
         socket.handler(bytes -> {
+            reads++;
             framer.add(bytes.toString(StandardCharsets.ISO_8859_1));
             deliver();
         });
         socket.exceptionHandler(failure -> abort());
         socket.closeHandler(closed::tryComplete);
+    }
+
+    /** How often bytes have arrived. */
+    long reads() {
+        return reads;
     }
 
     Future<Void> closed() {

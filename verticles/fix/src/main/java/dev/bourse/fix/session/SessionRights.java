@@ -73,6 +73,11 @@ final class SessionRights implements OrderClient {
         }
     }
 
+    /** Whether the client may cause a journal entry: a verified trader who is within the rate limit. */
+    boolean mayAskSequencer() {
+        return limit == null && homeAccount() != 0 && !gateway.accounts().isOfApplicant(homeAccount());
+    }
+
     /** Returns false if the key has expired or was revoked. */
     boolean passTime(long nowMillis) {
         cancellation.check(nowMillis);

@@ -28,6 +28,9 @@ import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
 import java.util.List;
+import java.util.function.Function;
+import java.util.function.IntSupplier;
+import java.util.function.Supplier;
 import org.agrona.DirectBuffer;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +79,19 @@ final class BinaryCalls {
         PreparedCommand<Confirmation> prepare();
     }
 
+    /** A replace, which needs its order from the model. */
+    private record Replacement(Supplier<Order> lookup, Function<Order, PreparedCommand<Confirmation>> command)
+            implements OrderRequest {
+        @Override
+        public PreparedCommand<Confirmation> prepare() {
+            return command.apply(order());
+        }
+
+        Order order() {
+            return lookup.get();
+        }
+    }
+
     /**
      * Executes a request. An error is a failed future or a thrown problem.
      *
@@ -87,8 +103,8 @@ final class BinaryCalls {
         return switch (request.template()) {
             case PlaceOrderDecoder.TEMPLATE_ID -> preview(caller, placement(request));
             case ReplaceOrderDecoder.TEMPLATE_ID -> {
-                OrderRequest change = replace(caller, request);
-                yield withOrders(caller).compose(_ -> execute(change));
+                Replacement change = replace(caller, request);
+                yield withOrders(caller, List.of(change)).compose(_ -> execute(change));
             }
             case BatchDecoder.TEMPLATE_ID -> batch(caller, request);
             case CancelOrdersDecoder.TEMPLATE_ID ->
@@ -118,8 +134,9 @@ final class BinaryCalls {
     }
 
     /** Waits until the model has all confirmed orders of the caller. */
-    private Future<Void> withOrders(Request caller) {
-        return members.loaded(accounts.home(caller.principal())).compose(_ -> exchange.caughtUp());
+    private Future<Void> withOrders(Request caller, List<Replacement> changes) {
+        return members.loaded(accounts.home(caller.principal()))
+                .compose(_ -> orders.awaitOrders(caller, changes, Replacement::order));
     }
 
     private Future<BinaryAnswer> execute(OrderRequest request) {
@@ -158,18 +175,17 @@ final class BinaryCalls {
                 .map(preview -> (output, id) -> output.previewed(id, preview.json(), instrument));
     }
 
-    private OrderRequest replace(Request caller, BinaryRequest request) {
+    private Replacement replace(Request caller, BinaryRequest request) {
         ReplaceOrderDecoder message = new ReplaceOrderDecoder()
                 .wrap(request.block(), 0, request.block().capacity(), VERSION);
         BinaryOrder change = new BinaryOrder(message);
         OrderReference name = BinaryOrder.reference(
                 message.orderId(), request.block(), ReplaceOrderDecoder.clientOrderIdEncodingOffset());
         int named = BinaryOrder.account(message.account());
-        return () -> {
-            int account = accounts.trading(caller.principal(), named);
-            Order order = accounts.order(account, name);
-            return orders.replace(caller, account, order, change.in(order.instrument()));
-        };
+        IntSupplier account = () -> accounts.trading(caller.principal(), named);
+        return new Replacement(
+                () -> accounts.order(account.getAsInt(), name),
+                order -> orders.replace(caller, account.getAsInt(), order, change.in(order.instrument())));
     }
 
     private OrderRequest cancel(Request caller, BinaryRequest request) {
@@ -192,9 +208,11 @@ final class BinaryCalls {
                     default -> cancel(caller, part);
                 })
                 .toList();
-        boolean needsModel =
-                batch.parts().stream().anyMatch(part -> part.template() == ReplaceOrderDecoder.TEMPLATE_ID);
-        return (needsModel ? withOrders(caller) : Future.<Void>succeededFuture())
+        List<Replacement> changes = requests.stream()
+                .filter(Replacement.class::isInstance)
+                .map(Replacement.class::cast)
+                .toList();
+        return (changes.isEmpty() ? Future.<Void>succeededFuture() : withOrders(caller, changes))
                 .compose(_ -> CommandBatches.results(exchange, requests, BinaryCalls::prepare, BinaryAnswer::rejecting))
                 .map(results -> (output, id) -> {
                     for (int part = 0; part < results.size(); part++) {

@@ -49,8 +49,8 @@ final class OrderCalls {
                 .put(Call.CANCEL_AFTER, this::cancelAfter)
                 .put(
                         Call.REPLACE_ORDER,
-                        request -> exchange.caughtUp()
-                                .compose(caughtUp -> execute(replace(request, request.parameters(), request.body()))))
+                        request -> awaitOrders(request, List.of(request.parameters()))
+                                .compose(_ -> execute(replace(request, request.parameters(), request.body()))))
                 .put(Call.CANCEL_ORDER, request -> execute(cancel(request, request.parameters())))
                 .put(Call.CANCEL_ACCOUNT_ORDER, this::cancelAsOperator)
                 .put(Call.CANCEL_ORDERS, this::cancelOrders)
@@ -173,10 +173,21 @@ final class OrderCalls {
         // The call itself was already counted as the first command.
         boolean cancels = Call.ORDER_BATCH.cancels(request.body().all());
         commands.stream().skip(1).forEach(command -> rateLimiter.admit(request.principal(), cancels));
-        boolean needsModel = commands.stream().anyMatch(command -> command.has("replace"));
-        return needsModel
-                ? exchange.caughtUp().compose(caughtUp -> execute(request, commands))
-                : execute(request, commands);
+        List<Fields> changes = commands.stream()
+                .filter(command -> command.has("replace"))
+                .map(command -> command.fields("replace"))
+                .toList();
+        return changes.isEmpty()
+                ? execute(request, commands)
+                : awaitOrders(request, changes).compose(_ -> execute(request, commands));
+    }
+
+    private Future<Void> awaitOrders(Request request, List<Fields> changes) {
+        return orders.awaitOrders(
+                request,
+                changes,
+                change -> accounts.order(
+                        accounts.named(request, change, FirmRight.TRADE), OrderReference.of(change, "id")));
     }
 
     private Future<Reply> execute(Request request, List<Fields> commands) {

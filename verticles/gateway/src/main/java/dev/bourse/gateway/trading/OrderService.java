@@ -25,6 +25,10 @@ import dev.bourse.platform.api.Api;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -38,6 +42,9 @@ public final class OrderService {
     private final IntFunction<Future<Void>> loaded;
     private final NewOrder.Builder builder = NewOrder.of(0);
     private final EncodedOrder encoded = new EncodedOrder();
+
+    /** The request for the sequencer's position that a user's replaces wait for. */
+    private final Map<String, Future<Void>> synchronising = new HashMap<>();
 
     /**
      * A command that the exchange has accepted.
@@ -111,6 +118,34 @@ public final class OrderService {
                 : repeatedOrRejected(account, instrument, NewOrder.ofCommand(command), outcome, answer);
     }
 
+    /**
+     * Waits until the model has the orders that a request replaces. Another process may have confirmed them, so an
+     * unknown order costs a round trip to the sequencer. The user's later replaces wait too, because they must not
+     * overtake it.
+     *
+     * @param lookup finds the order of a change, or throws a problem
+     */
+    public <T> Future<Void> awaitOrders(Request request, List<T> changes, Consumer<T> lookup) {
+        String user = request.principal().user();
+        return exchange.caughtUp().compose(_ -> {
+            if (!synchronising.containsKey(user) && changes.stream().anyMatch(change -> isUnknown(change, lookup))) {
+                Future<Void> current = exchange.synchronise();
+                synchronising.put(user, current);
+                return current.onComplete(_ -> synchronising.remove(user));
+            }
+            return synchronising.getOrDefault(user, Future.succeededFuture());
+        });
+    }
+
+    private static <T> boolean isUnknown(T change, Consumer<T> lookup) {
+        try {
+            lookup.accept(change);
+            return false;
+        } catch (Problem rejected) {
+            return rejected.code() == ErrorCode.UNKNOWN_ORDER;
+        }
+    }
+
     /** Prepares the change of an order. */
     public PreparedCommand<Confirmation> replace(Request request, int account, Order order, OrderValues values) {
         byte[] command = exchange.commands()
@@ -163,8 +198,9 @@ public final class OrderService {
             int account, ListedInstrument instrument, NewOrder order, CommandOutcome outcome, CommittedAnswer answer) {
         RejectReason reason = outcome.rejection().orElseThrow();
         if (reason == RejectReason.DUPLICATE_CLIENT_ORDER_ID) {
+            // If the member cannot be loaded, a duplicate error still tells the client that its order exists.
             return loaded.apply(account)
-                    .compose(_ -> exchange.reached(answer.lastOutput()))
+                    .transform(_ -> exchange.reached(answer.lastOutput()))
                     .map(_ -> new Confirmation(outcome, answer, repeated(account, order)));
         }
         // A take profit waits on the other side of the last price.
