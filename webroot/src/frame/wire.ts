@@ -50,6 +50,10 @@ export interface ScanPart {
   readonly total?: number;
   readonly columns?: readonly (readonly [name: string, unit: string])[];
   readonly rows?: readonly ScanRow[];
+  /** What a valid scan is waiting for. It has no rows until then. */
+  readonly loading?: string;
+  /** Names an indicator that some instruments have too few bars for. */
+  readonly warning?: string;
   readonly error?: string;
   readonly start?: number;
   readonly end?: number;

@@ -14,7 +14,7 @@ import type { NewsItem } from '../rest.ts';
 import { companies, feed, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { followHeadlines } from './headlines.ts';
-import { alertIdOf, COLUMNS, ownScans, readyMade, type NamedScan } from './scans.ts';
+import { alertIdOf, COLUMNS, ownScans, readyMade, withoutOrder, type NamedScan } from './scans.ts';
 import './scanner.css';
 
 /** The least width of a bar, and the width of a title's letter, in digits. */
@@ -114,7 +114,7 @@ class Scanner {
 
   /** Sets the columns and the status for the result, and returns its rows. */
   private arrange(): readonly ScanRow[] {
-    const { error, total, columns = [], rows = [] } = this.result;
+    const { error, loading, warning, total, columns = [], rows = [] } = this.result;
     const values = columns.map(([name, unit], index) => this.column(name, unit, index + 1));
     this.widths = values.map(({ width }, index) => Math.max(width, this.widths[index] ?? 0));
     const symbol: Column<ScanRow> = {
@@ -131,8 +131,10 @@ class Scanner {
     this.table.element.dataset['values'] = String(values.length);
     if (error !== undefined) {
       this.panel.status('error', `This scan cannot run: ${error}`);
-    } else if (total === 0) {
-      this.panel.status('empty', `Nothing matches right now: ${this.text.value.replace(/\s+order\s+by\s.*/s, '')}`);
+    } else if (loading !== undefined) {
+this.panel.status('empty', loading);
+} else if (total === 0) {
+this.panel.status('empty', `Nothing matches right now: ${warning ?? withoutOrder(this.text.value)}`);
     } else {
       this.panel.status(total === undefined ? 'loading' : 'ready');
     }
@@ -144,7 +146,7 @@ class Scanner {
     const { rows = [] } = this.result;
     const title = COLUMNS[name]?.[0] ?? name;
     // The column that the scan is about gets a bar.
-    const hasBar = unit === 'percent' && new RegExp(`order by (abs\\()?${name}\\b`).test(this.text.value);
+    const hasBar = unit === 'percent' && new RegExp(`order by (abs\\()?${name}\\b`, 'i').test(this.text.value);
     const largest = hasBar ? Math.max(...rows.map((row) => Math.abs(Number(row[index])))) : undefined;
     const lengths = rows.map((row) => textOf(name, unit, row[index]).length);
     return {
@@ -170,7 +172,7 @@ class Scanner {
       >
         <span>${scan.name}</span>${icon('down')}
       </button>
-      <small class="quiet number" data-testid="matches">${result.total ? formatPlain(result.total, 0) : nothing}</small>
+      <small class="quiet number" title=${result.warning ?? nothing} data-testid="matches">${result.total ? formatPlain(result.total, 0) : nothing}</small>
       <span class="scanner-actions">
         ${iconButton('edit', isOwn ? 'Change this scan' : 'Copy and change this scan', () => this.edit(scan))}
         <button
@@ -200,7 +202,7 @@ class Scanner {
   }
 
   private edit(scan: NamedScan | undefined): void {
-    void loadEditor().then(({ editScan }) => editScan(scan, (id) => this.chosen.set(id)));
+    void loadEditor().then(({ editScan }) => editScan(scan, (id) => this.chosen.set(id), this.panel));
   }
 }
 

@@ -63,3 +63,7 @@ export const COLUMNS: Readonly<Record<string, readonly [title: string, meaning: 
 export function alertIdOf({ id }: NamedScan): string {
   return `scan.${id}`;
 }
+
+export function withoutOrder(scan: string): string {
+  return scan.replace(/\s+order\s+by\b.*/is, '');
+}

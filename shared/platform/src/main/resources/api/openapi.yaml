@@ -2687,6 +2687,27 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/ConfigurationAnswer'}
         default: {$ref: '#/components/responses/Refused'}
+  /v1/engines:
+    post:
+      operationId: deployScan
+      tags: [Operations]
+      summary: Deploy a scan as an engine
+      description: >-
+        Roles: operator. The engine has the classes MATCH and NO_MATCH. A scan with age, order by or class() is rejected. Retrying is safe.
+      x-roles: [operator]
+      x-worst-case: {harm: outage, can: replace an engine}
+      requestBody:
+        required: true
+        content:
+          application/json:
+            schema: {$ref: '#/components/schemas/ScanDeployment'}
+      responses:
+        '200':
+          description: The stored version. It starts once its indicators are warmed up
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/DeployedScan'}
+        default: {$ref: '#/components/responses/Refused'}
   /v1/configuration/history:
     get:
       operationId: configurationHistory
@@ -6135,6 +6156,22 @@ components:
         version: {type: integer, format: int64, description: Version after the change}
         notes: {type: array, items: {type: string}, description: A sentence for each value that does not take effect at once}
       examples: [{version: 4, notes: []}]
+    ScanDeployment:
+      type: object
+      additionalProperties: false
+      required: [id, scan]
+      properties:
+        id: {type: string, maxLength: 32, description: 'The engine id: lowercase letters, digits and hyphens, starting with a letter'}
+        scan: {type: string, maxLength: 500}
+        replace: {type: boolean, description: Whether to replace a different engine with this id. Otherwise that is a conflict}
+      examples: [{id: oversold, scan: rsi_14_1d < 30 and turnover > 5M}]
+    DeployedScan:
+      type: object
+      required: [id, version]
+      properties:
+        id: {type: string}
+        version: {type: string, description: The first digits of the scan's checksum}
+      examples: [{id: oversold, version: 9f2c41d7}]
     ConfigurationHistory:
       type: object
       required: [changes]
@@ -7673,7 +7710,7 @@ components:
       properties:
         status: {type: string, enum: [waiting, met, split, unknown, unavailable], description: 'With split, convert the price and ask again. With unavailable, just ask again. With unknown, see missing'}
         missing: {type: string, enum: [symbol, engine, class, scan], description: The field whose value the analysis does not know}
-        detail: {type: string, description: 'For a missing engine or class a sentence with those that exist, and for a wrong scan the place of the error'}
+        detail: {type: string, description: 'For a missing engine or class a sentence with those that exist, and for a scan the position of its error, what is loading, or which indicator lacks history'}
         symbols: {type: array, items: {type: string}, description: 'The first 100 matches of a scan, in its order'}
         symbol: {type: string, description: The present symbol}
         time: {$ref: '#/components/schemas/Timestamp', description: 'When the condition was met'}

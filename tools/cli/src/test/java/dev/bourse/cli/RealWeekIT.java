@@ -151,6 +151,49 @@ class RealWeekIT {
         sendRestAndCheckValues();
     }
 
+    /** Nothing computes the scan's indicators before Thursday. */
+    @Test
+    void aScanThatIsDeployedLateGivesTheSignalsOfOneThatRanAllAlong() throws IOException {
+        String scan = "rsi_14_1m < 60 AND last > ema_200_1m or ema_9_15m crosses above sma_120_15m";
+        Command.bourse("history", "import", days.toString(), "--folder=" + history());
+        startOneProcess();
+        awaitEngine();
+        send("", "2013-10-10T10:00");
+        MarketApi api = new MarketApi(process("web").awaitPage());
+        awaitMatches(api, "time = " + (Instant.parse("2013-10-10T14:00:00Z").toEpochMilli() - 1), 4);
+
+        api.operator(folder.resolve(".bourse/gateway"))
+                .post("engines", JsonObject.of("id", "scan", "scan", scan).encode());
+        await().pollInterval(Polling.SLOW)
+                .until(() -> process("classification").metric("bourse_classification_registry_changes_total")
+                        >= 2 * PARTITIONS);
+        send("2013-10-10T10:00", CHECK);
+
+        awaitMatches(api, "abs(sma_200_1d - 42.8834) < 0.0001 or abs(sma_200_1d - 160.145) < 0.0001", 2);
+        awaitMatches(api, "sma_300_1d > 0 and sma_1000_1m > 0", 4);
+        long from = Instant.parse("2013-10-10T14:00:00Z").toEpochMilli();
+        List<String> expected = analysedSignals(scan).stream()
+                .filter(row -> Long.parseLong(row.substring(0, row.indexOf(','))) > from)
+                .toList();
+        send(CHECK, "2014");
+        String recorded =
+                "SELECT epoch_ms(time), symbol, sequence, engine, class, strength FROM signals WHERE engine = 'scan' AND epoch_ms(time) > "
+                        + from;
+        await().pollInterval(Polling.SLOW)
+                .untilAsserted(() -> assertThat(query(recorded))
+                        .hasSizeGreaterThan(100)
+                        .containsExactlyInAnyOrderElementsOf(expected));
+    }
+
+    private static void awaitMatches(MarketApi api, String scan, int count) {
+        String body = "{'conditions':[{'type':'scan','scan':'" + scan + "'}]}";
+        await().pollInterval(Polling.SLOW).untilAsserted(() -> {
+            JsonObject result =
+                    api.post("analysis/checks", body).getJsonArray("results").getJsonObject(0);
+            assertThat(result.getJsonArray("symbols")).as(result.encode()).hasSize(count);
+        });
+    }
+
     private void sendWeekAndCompare(Deployment deployment) throws IOException {
         awaitEngine();
         send("", KILL);
@@ -158,7 +201,7 @@ class RealWeekIT {
         deployment.start();
         sendRestAndCheckValues();
 
-        List<String> expected = analysedSignals();
+        List<String> expected = analysedSignals("range,crossover,reversion," + engine);
         String recorded = "SELECT epoch_ms(time), symbol, sequence, engine, class, strength FROM signals" + STOCKS;
         await().pollInterval(Polling.SLOW)
                 .untilAsserted(() -> assertThat(query(recorded)).containsExactlyInAnyOrderElementsOf(expected));
@@ -193,14 +236,14 @@ class RealWeekIT {
     }
 
     /** The signals from the first minute bar on. Seeds cause none. */
-    private List<String> analysedSignals() throws IOException {
+    private List<String> analysedSignals(String engines) throws IOException {
         Path result = folder.resolve("result");
         Command.bourse(
                 "analyse",
                 days.toString(),
                 week.toString(),
                 CALENDAR,
-                "--engines=range,crossover,reversion," + engine,
+                "--engines=" + engines,
                 // Averages are rounded relative to the decimals of prices, and a feed registers symbols with eight.
                 "--price-decimals=8",
                 "--out=" + result);

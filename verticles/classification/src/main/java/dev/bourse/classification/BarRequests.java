@@ -3,6 +3,7 @@ package dev.bourse.classification;
 import dev.bourse.classification.partition.EngineOffer;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.classification.partition.RegistryClasses;
+import dev.bourse.classification.serving.EngineCalls;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.platform.bus.Stage;
@@ -10,6 +11,7 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -27,6 +29,7 @@ final class BarRequests {
     private final EventBus bus;
     private final int partition;
     private List<BarInput> present = List.of();
+    private final Set<EngineVersion> started = new HashSet<>();
     private boolean hasStates;
     private String refusal = "";
 
@@ -64,6 +67,26 @@ final class BarRequests {
         return offers.stream()
                 .map(offer -> offer.given(present, running.active()))
                 .toList();
+    }
+
+    /** Shows in each engine's status which of its inputs the states still lack. */
+    void reportPending(List<EngineOffer> offers, EngineCalls calls) {
+        started.retainAll(offers.stream().map(EngineOffer::version).toList());
+        for (EngineOffer offer : offers) {
+            List<String> lacking = offer.barInputs().stream()
+                    .filter(input -> !present.contains(input))
+                    .map(BarInput::name)
+                    .toList();
+            if (hasStates && !lacking.isEmpty()) {
+                started.remove(offer.version());
+                calls.reportPending(
+                        offer.version(),
+                        partition,
+                        refusal.isEmpty() ? "loading " + String.join(", ", lacking) : "cannot get its " + refusal);
+            } else if (!offer.barInputs().isEmpty() && started.add(offer.version())) {
+                calls.reportPending(offer.version(), partition, "");
+            }
+        }
     }
 
     private void failed(Throwable failure) {

@@ -4,8 +4,10 @@ import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.classification.registry.EngineRegistry;
 import dev.bourse.classification.registry.PayloadFolder;
 import dev.bourse.classification.registry.PayloadLoader;
+import dev.bourse.classification.registry.ScanDeployments;
 import dev.bourse.classification.serving.EngineCalls;
 import dev.bourse.classification.serving.EngineServer;
+import dev.bourse.market.instrument.CompanyIndex;
 import dev.bourse.market.instrument.InstrumentChange;
 import dev.bourse.platform.cache.CacheOptions;
 import dev.bourse.platform.cache.RedisCache;
@@ -13,6 +15,7 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.management.ScanDeployer;
 import dev.bourse.platform.redis.RedisLink;
 import dev.bourse.platform.telemetry.Counter;
 import io.vertx.core.Future;
@@ -35,6 +38,7 @@ public final class ClassificationGroup implements Group {
 
     private final Supplier<EngineLoader> loader;
     private @Nullable Engines engines;
+    private volatile CompanyIndex companies = CompanyIndex.EMPTY;
 
     /** A group with the engines on the class path. */
     public ClassificationGroup() {
@@ -64,6 +68,10 @@ public final class ClassificationGroup implements Group {
         RedisCache.open(node, CacheOptions.from(settings));
         return node.vertx()
                 .executeBlocking(() -> Engines.load(node, options, loader))
+                .compose(loaded -> node.instruments()
+                        .companies()
+                        .follow(all -> companies = new CompanyIndex(all))
+                        .map(loaded))
                 .compose(loaded -> {
                     engines = loaded;
                     Partitions owned = new Partitions(node, options, loaded);
@@ -89,9 +97,19 @@ public final class ClassificationGroup implements Group {
                     .counter(
                             "classification.python.restarts",
                             "Python processes that were replaced because they ended or hung");
+            EngineLoader factories = loader.get();
+            ScanDeployer.register(
+                    node.vertx(),
+                    new ScanDeployments(
+                            registry,
+                            factories,
+                            options.layout(),
+                            () -> companies,
+                            () -> owned.verticles.containsKey(0)));
             PayloadLoader payloads = new PayloadLoader(
-                    loader.get(),
+                    factories,
                     () -> node.instruments().universe(),
+                    () -> companies,
                     registryOptions.calendar(),
                     registryOptions.python(),
                     restarts::increment);

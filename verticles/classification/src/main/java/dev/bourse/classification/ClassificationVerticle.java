@@ -339,6 +339,7 @@ final class ClassificationVerticle extends VerticleBase {
                         checkpointer,
                         this::drain);
                 later.reportGaps(number);
+                barRequests.reportPending(view.offers(), later.calls());
             }
         });
     }

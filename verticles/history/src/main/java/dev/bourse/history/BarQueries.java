@@ -20,6 +20,7 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.time.LocalDate;
@@ -33,8 +34,10 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.StringJoiner;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -44,14 +47,21 @@ final class BarQueries {
     /** Minutes that one request reads, 69 days of a market that never closes. */
     private static final int MAX_MINUTES = 100_000;
 
+    /** An instrument that needs more rows than this is read separately from its batch. */
+    private static final int BATCH_MINUTES = 2_500;
+
     private static final long MINUTE_MILLIS = 60_000;
     private static final long DAY_MILLIS = 1_440 * MINUTE_MILLIS;
+
+    private static final String COLUMNS =
+            "epoch_us(time), open, high, low, close, volume, buy_volume, sell_volume, turnover, trades";
 
     private final Vertx vertx;
     private final HistoryDatabase database;
     private final QueryLimits limits;
     private final TradingCalendar calendar;
     private final MessageConsumer<JsonObject> consumer;
+    private final MessageConsumer<JsonArray> batches;
     private final RecentAnswers<BarRequest, JsonObject> answers;
 
     /** The sequence tells the ticks of the same millisecond apart. */
@@ -69,10 +79,11 @@ final class BarQueries {
         this.answers =
                 new RecentAnswers<>(clock, answer -> answer.getJsonArray("bars").size());
         this.consumer = vertx.eventBus().consumer(BarRequest.ADDRESS, this::answer);
+        this.batches = vertx.eventBus().consumer(BarRequest.BATCH_ADDRESS, this::answerBatch);
     }
 
     Future<Void> close() {
-        return consumer.unregister();
+        return consumer.unregister().eventually(batches::unregister);
     }
 
     private void answer(Message<JsonObject> message) {
@@ -81,34 +92,96 @@ final class BarQueries {
                 .onComplete(message::reply, failure -> message.fail(FAILED, String.valueOf(failure.getMessage())));
     }
 
+    /** Each state process sends one batch at a time. */
+    private void answerBatch(Message<JsonArray> message) {
+        List<BarRequest> requests = message.body().stream()
+                .map(each -> BarRequest.of((JsonObject) each))
+                .toList();
+        vertx.executeBlocking(() -> batch(requests), false)
+                .onComplete(message::reply, failure -> message.fail(FAILED, String.valueOf(failure.getMessage())));
+    }
+
+    /** Reads many instruments with few queries, since each query scans the files of all instruments. Blocks. */
+    byte[] batch(List<BarRequest> requests) throws IOException {
+        String symbols = requests.stream().map(BarQueries::symbolsOldestFirst).collect(Collectors.joining(", "));
+        List<List<Bar>> minutes = newestMinutes(requests, symbols);
+        long oldest = LongStream.concat(
+                        requests.stream()
+                                .mapToLong(request -> request.before() == BarRequest.NOW ? 0 : request.before()),
+                        minutes.stream().flatMap(List::stream).mapToLong(bar -> bar.start() / 1_000))
+                .min()
+                .orElseThrow();
+        Map<String, Set<String>> kinds =
+                kinds(" WHERE symbol IN (" + symbols + ") AND day >= epoch_ms(" + (oldest - DAY_MILLIS) + ")::DATE");
+        ByteArrayOutputStream out = new ByteArrayOutputStream();
+        for (int index = 0; index < requests.size(); index++) {
+            BarRequest request = requests.get(index);
+            List<Bar> own = minutes.get(index);
+            Set<String> found = kinds.getOrDefault(request.symbol(), Set.of());
+            boolean separately = (own.isEmpty() && found.contains("bid"))
+                    || !request.formerSymbols().isEmpty()
+                    || (own.size() == BATCH_MINUTES && asked(request) > BATCH_MINUTES);
+            out.write(request.pack(separately ? find(request) : join(request, own, false, found)));
+        }
+        return out.toByteArray();
+    }
+
     /** Blocks. */
     JsonObject bars(BarRequest request) throws IOException {
-        if (!request.period().isMultipleOf(BarSize.MINUTE)) {
-            return new JsonObject().put("bars", new JsonArray());
-        }
-        // One extra bar is read, to make sure that the oldest requested bar is complete.
-        long asked =
-                Math.min(MAX_MINUTES, (request.limit() + 1L) * request.period().nominalMillis() / MINUTE_MILLIS);
-        List<Bar> minutes = newestMinutes(HistorySql.BARS, request, asked);
+        return JsonObject.of(
+                "bars", BarJson.encode(request.period().isMultipleOf(BarSize.MINUTE) ? find(request) : List.of()));
+    }
+
+    /** The minutes to read. They include an extra bar, to make sure that the oldest requested bar is complete. */
+    private static long asked(BarRequest request) {
+        return Math.min(MAX_MINUTES, (request.limit() + 1L) * request.period().nominalMillis() / MINUTE_MILLIS);
+    }
+
+    private List<Bar> find(BarRequest request) throws IOException {
+        List<Bar> minutes = newestMinutes(HistorySql.BARS, request, asked(request));
         boolean quotesOnly = minutes.isEmpty() && !hasTraded(request);
         if (quotesOnly) {
-            minutes = newestMinutes("(" + HistorySql.barsOf(TickSql.mids(request.symbol())) + ")", request, asked);
+            minutes = newestMinutes(
+                    "(" + HistorySql.barsOf(TickSql.mids(request.symbol())) + ")", request, asked(request));
         }
+        Set<String> kinds = new HashSet<>();
+        if (!minutes.isEmpty()) {
+            kinds(since(request, minutes)).values().forEach(kinds::addAll);
+        }
+        return join(request, minutes, quotesOnly, kinds);
+    }
+
+    private static String since(BarRequest request, List<Bar> minutes) {
+        return where(request) + " AND day >= make_timestamp("
+                + minutes.getLast().start() + ")::DATE";
+    }
+
+    /** The kinds of ticks that need further queries, by symbol: cancel, split, bid, and marked for a closing print. */
+    private Map<String, Set<String>> kinds(String where) throws IOException {
+        String sql = "SELECT DISTINCT symbol, coalesce(kind, 'marked') FROM " + TickSql.RAW + where
+                + " AND (kind IN ('cancel', 'split', 'bid') OR flags & " + TickFlags.REGULAR_HOURS + " != 0)";
+        return rows(sql).stream()
+                .collect(Collectors.groupingBy(
+                        row -> String.valueOf(row.get(0)),
+                        Collectors.mapping(row -> String.valueOf(row.get(1)), Collectors.toSet())));
+    }
+
+    private List<Bar> join(BarRequest request, List<Bar> stored, boolean quotesOnly, Set<String> kinds)
+            throws IOException {
+        List<Bar> minutes = stored;
+        long asked = asked(request);
         long completeFrom = minutes.size() == asked ? minutes.getLast().start() : Long.MIN_VALUE;
         if (!minutes.isEmpty()) {
-            String since = where(request) + " AND day >= make_timestamp("
-                    + minutes.getLast().start() + ")::DATE";
-            List<?> kinds =
-                    rows("SELECT DISTINCT kind FROM " + TickSql.RAW + since + " AND kind IN ('cancel', 'split')");
-            if (!quotesOnly && kinds.contains(List.of("cancel"))) {
+            String since = since(request, minutes);
+            if (!quotesOnly && kinds.contains("cancel")) {
                 minutes = newestMinutes("(" + TickSql.barsAfterCancels(since) + ")", request, asked);
             }
             if (request.period().isOfDates()) {
-                minutes = ofRegularSessions(minutes, since, request);
+                minutes = ofRegularSessions(minutes, since, request, kinds.contains("marked"));
             } else if (request.period().nominalMillis() < DAY_MILLIS) {
                 minutes = withoutDailyBars(minutes, request.before());
             }
-            if (kinds.contains(List.of("split"))) {
+            if (kinds.contains("split")) {
                 String ticks = quotesOnly ? TickSql.mids(request.symbol()) : "FROM " + TickSql.RAW + since;
                 minutes = inNewShares(minutes, splits(since), ticks, request);
             }
@@ -117,11 +190,12 @@ final class BarQueries {
         minutes.reversed().stream()
                 .filter(minute -> minute.start() / 1_000 < request.before())
                 .forEach(join::add);
-        return new JsonObject().put("bars", BarJson.encode(join.newest(request.limit(), completeFrom)));
+        return join.newest(request.limit(), completeFrom);
     }
 
     /** Leaves out extended hours, but keeps the closing prints after the bell. Both lists are newest first. */
-    private List<Bar> ofRegularSessions(List<Bar> minutes, String where, BarRequest request) throws IOException {
+    private List<Bar> ofRegularSessions(List<Bar> minutes, String where, BarRequest request, boolean hasMarked)
+            throws IOException {
         List<Bar> regular = new ArrayList<>();
         List<Bar> auctions = new ArrayList<>();
         byDate(minutes).forEach((day, rows) -> {
@@ -135,9 +209,9 @@ final class BarQueries {
             Set<Long> known = regular.stream().map(Bar::start).collect(Collectors.toCollection(HashSet::new));
             String marked = TickSql.standing("FROM " + TickSql.RAW + where) + " AND flags & " + TickFlags.REGULAR_HOURS
                     + " != 0";
-            Stream.concat(
-                            newestMinutes("(" + HistorySql.barsOf(marked) + ")", request, MAX_MINUTES).stream(),
-                            auctions.stream())
+            List<Bar> prints =
+                    hasMarked ? newestMinutes("(" + HistorySql.barsOf(marked) + ")", request, MAX_MINUTES) : List.of();
+            Stream.concat(prints.stream(), auctions.stream())
                     .filter(minute -> known.add(minute.start()))
                     .forEach(regular::add);
         }
@@ -285,7 +359,7 @@ final class BarQueries {
 
     private List<Bar> newestMinutes(String bars, BarRequest request, long count) throws IOException {
         List<Bar> minutes = new ArrayList<>();
-        String sql = "SELECT epoch_us(time), open, high, low, close, volume, buy_volume, sell_volume, turnover, trades"
+        String sql = "SELECT " + COLUMNS
                 + " FROM " + bars + where(request)
                 + (request.before() == BarRequest.NOW
                         ? ""
@@ -293,6 +367,30 @@ final class BarQueries {
                 + " ORDER BY time DESC, list_position([" + symbolsOldestFirst(request) + "], symbol) DESC LIMIT "
                 + count;
         database.scan(sql, limits, row -> minutes.add(minute(row, request)));
+        return minutes;
+    }
+
+    private List<List<Bar>> newestMinutes(List<BarRequest> requests, String symbols) throws IOException {
+        List<List<Bar>> minutes = new ArrayList<>();
+        StringJoiner wanted = new StringJoiner(", ");
+        for (BarRequest request : requests) {
+            wanted.add("(%s, %s, %s)".formatted(minutes.size(), HistorySql.quoted(request.symbol()), request.before()));
+            minutes.add(new ArrayList<>());
+        }
+        // A constant limit lets DuckDB keep only the top rows of each instrument.
+        long most = requests.stream().mapToLong(BarQueries::asked).max().orElseThrow();
+        String sql = "SELECT item, " + COLUMNS + " FROM bars JOIN (VALUES " + wanted
+                + ") wanted(item, symbol, cutoff) USING (symbol) WHERE symbol IN (" + symbols
+                + ") AND epoch_ms(time) < cutoff"
+                + " QUALIFY row_number() OVER (PARTITION BY item ORDER BY time DESC) <= "
+                + Math.min(BATCH_MINUTES, most) + " ORDER BY time DESC";
+        database.scan(sql, limits, row -> {
+            int item = (int) whole(row.getFirst());
+            if (minutes.get(item).size() < asked(requests.get(item))) {
+                minutes.get(item).add(minute(row.subList(1, row.size()), requests.get(item)));
+            }
+            return true;
+        });
         return minutes;
     }
 

@@ -1,5 +1,6 @@
 package dev.bourse.history;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -31,7 +32,6 @@ import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
-import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -289,9 +289,13 @@ class HistoryQueryTest {
     private List<String> openHighCloseAndVolume(TradingCalendar calendar, BarSize size) throws IOException {
         Vertx vertx = Vertx.vertx();
         try {
-            JsonObject answer = new BarQueries(vertx, database, LIMITS, calendar, Clock.SYSTEM)
-                    .bars(new BarRequest("M&M 'B'", size, BarRequest.NOW, 10, 6, 0));
-            return BarJson.decode(answer.getJsonArray("bars")).stream()
+            BarQueries queries = new BarQueries(vertx, database, LIMITS, calendar, Clock.SYSTEM);
+            BarRequest request = new BarRequest("M&M 'B'", size, BarRequest.NOW, 10, 6, 0);
+            List<Bar> bars = BarJson.decode(queries.bars(request).getJsonArray("bars"));
+            assertThat(queries.batch(List.of(request)))
+                    .as("a batch has the same bars")
+                    .isEqualTo(request.pack(bars));
+            return bars.stream()
                     .map(bar -> {
                         Bar.Prices prices = bar.prices().orElseThrow();
                         return prices.open() + " " + prices.high() + " " + prices.close() + " "

@@ -85,6 +85,7 @@ public final class StateGroup implements Group {
         private final Node node;
         private final StateOptions options;
         private final StateMetrics metrics;
+        private final BarWorkers workers;
         private final Context context;
         private final Map<Integer, StateVerticle> verticles = new ConcurrentHashMap<>();
         /** The last operation of each partition. The next one starts after it. */
@@ -102,6 +103,7 @@ public final class StateGroup implements Group {
             this.options = options;
             this.derived = new TopicInstruments(node, options.topics());
             this.metrics = metrics;
+            this.workers = new BarWorkers(node.vertx());
             this.context = node.vertx().getOrCreateContext();
             this.logged = node.logs().ticks().keeps();
         }
@@ -134,6 +136,7 @@ public final class StateGroup implements Group {
                     options,
                     derived::topics,
                     metrics,
+                    workers,
                     partition,
                     new StateTerm(
                             epoch,

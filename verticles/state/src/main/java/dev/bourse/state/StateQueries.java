@@ -2,6 +2,7 @@ package dev.bourse.state;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.BarIndicator;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.market.message.BatchHeader;
@@ -13,6 +14,7 @@ import dev.bourse.market.message.TickFlags;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.Observers;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.state.bar.ScaledTrade;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
@@ -35,9 +37,11 @@ final class StateQueries {
     private final StatePartition partition;
     private final StateRules rules;
     private final BooleanSupplier stalled;
+    private final ScanIndicators scans;
 
     /** @param stalled whether the partition waits for its own classification, which may wait for this answer */
-    StateQueries(StatePartition partition, StateRules rules, BooleanSupplier stalled) {
+    StateQueries(StatePartition partition, StateRules rules, BooleanSupplier stalled, ScanIndicators scans) {
+        this.scans = scans;
         this.stalled = stalled;
         this.partition = partition;
         this.rules = rules;
@@ -74,6 +78,9 @@ final class StateQueries {
                 case "check" -> message.reply(check(query.getJsonArray("conditions", new JsonArray())));
                 case "closes" -> ClosesQuery.answer(message, partition, last.watermark());
                 case "closed" -> message.reply(closed(query, last.watermark()).batch(last));
+                case "indicator" ->
+                    scans.poll(BarIndicator.parse(query.getString("indicator")), Party.of(query.getString("user")))
+                            .onSuccess(values -> message.reply(values.encode()));
                 case "request" -> {
                     requested.accept(barInputs(query.getJsonArray("inputs", new JsonArray())));
                     message.reply(new JsonObject());
@@ -81,7 +88,7 @@ final class StateQueries {
                 default ->
                     message.fail(
                             400,
-                            "op must be latest, bars, state, check, closes, closed or request, but is '"
+                            "op must be latest, bars, state, check, closes, closed, indicator or request, but is '"
                                     + query.getString("op") + "'");
             }
         } catch (Rejection rejection) {

@@ -37,6 +37,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private static final long STALLED_MILLIS = 200;
 
     private static final long SEED_RETRY_MILLIS = 1_000;
+    private static final long SCAN_EXPIRY_MILLIS = 5_000;
 
     /** How long ticks wait for an instrument that this process does not know yet. */
     private static final Duration INSTRUMENT_GRACE = Duration.ofSeconds(5);
@@ -48,6 +49,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private final int number;
     private final StateTerm term;
     private final StateHistory history;
+    private final DetachedInput.Shared detached;
     private final TopicPublisher publisher;
     private final ArrayDeque<TickBatch> pending = new ArrayDeque<>();
     private StatePartition partition;
@@ -58,8 +60,8 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private InstrumentGate gate;
 
     private @Nullable StateCheckpointer checkpointer;
-    /** What the engines need from the bars. */
-    private List<BarInput> requested = List.of();
+    private EngineWarmUps warmUps;
+    private ScanIndicators scans;
 
     private long watermark = Long.MIN_VALUE;
     private long appliedMillis;
@@ -74,6 +76,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
             StateOptions options,
             Supplier<DerivedTopics> topics,
             StateMetrics metrics,
+            BarWorkers workers,
             int number,
             StateTerm term) {
         this.node = node;
@@ -82,6 +85,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         this.metrics = metrics;
         this.number = number;
         this.term = term;
+        this.detached = new DetachedInput.Shared(workers, node.clock(), () -> watermark);
         this.publisher =
                 new TopicPublisher(node, number, topics, options.rules().calendar(), metrics);
         this.history = new StateHistory(node, number, options.rules(), metrics);
@@ -95,7 +99,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     private Future<?> begin(StateHistory.Restored restored) {
         partition = restored.partition();
         watermark = restored.watermark();
-        requested = partition.requested();
+        warmUps = new EngineWarmUps(partition, detached);
         reporter = metrics.reporter(partition.counts());
 
         gate = new InstrumentGate(vertx, node.partitions(), INSTRUMENT_GRACE, this::knows, this::drain);
@@ -152,10 +156,12 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
     }
 
     private StateEndpoint createEndpoint(long sequence) {
+        scans = new ScanIndicators(partition, detached);
+        vertx.setPeriodic(SCAN_EXPIRY_MILLIS, due -> scans.expire());
         return new StateEndpoint(
                 node,
                 partition,
-                new StateQueries(partition, options.rules(), this::isStalled),
+                new StateQueries(partition, options.rules(), this::isStalled, scans),
                 term.epoch(),
                 sequence,
                 () -> receiver.caughtUp(),
@@ -172,10 +178,10 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
      * checkpoint, and so gives the engines the same values.
      */
     private void request(List<BarInput> inputs) {
-        requested = inputs;
+        boolean changed = warmUps.request(inputs);
         if (checkpointer == null) {
-            partition.request(inputs);
-        } else if (!requested.equals(partition.requested())) {
+            warmUps.apply();
+        } else if (changed) {
             checkpointer.checkpointSoon();
         }
     }
@@ -189,6 +195,8 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
         stopped = true;
         started = false;
         gate.stop();
+        warmUps.close();
+        scans.close();
         publisher.stop();
         pending.clear();
         Future<?> stored = checkpointer == null ? Future.succeededFuture() : checkpointer.stop();
@@ -314,7 +322,7 @@ final class StateVerticle extends VerticleBase implements StateCheckpointer.Acti
 
     @Override
     public StateCheckpoint begin() {
-        partition.request(requested);
+        warmUps.apply();
         return new StateCheckpoint(partition, watermark);
     }
 

@@ -120,7 +120,13 @@ class StateGroupIT {
         StateEndpoint endpoint = onContext(() -> new StateEndpoint(
                 node,
                 partition,
-                new StateQueries(partition, StateRules.DEFAULT, () -> false),
+                new StateQueries(
+                        partition,
+                        StateRules.DEFAULT,
+                        () -> false,
+                        new ScanIndicators(
+                                partition,
+                                new DetachedInput.Shared(new BarWorkers(node.vertx()), node.clock(), () -> 0))),
                 1,
                 0,
                 () -> false,

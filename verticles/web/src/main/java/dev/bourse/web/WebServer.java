@@ -28,6 +28,7 @@ import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.MarketObserver;
 import dev.bourse.web.observe.OwnerQueries;
+import dev.bourse.web.observe.ScanPoller;
 import dev.bourse.web.proxy.ApiProxy;
 import dev.bourse.web.proxy.SandboxRun;
 import dev.bourse.web.proxy.Upstream;
@@ -213,6 +214,11 @@ public final class WebServer extends VerticleBase {
     private AnalysisApi.Checks checks() {
         AlertScans scans =
                 new AlertScans(clients.scans(), () -> observer.readiness().up());
+        ScanPoller poller = new ScanPoller(clients.scans().inputs(), ownerQueries());
+        vertx.setPeriodic(HEARTBEAT_MILLIS, due -> {
+            scans.expire(node.clock().monotonicMillis());
+            poller.poll();
+        });
         BiFunction<JsonArray, Function<JsonObject, Party>, JsonArray> scanner =
                 (conditions, owner) -> new JsonArray(conditions.stream()
                         .map(JsonObject.class::cast)

@@ -6,6 +6,7 @@ import java.math.BigDecimal;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 
@@ -31,6 +32,11 @@ public abstract class FormulaParser<F> {
 
     /** A word and the index of its first character. The end of the text is an empty word. */
     public record Token(String text, int start) {
+
+        /** The word in lower case, because keywords are case-insensitive. */
+        public String keyword() {
+            return text.toLowerCase(Locale.ROOT);
+        }
 
         /** The error for a word that stands where something else is expected. */
         public FormulaException fault(String expected) {
@@ -68,7 +74,7 @@ public abstract class FormulaParser<F> {
 
     protected final F chain(Supplier<F> operand, List<String> operators) {
         F formula = operand.get();
-        while (operators.contains(peek().text())) {
+        while (operators.contains(peek().keyword())) {
             formula = combine(formula, next(), operand.get());
         }
         return formula;
@@ -125,7 +131,7 @@ public abstract class FormulaParser<F> {
 
     /** Takes the next word if it is this one. */
     protected final boolean skip(String word) {
-        return peek().text().equals(word) && next().text().equals(word);
+        return peek().keyword().equals(word) && next().keyword().equals(word);
     }
 
     protected final Token peek() {

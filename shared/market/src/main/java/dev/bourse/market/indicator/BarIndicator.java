@@ -6,6 +6,12 @@ import java.util.List;
 
 /** An indicator over the bars of one size, such as {@code rsi:14@5m}. */
 public record BarIndicator(Indicator indicator, BarSize size) implements BarInput {
+
+    /** The {@link #scanSlots} that all scans share. They are separate from the inputs of engines. */
+    public static final int MAX_SCAN_SLOTS = 96;
+
+    private static final int DOUBLES_PER_SLOT = 128;
+
     /**
      * Reads an indicator, {@code @} and a size. Without a size, the bars are those of a minute.
      *
@@ -30,6 +36,16 @@ public record BarIndicator(Indicator indicator, BarSize size) implements BarInpu
     public List<String> columns() {
         String suffix = "_" + size.toString().replace('.', 'p');
         return indicator.columns().stream().map(column -> column + suffix).toList();
+    }
+
+    @Override
+    public int lookback() {
+        return indicator.lookback();
+    }
+
+    /** The cost of this indicator in a scan: one slot for each KiB that it keeps per instrument. */
+    public int scanSlots() {
+        return Math.ceilDiv(IndicatorCalculator.memoryNeeded(indicator), DOUBLES_PER_SLOT);
     }
 
     /** The text that {@link #parse} reads. */

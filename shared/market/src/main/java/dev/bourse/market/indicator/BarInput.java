@@ -14,6 +14,9 @@ public sealed interface BarInput permits BarIndicator, BarWindow {
     /** The size of the bars. */
     BarSize size();
 
+    /** The number of completed bars that a warm-up reads. */
+    int lookback();
+
     /** The names under which engines read it, one for each of its lines. */
     List<String> columns();
 
@@ -24,7 +27,10 @@ public sealed interface BarInput permits BarIndicator, BarWindow {
 
     /** The input that has a column with exactly this name, such as {@code macd_signal_12_26_9_5m}. */
     static Optional<BarInput> named(String column) {
-        List<String> words = List.of(column.replaceAll("(?<=\\d)p(?=\\d)", ".").split("_", -1));
+        String prefix = column.startsWith(Indicator.PREVIOUS) ? Indicator.PREVIOUS : "";
+        List<String> words = List.of(column.substring(prefix.length())
+                .replaceAll("(?<=\\d)p(?=\\d)", ".")
+                .split("_", -1));
         if (words.size() < 2) {
             return Optional.empty();
         }
@@ -36,8 +42,10 @@ public sealed interface BarInput permits BarIndicator, BarWindow {
             BarInput input = words.getFirst().equals(BarWindow.WORD)
                     ? new BarWindow(Integer.parseInt(String.join("_", numbers)), size)
                     : new BarIndicator(
-                            Indicator.parse(
-                                    words.getFirst() + (numbers.isEmpty() ? "" : ":") + String.join(":", numbers)),
+                            Indicator.parse(prefix
+                                    + words.getFirst()
+                                    + (numbers.isEmpty() ? "" : ":")
+                                    + String.join(":", numbers)),
                             size);
             return Optional.of(input).filter(found -> found.columns().contains(column));
         } catch (IllegalArgumentException noSuchInput) {

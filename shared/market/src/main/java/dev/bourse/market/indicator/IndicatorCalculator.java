@@ -47,15 +47,25 @@ public final class IndicatorCalculator {
 
     /** The number of bars after which a line of an indicator has its first value. */
     public static int barsNeeded(Indicator indicator, int line) {
-        BigDecimal one = BigDecimal.ONE;
-        Bar flat =
-                new Bar(0, 1, Optional.of(new Bar.Prices(one, one, one, one)), new Bar.Totals(one, one, one, one, 1));
+
         IndicatorCalculator calculator = new IndicatorCalculator(List.of(indicator));
         int bars = 0;
         for (; Double.isNaN(calculator.values[line]); bars++) {
-            calculator.add(flat);
+            calculator.add(flatBar());
         }
         return bars;
+    }
+
+    /** The number of doubles that an indicator keeps between bars. */
+    static int memoryNeeded(Indicator indicator) {
+        IndicatorCalculator calculator = new IndicatorCalculator(List.of(indicator));
+        calculator.add(flatBar());
+        return calculator.memory.cells().length;
+    }
+
+    private static Bar flatBar() {
+        BigDecimal one = BigDecimal.ONE;
+        return new Bar(0, 1, Optional.of(new Bar.Prices(one, one, one, one)), new Bar.Totals(one, one, one, one, 1));
     }
 
     /** The number of lines of all indicators. */
@@ -73,7 +83,7 @@ public final class IndicatorCalculator {
         int line = 0;
         for (Indicator indicator : indicators) {
             for (double value : formulas.evaluate(indicator)) {
-                values[line++] = value;
+                values[line++] = indicator.previous() ? memory.before(value, 1) : value;
             }
         }
     }

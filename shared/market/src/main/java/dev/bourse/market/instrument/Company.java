@@ -1,7 +1,7 @@
 package dev.bourse.market.instrument;
 
 /**
- * The descriptive data of an instrument. It never affects a state or a signal. An unknown value is an empty string.
+ * The descriptive data of an instrument. It never affects a state. An unknown value is an empty string.
  *
  * @param currency the currency of the instrument's prices, such as {@code USD}
  */

@@ -71,7 +71,9 @@ public record Instrument(
 
     /** All current and former symbols, oldest first. */
     public List<String> symbols() {
-        return Stream.concat(formerSymbols.stream(), Stream.of(symbol)).toList();
+        return formerSymbols.isEmpty()
+                ? List.of(symbol)
+                : Stream.concat(formerSymbols.stream(), Stream.of(symbol)).toList();
     }
 
     /** The same instrument with another symbol. */

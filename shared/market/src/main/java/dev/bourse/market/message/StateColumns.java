@@ -8,10 +8,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The names and units of a state record's columns, for the formats that people read. */
 public final class StateColumns {
+    /** The powers of ten from -64 on. Dividing by one of them rounds like a decimal literal. */
+    private static final double[] POWERS = IntStream.range(-64, 64)
+            .mapToDouble(exponent -> Double.parseDouble("1e" + exponent))
+            .toArray();
+
     private final List<Column> columns = new ArrayList<>();
 
     /**
@@ -61,6 +67,11 @@ public final class StateColumns {
                 case VOLUME -> StateDecimals.ofVolume(instrument, packed);
                 case FINE -> scale.fine();
             };
+        }
+
+        /** A column of a record as the nearest double, or NaN if it is absent. */
+        public double asDouble(Instrument instrument, long[] record, int index) {
+            return toDouble(record[index], decimals(instrument, record[StateField.DECIMALS.ordinal()]));
         }
 
         /** The exact value of a number in such a record, null for {@link StateField#ABSENT}. */
@@ -149,5 +160,10 @@ public final class StateColumns {
             case PERCENT -> Unit.PERCENT;
             case VOLUME -> Unit.SIZE;
         };
+    }
+
+    /** A scaled integer as the nearest double, or NaN for {@link StateField#ABSENT}. */
+    public static double toDouble(long units, int decimals) {
+        return units == StateField.ABSENT ? Double.NaN : units / POWERS[64 + decimals];
     }
 }

@@ -80,13 +80,17 @@ public final class SurveyResponder {
     }
 
     private Future<SurveyMessage> answer(SurveyMessage message) {
-        return vertx.executeBlocking(message::query, false)
-                .compose(query -> query instanceof SurveyQuery.FixSessions sessions
-                        ? FixSurvey.ask(vertx, sessions)
-                                .compose(found -> vertx.executeBlocking(() -> message.answer(found), false))
-                        : analysisFor(query)
-                                .compose(cluster ->
-                                        vertx.executeBlocking(() -> message.answer(answer(query, cluster)), false)));
+        return vertx.executeBlocking(message::query, false).compose(query -> switch (query) {
+            case SurveyQuery.FixSessions sessions ->
+                FixSurvey.ask(vertx, sessions)
+                        .compose(found -> vertx.executeBlocking(() -> message.answer(found), false));
+            case SurveyQuery.DeployScan scan ->
+                ScanDeployer.ask(vertx, scan)
+                        .compose(result -> vertx.executeBlocking(() -> message.answer(result), false));
+            default ->
+                analysisFor(query)
+                        .compose(cluster -> vertx.executeBlocking(() -> message.answer(answer(query, cluster)), false));
+        });
     }
 
     private Future<Optional<ProcessReport.Analysis>> analysisFor(SurveyQuery query) {
@@ -114,6 +118,7 @@ public final class SurveyResponder {
                                         && breach.late().time() == time)
                                 .toList());
             case SurveyQuery.FixSessions sessions -> throw new IllegalStateException("FIX answers " + sessions);
+            case SurveyQuery.DeployScan scan -> throw new IllegalStateException("classification answers " + scan);
             case SurveyQuery.Kill(String run) -> new SurveyQuery.Kill.Answer(kill(run));
         };
     }

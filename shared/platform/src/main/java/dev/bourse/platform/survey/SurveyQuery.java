@@ -34,6 +34,17 @@ public sealed interface SurveyQuery {
      */
     record FixSessions(long after, int limit, boolean logOut) implements SurveyQuery {}
 
+    /** Stores a scan as an engine. Only the process that classifies partition 0 does so. */
+    record DeployScan(String id, String scan, boolean replace) implements SurveyQuery {
+
+        /** The stored version, or else the rejected field and the reason. Unused values are empty. */
+        public record Answer(String version, String field, String detail) {
+
+            /** The answer of all other processes. */
+            public static final Answer NONE = new Answer("", "", "");
+        }
+    }
+
     /** Ends one run of a process, if its own settings allow that. A restarted process is another run. */
     record Kill(String run) implements SurveyQuery {
         /** Whether this process ends. */

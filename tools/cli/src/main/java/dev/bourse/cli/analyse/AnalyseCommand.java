@@ -69,9 +69,11 @@ public final class AnalyseCommand implements Callable<Integer> {
 
     @Option(
             names = "--engines",
-            split = ",",
+            // A comma in parentheses belongs to a scan.
+            split = ",(?![^(]*\\))",
+            splitSynopsisLabel = ",",
             paramLabel = "ENGINE",
-            description = "Ids of engines, or .py and .onnx files (default: range,crossover,reversion).")
+            description = "Engine ids, scans, or .scan, .py and .onnx files (default: range,crossover,reversion).")
     private List<String> engines = new ArrayList<>();
 
     @Override

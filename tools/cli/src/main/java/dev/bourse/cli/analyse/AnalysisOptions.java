@@ -1,17 +1,22 @@
 package dev.bourse.cli.analyse;
 
+import dev.bourse.data.universe.UniverseFile;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.instrument.CompanyIndex;
 import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.state.StateOptions;
 import dev.bourse.state.bar.BarRules;
 import dev.bourse.state.derived.DerivedTopics;
 import dev.bourse.state.instrument.StateRules;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -39,6 +44,12 @@ public final class AnalysisOptions {
             paramLabel = "CALENDAR",
             description = "Trading calendar: continuous, us-equities, us-futures or a file (default:" + " continuous).")
     private @Nullable String calendar;
+
+    @Option(
+            names = "--universe",
+            paramLabel = "FILE",
+            description = "A universe file with the sectors and currencies that a scan tests.")
+    private @Nullable Path universe;
 
     @Option(
             names = "--set",
@@ -105,6 +116,21 @@ public final class AnalysisOptions {
             return parser.apply(text);
         } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(option + ": " + invalid.getMessage(), invalid);
+        }
+    }
+
+    Optional<CompanyIndex> companies() {
+        if (universe == null) {
+            return Optional.empty();
+        }
+        try {
+            return Optional.of(new CompanyIndex(UniverseFile.read(universe, rejection -> {
+                        throw new IllegalArgumentException("--universe: " + rejection);
+                    })
+                    .companies()));
+        } catch (IOException unreadable) {
+            throw new IllegalArgumentException(
+                    "--universe: " + universe + " cannot be read: " + unreadable, unreadable);
         }
     }
 

@@ -4,14 +4,18 @@ import dev.bourse.classification.ClassificationOptions;
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.MarketEngine;
 import dev.bourse.classification.evaluation.BatchEngine;
+import dev.bourse.classification.evaluation.ModelEvaluator;
 import dev.bourse.classification.evaluation.ReplayedEngines;
 import dev.bourse.classification.evaluation.RuleEvaluator;
+import dev.bourse.classification.model.ScanModel;
 import dev.bourse.classification.partition.EngineStatus;
 import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.classification.payload.PayloadSource;
 import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.classification.registry.PayloadLoader;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.formula.Expression;
+import dev.bourse.market.instrument.CompanyIndex;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.state.StateOptions;
@@ -23,10 +27,13 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** The engines that a command line names: Java classes by id, and programs and models by file. */
+/**
+ * The engines that a command line names: Java classes by id, programs and models by file, and scans by file or text.
+ */
 public final class NamedEngines implements AutoCloseable {
     private final EngineLoader loader = EngineLoader.fromClassPath();
     private final List<Engine> classes = new ArrayList<>();
@@ -46,7 +53,9 @@ public final class NamedEngines implements AutoCloseable {
      */
     public static NamedEngines load(List<String> names, AnalysisOptions options) {
         Map<String, String> values = options.settings();
-        List<String> ids = names.stream().filter(name -> !isFile(name)).toList();
+        List<String> ids = names.stream()
+                .filter(name -> !isFile(name) && PayloadLoader.scanOf(name).isEmpty())
+                .toList();
         if (!ids.isEmpty()) {
             values.put("classification.engines", String.join(",", ids));
         }
@@ -60,7 +69,10 @@ public final class NamedEngines implements AutoCloseable {
         NamedEngines engines = new NamedEngines();
         try {
             for (String name : new LinkedHashSet<>(names.isEmpty() ? configured.engines() : names)) {
-                if (isFile(name)) {
+                Optional<String> scan = PayloadLoader.scanOf(name);
+                if (scan.isPresent()) {
+                    engines.addScan(name, scan.get(), options.companies(), calendar);
+                } else if (isFile(name)) {
                     engines.addFile(Path.of(name), python, calendar);
                 } else {
                     engines.addClass(name.toLowerCase(Locale.ROOT), configured.payloads(), calendar);
@@ -100,9 +112,33 @@ public final class NamedEngines implements AutoCloseable {
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(file + " is no file with an engine, check its name");
         }
-        String id = String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
+        String id = idOf(file);
 
-        add(id, new PayloadLoader(loader, () -> instruments, calendar, python, () -> {}).load(id, file));
+        add(
+                id,
+                new PayloadLoader(loader, () -> instruments, () -> CompanyIndex.EMPTY, calendar, python, () -> {})
+                        .load(id, file));
+    }
+
+    private static String idOf(Path file) {
+        return String.valueOf(file.getFileName()).replaceFirst("\\.[^.]*$", "");
+    }
+
+    /** Scans on the command line get the ids {@code scan}, {@code scan-2} and so on. */
+    private void addScan(String name, String text, Optional<CompanyIndex> companies, TradingCalendar calendar) {
+        String base = name.equals(text) ? "scan" : idOf(Path.of(name));
+        String id = base;
+        for (int number = 2; ids.contains(id); number++) {
+            id = base + "-" + number;
+        }
+        ScanModel scan = new ScanModel(text, () -> companies.orElse(CompanyIndex.EMPTY));
+        if (companies.isEmpty()
+                && !Set.of(Expression.Attribute.SYMBOL)
+                        .containsAll(scan.expression().patterns().keySet())) {
+            throw new IllegalArgumentException("the scan tests a sector or a currency, so it needs --universe FILE");
+        }
+        companies.ifPresent(scan.expression()::requireSectors);
+        add(id, new ModelEvaluator(id, scan, () -> instruments, calendar));
     }
 
     private void add(String id, BatchEngine engine) {

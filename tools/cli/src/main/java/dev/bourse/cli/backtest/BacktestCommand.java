@@ -3,6 +3,7 @@ package dev.bourse.cli.backtest;
 import dev.bourse.backtest.Backtest;
 import dev.bourse.backtest.BacktestTerms;
 import dev.bourse.backtest.FollowSignals;
+import dev.bourse.classification.registry.PayloadLoader;
 import dev.bourse.cli.analyse.AnalysisOptions;
 import dev.bourse.cli.analyse.InputFiles;
 import dev.bourse.cli.analyse.NamedEngines;
@@ -56,7 +57,7 @@ public final class BacktestCommand implements Callable<Integer> {
     @Option(
             names = "--engine",
             paramLabel = "ENGINE",
-            description = "The engine: range, crossover, reversion, or a .py or .onnx file.")
+            description = "The engine: range, crossover, reversion, a scan, or a .scan, .py or .onnx file.")
     private List<String> engines = List.of();
 
     @Option(
@@ -223,7 +224,10 @@ public final class BacktestCommand implements Callable<Integer> {
     private void follow(NamedEngines followed, BacktestReport report, long seed) throws IOException {
         FollowSignals rules = trading.strategy(followed.signalClasses(), account.invested());
         report.run(
-                String.valueOf(Path.of(engines.getFirst()).getFileName()),
+                PayloadLoader.scanOf(engines.getFirst())
+                        .map(String::strip)
+                        .orElseGet(
+                                () -> String.valueOf(Path.of(engines.getFirst()).getFileName())),
                 seed,
                 followed,
                 broker -> new SignalTrader(new Backtest(broker, report.setup().terms(), rules), broker),

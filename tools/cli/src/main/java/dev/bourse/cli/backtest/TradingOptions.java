@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 
 /** The options of {@code backtest} that choose the strategy and the terms. */
 final class TradingOptions {
-    private static final Set<String> USUAL_LONG = Set.of("UP", "BUY", "LONG", "ABOVE", "NEW_HIGH", "LOW");
+    private static final Set<String> USUAL_LONG = Set.of("UP", "BUY", "LONG", "ABOVE", "NEW_HIGH", "LOW", "MATCH");
     private static final Set<String> USUAL_SHORT = Set.of("DOWN", "SELL", "SHORT", "BELOW", "NEW_LOW", "HIGH");
 
     @Option(

@@ -311,6 +311,47 @@ class AnalyseCommandTest {
         assertThat(run(file.toString()).err()).isEqualToIgnoringNewLines("bourse: " + out + ": File exists");
     }
 
+    /** The closes are 10, 9, 8, 12, 13, 14 and 7, so the three-bar averages are 9, 9.67, 11, 13 and 11.33. */
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        change >= 30% AND symbol(X, Y)      | 4 MATCH, 6 NO_MATCH
+        sector(energy) and turnover > 0.05K | 4 MATCH
+        sma_1_1m crosses above sma_3_1m     | 3 MATCH, 4 NO_MATCH
+        last crosses below sma_3_1m         | 6 MATCH
+        last crosses above 12.5             | 4 MATCH, 5 NO_MATCH
+        """)
+    void aScanIsAnEngine(String scan, String minutesAndClasses) throws IOException {
+        StringBuilder ticks = new StringBuilder("timestamp,symbol,price,size\n");
+        int minute = 0;
+        for (int price : List.of(10, 9, 8, 12, 13, 14, 7)) {
+            ticks.append("2025-03-04T15:0%s:30Z,X,%s,1\n".formatted(minute++, price));
+        }
+        Path file = Files.writeString(directory.resolve("ticks.csv"), ticks);
+        Path universe = Files.writeString(directory.resolve("stocks.csv"), "symbol,sector\nX,Energy\n");
+
+        Run run = run(file.toString(), "--engines", scan, "--universe", universe.toString());
+
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(Files.readAllLines(directory.resolve("out/signals.csv")).stream()
+                        .skip(1)
+                        .map(line -> line.split(",", -1)))
+                .map(row -> Long.parseLong(row[0]) / 60_000 % 60 + " " + row[5])
+                .containsExactly(minutesAndClasses.split(", ", -1));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        last > 1 and age < 60   | at character 14 of the scan: expected another column, because an engine
+        last > 1 order by last  | because an engine classifies each instrument separately
+        class(range) = NEW_HIGH | because engines run in parallel
+        sector(Energy)          | needs --universe
+        """)
+    void aScanThatCannotBeAnEngineIsRejectedWithTheReason(String scan, String reason) throws IOException {
+        Path file = Files.writeString(directory.resolve("ticks.csv"), CSV);
+
+        assertThat(run(file.toString(), "--engines", scan).err()).contains(reason);
+    }
+
     private record Run(int code, String out, String err) {}
 
     private Run run(String... arguments) {

@@ -9,6 +9,7 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.ComputedColumn;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalReason;
 import dev.bourse.market.message.StateBatch;
@@ -16,6 +17,7 @@ import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -30,6 +32,8 @@ public final class ModelEvaluator implements BatchEngine {
 
     /** The prefix of the model property that holds the reason for a class. */
     private static final String REASON = "reason.";
+
+    private static final List<ComputedColumn> COMPUTED = List.of(ComputedColumn.values());
 
     private final String id;
     private final Model model;
@@ -195,6 +199,7 @@ public final class ModelEvaluator implements BatchEngine {
         private final int[] found;
         private final long[] strengths;
         private final @Nullable String[] errors;
+        private final BitSet waiting = new BitSet();
         private int shownRow;
         private @Nullable Instrument shown;
 
@@ -240,7 +245,7 @@ public final class ModelEvaluator implements BatchEngine {
                     signals.add(signal(row, found[row], strengths[row]));
                 }
                 if (!status.isWarm(instrument)) {
-                    status.missing(instrument, hasResult ? List.of() : missing(row));
+                    status.missing(instrument, hasResult && !waiting.get(row) ? List.of() : missing(row));
                 }
                 if (error != null && missing(row).isEmpty()) {
                     status.failed(show(row), states.value(first + row, StateField.TIME), error);
@@ -263,6 +268,24 @@ public final class ModelEvaluator implements BatchEngine {
         }
 
         @Override
+        public void waits(int row) {
+            waiting.set(row);
+        }
+
+        @Override
+        public List<String> symbols(int row) {
+            return show(row).symbols();
+        }
+
+        @Override
+        public double asDouble(int row, int input) {
+            ModelInput.Bound column = bound.get(input);
+            return column.place() == ModelInput.Place.COMPUTED
+                    ? COMPUTED.get(column.column()).value(show(row), buffer)
+                    : ModelRows.super.asDouble(row, input);
+        }
+
+        @Override
         public int size() {
             return found.length;
         }
@@ -280,6 +303,12 @@ public final class ModelEvaluator implements BatchEngine {
                 case RECORD -> column.value(view, others);
                 case PHASE -> phase.at(view.value(StateField.TIME)).ordinal();
                 case WINDOW -> StateField.ABSENT;
+                case COMPUTED -> {
+                    double exact = asDouble(row, input);
+                    yield Double.isNaN(exact)
+                            ? StateField.ABSENT
+                            : Math.round(exact * Math.pow(10, decimals(row, input)));
+                }
                 case LINE -> {
                     long[] lines = states.bars().of(first + row, column.requested());
                     yield lines.length == 0 ? StateField.ABSENT : lines[column.column()];

@@ -8,6 +8,7 @@ import dev.bourse.market.indicator.IndicatorCalculator;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.BarValues;
+import dev.bourse.market.message.ComputedColumn;
 import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
@@ -69,6 +70,8 @@ record ModelInput(String name, Optional<String> symbol, String column, Optional<
     enum Place {
         RECORD,
         PHASE,
+        /** A {@link ComputedColumn}. */
+        COMPUTED,
         /** An indicator among the {@link BarValues}. */
         LINE,
         /** A window among the {@link BarValues}. */
@@ -107,6 +110,11 @@ record ModelInput(String name, Optional<String> symbol, String column, Optional<
     Bound bind(StateLayout layout, List<BarInput> requested, List<String> symbols) {
         if (isPhase()) {
             return new Bound(name, Place.PHASE, -1, -1, -1, StateColumns.Unit.NUMBER);
+        }
+        Optional<ComputedColumn> computed = ComputedColumn.named(name);
+        if (computed.isPresent()) {
+            // Turnover has as many decimals as the percentages.
+            return new Bound(name, Place.COMPUTED, -1, -1, computed.get().ordinal(), StateColumns.Unit.PERCENT);
         }
         Optional<BarInput> request = request(layout);
         if (request.isPresent()) {

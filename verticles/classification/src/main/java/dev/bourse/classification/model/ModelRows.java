@@ -1,6 +1,8 @@
 package dev.bourse.classification.model;
 
+import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateField;
+import java.util.List;
 
 /** The inputs of a model as exact decimal numbers, with one row for each state. Valid only during one call. */
 public interface ModelRows {
@@ -26,6 +28,19 @@ public interface ModelRows {
 
     /** Reports that the model failed on a row. The row then has no result. */
     void fail(int row, String error);
+
+    /** Reports that a row's result may be due to missing inputs. Its instrument is warming up while any are missing. */
+    default void waits(int row) {}
+
+    /** A value as the nearest double, or NaN if it is absent. */
+    default double asDouble(int row, int input) {
+        return StateColumns.toDouble(value(row, input), decimals(row, input));
+    }
+
+    /** The current and former symbols of a row's instrument, oldest first. */
+    default List<String> symbols(int row) {
+        return List.of(symbol(row));
+    }
 
     /** A value as the nearest float, or {@link Float#NaN} if it is absent. */
     default float asFloat(int row, int input) {

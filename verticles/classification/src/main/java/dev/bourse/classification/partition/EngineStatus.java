@@ -15,7 +15,6 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * Records why an engine has no results: failed states, inputs that are still missing, and a suspension. The first line
@@ -29,6 +28,7 @@ public final class EngineStatus {
     private final Map<Integer, List<String>> missing = new HashMap<>();
     private final SortedSet<String> failedSymbols = new TreeSet<>();
     private final Map<Integer, EngineGap> gaps = new HashMap<>();
+    private final Map<Integer, String> pending = new TreeMap<>();
     private long failures;
     private long failureTime;
     private String error = "";
@@ -83,6 +83,16 @@ public final class EngineStatus {
     /** Why the engine cannot evaluate any state, or an empty string. */
     public synchronized String blocker() {
         return blocker;
+    }
+
+    /** Sets why a partition has not started the engine yet, or an empty string once it can. */
+    public synchronized void pending(int partition, String reason) {
+        pending.compute(partition, (key, before) -> reason.isEmpty() ? null : reason);
+    }
+
+    /** Whether a partition is waiting for the engine's indicators. */
+    public synchronized boolean isPending() {
+        return !pending.isEmpty();
     }
 
     /** Marks the engine as suspended. Returns false if it already was. */
@@ -149,9 +159,9 @@ public final class EngineStatus {
         if (!blocker.isEmpty() && suspension.isEmpty()) {
             return List.of("cannot run: " + blocker);
         }
-        List<String> details = Stream.concat(
-                        errors().stream(), missingInputs().stream().map(input -> "waiting for " + input))
-                .toList();
+        List<String> details = new ArrayList<>(errors());
+        pending.values().stream().distinct().forEach(details::add);
+        missingInputs().forEach(input -> details.add("waiting for " + input));
         return details.isEmpty() && warm.isEmpty() ? List.of("no market data since it was loaded") : details;
     }
 

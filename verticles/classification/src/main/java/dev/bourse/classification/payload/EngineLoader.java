@@ -123,4 +123,11 @@ public final class EngineLoader {
             throw new IllegalStateException("every JVM has SHA-256", impossible);
         }
     }
+
+    /** @throws IllegalArgumentException if the id belongs to a Java engine */
+    public void requireUnused(String id) {
+        if (knows(id)) {
+            throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine, choose another one");
+        }
+    }
 }

@@ -2,11 +2,13 @@ package dev.bourse.classification.registry;
 
 import dev.bourse.classification.evaluation.BatchEngine;
 import dev.bourse.classification.evaluation.ModelEvaluator;
+import dev.bourse.classification.model.ScanModel;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.classification.python.PythonModel;
 import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.CompanyIndex;
 import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.config.CommandSettings;
@@ -34,7 +36,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
@@ -47,12 +48,12 @@ import picocli.CommandLine.Spec;
         exitCodeOnInvalidInput = 1,
         modelTransformer = CommandSettings.class,
         description = {
-            "Stores engines for all processes: Python, ONNX or parameters.",
+            "Stores engines for all processes: a scan, Python, ONNX or parameters.",
             "It uses the Redis server that './bourse run' has started in this folder.",
             "After the command, --redis.url=URL names another."
         })
 public final class EngineCommand implements Runnable {
-    private static final Pattern ID = Pattern.compile("[a-z][a-z0-9-]{0,31}");
+
     private static final Duration TIMEOUT = Duration.ofSeconds(30);
     private static final long MEGABYTE = 1 << 20;
 
@@ -95,15 +96,18 @@ public final class EngineCommand implements Runnable {
         }
     }
 
-    @Command(name = "put", description = "Stores a program (.py), a model or parameters as the new version.")
+    @Command(name = "put", description = "Stores a scan, a program (.py), a model or parameters as the new version.")
     void put(
             @Parameters(paramLabel = "ID", description = "The name of the engine.") String id,
-            @Parameters(paramLabel = "FILE", description = "Its payload.") Path file)
+            @Parameters(paramLabel = "FILE", description = "Its payload, or a scan in quotes.") String payload)
             throws IOException {
-        if (!ID.matcher(id).matches()) {
-            throw new IllegalArgumentException("the id must be up to 32 lowercase letters, digits and hyphens,"
-                    + " starting with a letter, but is '" + id + "'");
+        EngineRegistry.requireValidId(id);
+        Optional<String> scan = PayloadLoader.scanOf(payload);
+        if (scan.isPresent()) {
+            storeScan(id, new ScanModel(scan.get(), () -> CompanyIndex.EMPTY));
+            return;
         }
+        Path file = Path.of(payload);
         if (!Files.isRegularFile(file)) {
             throw new IllegalArgumentException(file + " is no file with a payload, check its name");
         }
@@ -124,15 +128,25 @@ public final class EngineCommand implements Runnable {
      * new version.
      */
     private void storeProgram(Connection connection, String id, Path file) throws IOException {
-        if (EngineLoader.fromClassPath().knows(id)) {
-            throw new IllegalArgumentException("the id '" + id + "' belongs to a Java engine, choose another one");
-        }
+        EngineLoader.fromClassPath().requireUnused(id);
         Path payload = Files.createTempFile("bourse-" + id, PayloadFolder.SUFFIX);
         try (PythonModel program = PythonModel.open(id, file, connection.python(), () -> {})) {
             store(connection, id, Files.writeString(payload, program.bundle()));
         } finally {
             Files.delete(payload);
         }
+    }
+
+    private void storeScan(String id, ScanModel scan) {
+        EngineLoader.fromClassPath().requireUnused(id);
+        try (Connection connection = connect()) {
+            printStored(join(connection.registry().put(id, scan, Clock.SYSTEM.millis()))
+                    .current());
+        }
+    }
+
+    private void printStored(EngineVersion version) {
+        out().println(version + " is stored. './bourse engine list' shows where it runs");
     }
 
     private void store(Connection connection, String id, Path file) throws IOException {
@@ -152,7 +166,7 @@ public final class EngineCommand implements Runnable {
                                     out().println(now + " % of " + size(version) + " stored");
                                 }
                             }));
-            out().println(version + " is stored. './bourse engine list' shows where it runs");
+            printStored(version);
         }
     }
 
@@ -160,7 +174,12 @@ public final class EngineCommand implements Runnable {
     private static EngineVersion read(String id, Path file, PythonOptions python) throws IOException {
         EngineLoader factories = EngineLoader.fromClassPath();
         PayloadLoader loader = new PayloadLoader(
-                factories, () -> Universe.EMPTY, TradingCalendar.of(TradingCalendar.CONTINUOUS), python, () -> {});
+                factories,
+                () -> Universe.EMPTY,
+                () -> CompanyIndex.EMPTY,
+                TradingCalendar.of(TradingCalendar.CONTINUOUS),
+                python,
+                () -> {});
         try (BatchEngine engine = loader.load(id, file)) {
             if (engine instanceof ModelEvaluator model) {
                 model.require(new StateLayout(List.of()).withColumns(model.columns()));

@@ -1,5 +1,6 @@
 package dev.bourse.classification.registry;
 
+import dev.bourse.classification.model.ScanModel;
 import dev.bourse.classification.partition.EngineVersion;
 import dev.bourse.platform.bus.Retry;
 import dev.bourse.platform.redis.CommandLog;
@@ -74,6 +75,14 @@ public final class EngineRegistry {
         this.redis = redis;
     }
 
+    /** @throws IllegalArgumentException if an engine cannot have this id */
+    static void requireValidId(String id) {
+        if (!id.matches("[a-z][a-z0-9-]{0,31}")) {
+            throw new IllegalArgumentException("the id must be up to 32 lowercase letters, digits and hyphens,"
+                    + " starting with a letter, but is '" + id + "'");
+        }
+    }
+
     /** All engines by id. */
     public Future<Map<String, RegistryEntry>> list() {
         return call(Request.cmd(Command.HGETALL, ENGINES)).map(answer -> {
@@ -105,6 +114,21 @@ public final class EngineRegistry {
                                 reports.getOrDefault(version.engine(), ""),
                                 time)))
                 .recover(failure -> abandon(version, failure));
+    }
+
+    /** Stores a scan as an engine's new version. */
+    Future<RegistryEntry> put(String id, ScanModel scan, long time) {
+        Buffer payload = Buffer.buffer(scan.payload());
+        EngineVersion version = new EngineVersion(
+                id,
+                scan.version(),
+                scan.sha256(),
+                payload.length(),
+                scan.classes(),
+                ScanModel.NO_MATCH,
+                List.of(),
+                time);
+        return put(version, offset -> Future.succeededFuture(payload), time, stored -> {});
     }
 
     /** Reloads the current version, which ends a suspension. Returns whether the engine exists. */

@@ -5,29 +5,35 @@ import dev.bourse.classification.evaluation.ModelEvaluator;
 import dev.bourse.classification.evaluation.RuleEvaluator;
 import dev.bourse.classification.model.Model;
 import dev.bourse.classification.model.ModelFormat;
+import dev.bourse.classification.model.ScanModel;
 import dev.bourse.classification.payload.EngineLoader;
 import dev.bourse.classification.python.PythonModel;
 import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.CompanyIndex;
 import dev.bourse.market.instrument.Universe;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.foreign.Arena;
 import java.nio.channels.FileChannel;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
 /**
  * Creates engines from payload files. An engine whose id has a factory gets the file as its payload. Any other file
- * must be a Python program or a trained model. Blocks while it loads. Safe for all threads.
+ * must be a scan, a Python program or a trained model. Blocks while it loads. Safe for all threads.
  */
 public final class PayloadLoader {
     private final EngineLoader factories;
     private final Supplier<Universe> instruments;
+    private final Supplier<CompanyIndex> companies;
     private final TradingCalendar calendar;
     private final PythonOptions python;
     private final Runnable restarted;
@@ -40,11 +46,13 @@ public final class PayloadLoader {
     public PayloadLoader(
             EngineLoader factories,
             Supplier<Universe> instruments,
+            Supplier<CompanyIndex> companies,
             TradingCalendar calendar,
             PythonOptions python,
             Runnable restarted) {
         this.factories = factories;
         this.instruments = instruments;
+        this.companies = companies;
         this.calendar = calendar;
         this.python = python;
         this.restarted = restarted;
@@ -53,6 +61,10 @@ public final class PayloadLoader {
     /** @throws IllegalArgumentException if the file is no payload of this engine, with the reason */
     public BatchEngine load(String engine, Path file) {
         try {
+            if (isStoredScan(file)) {
+                String scan = Files.readString(file).substring(ScanModel.HEADER.length());
+                return new ModelEvaluator(engine, new ScanModel(scan, companies), instruments, calendar);
+            }
             if (isProgram(engine, file)) {
                 Model program = PythonModel.open(engine, file, python, restarted);
                 return new ModelEvaluator(engine, program, instruments, calendar);
@@ -78,6 +90,31 @@ public final class PayloadLoader {
         }
     }
 
+    private static boolean isStoredScan(Path file) throws IOException {
+        try (InputStream payload = Files.newInputStream(file)) {
+            return new String(payload.readNBytes(ScanModel.HEADER.length()), StandardCharsets.UTF_8)
+                    .equals(ScanModel.HEADER);
+        }
+    }
+
+    /**
+     * The scan in a command line argument, which is a {@code .scan} file or the expression itself. Empty for any other
+     * engine.
+     *
+     * @throws IllegalArgumentException if the file cannot be read
+     */
+    public static Optional<String> scanOf(String argument) {
+        if (!argument.endsWith(".scan")) {
+            boolean isFile = argument.matches(".*\\.(py|onnx)") || new File(argument).exists();
+            return Optional.of(argument).filter(text -> !isFile && text.matches("(?s).*[\\s<>=(].*"));
+        }
+        try {
+            return Optional.of(Files.readString(Path.of(argument)));
+        } catch (IOException unreadable) {
+            throw new IllegalArgumentException(argument + " cannot be read: " + unreadable, unreadable);
+        }
+    }
+
     private BatchEngine rules(String engine, Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file)) {
             // The garbage collector unmaps the file once the engine is unreachable.
@@ -99,7 +136,7 @@ public final class PayloadLoader {
             }
         }
         throw new IllegalArgumentException(
-                "there is no Java class for it, and the file is neither a program (.py) nor a model. "
+                "there is no Java class for it, and the file is neither a scan (.scan), a program (.py) nor a model. "
                         + String.join(". ", faults));
     }
 }

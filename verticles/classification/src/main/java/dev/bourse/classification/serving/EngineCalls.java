@@ -15,6 +15,7 @@ import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.eventbus.ReplyFailure;
+import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -106,10 +107,19 @@ public final class EngineCalls {
 
     /** Tells the engine's process which states a partition has skipped. */
     public void report(EngineVersion version, int partition, EngineGap gap) {
+        report(version, EngineAddress.report(partition, gap));
+    }
+
+    /** Tells the engine's process why a partition has not started it, or with an empty string that it can start. */
+    public void reportPending(EngineVersion version, int partition, String reason) {
+        report(version, JsonObject.of("partition", partition, "pending", reason));
+    }
+
+    private void report(EngineVersion version, JsonObject report) {
         vertx.eventBus()
                 .send(
                         EngineAddress.of(EngineAddress.slot(version.engine(), partitions)),
-                        EngineAddress.report(partition, gap),
+                        report,
                         EngineAddress.request(version, 0, TIMEOUT_MILLIS));
     }
 

@@ -109,7 +109,9 @@ public final class EngineMonitor {
             if (loggedWithin(FAILING_NANOS) || !status.blocker().isEmpty()) {
                 return "failing";
             }
-            return status.waitingInstruments() > status.warmInstruments() ? "warming-up" : "running";
+            return status.isPending() || status.waitingInstruments() > status.warmInstruments()
+                    ? "warming-up"
+                    : "running";
         }
 
         /** The state, then one line for each detail, without stack traces. */

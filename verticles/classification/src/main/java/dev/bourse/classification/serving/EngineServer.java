@@ -231,7 +231,9 @@ public final class EngineServer implements PartitionOwner {
                 version, absent -> load(version, new Served(monitor.watch(version.engine(), version.name()), now)));
         served.usedNanos = now;
         Optional<String> suspension = served.status.suspension();
-        if (message.body() instanceof JsonObject report) {
+        if (message.body() instanceof JsonObject report && report.containsKey("pending")) {
+            served.status.pending(report.getInteger("partition"), report.getString("pending"));
+        } else if (message.body() instanceof JsonObject report) {
             EngineGap gap = EngineAddress.gap(report);
             served.status.skipped(report.getInteger("partition"), gap);
             if (gap.isOpen()) {

@@ -76,6 +76,7 @@ public enum Call {
     CONFIGURATION("configuration", READ, OPERATOR, AUDITOR),
     CONFIGURATION_HISTORY("configurationHistory", READ, OPERATOR, AUDITOR),
     CHANGE_CONFIGURATION("changeConfiguration", OPERATE, OPERATOR),
+    DEPLOY_SCAN("deployScan", OPERATE, OPERATOR),
 
     OVERVIEW("overview", READ, OPERATOR, AUDITOR),
     RESTRICTED_ACCOUNTS("restrictedAccounts", READ, OPERATOR, AUDITOR),

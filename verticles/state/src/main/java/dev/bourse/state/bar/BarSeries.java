@@ -33,6 +33,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     private long keptFrom = Long.MIN_VALUE;
 
     private long revision;
+    private long rewrites;
 
     BarSeries(BarSize size, BarRules rules, Scale scale) {
         this.size = size;
@@ -142,6 +143,28 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         return revision;
     }
 
+    /** The number of times that closed bars may have changed, as with a split, a cancel or a backfill. */
+    final long rewrites() {
+        return rewrites;
+    }
+
+    final int count() {
+        return closed.size() + open.size();
+    }
+
+    final BarSnapshot.Source snapshot() {
+        return new BarSnapshot.Source(
+                size, closed.copy(), open.stream().map(this::value).toList(), keptFrom);
+    }
+
+    /** Makes this empty series continue after evicted bars, which end at microsecond {@code until}. */
+    final void startAfter(IndicatorCalculator evicted, long until) {
+        keptFrom = until;
+        if (indicators != null) {
+            indicators.continueFrom(evicted);
+        }
+    }
+
     /** The kept bars that are complete, and so included in the state's indicators, oldest first. */
     final List<Bar> completed(long closedUntil) {
         List<MutableBar> bars = unpack();
@@ -224,6 +247,7 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
     /** Keeps these {@linkplain #unpack unpacked} bars only, and computes the indicators again. */
     final void replace(List<MutableBar> bars, Scale newScale) {
         scale = newScale;
+        rewrites++;
         revision++;
         closed = new ClosedBars();
         if (indicators != null) {

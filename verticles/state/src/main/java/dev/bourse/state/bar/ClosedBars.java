@@ -1,6 +1,7 @@
 package dev.bourse.state.bar;
 
 import dev.bourse.market.snapshot.Snapshot;
+import java.util.Arrays;
 
 /**
  * Bars to which no tick is added any more, from oldest to newest. Each of a bar's 16 numbers is stored as its
@@ -74,6 +75,19 @@ final class ClosedBars {
         cursor.end = oldest.end;
         cursor.close = oldest.close;
         return cursor;
+    }
+
+    /** An independent copy for reading. */
+    ClosedBars copy() {
+        ClosedBars copy = new ClosedBars();
+        copy.bytes = Arrays.copyOfRange(bytes, oldest.at, until);
+        copy.until = copy.bytes.length;
+        copy.size = size;
+        copy.oldest.start = oldest.start;
+        copy.oldest.end = oldest.end;
+        copy.oldest.close = oldest.close;
+        copy.newestEnd = newestEnd;
+        return copy;
     }
 
     void transfer(Snapshot snapshot) {

@@ -15,6 +15,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -89,20 +90,79 @@ public final class InstrumentBars {
      * @param scale the current decimals of the instrument
      */
     public void request(List<BarInput> inputs, Scale scale) {
+        request(inputs, scale, input -> Optional.empty());
+    }
+
+    /**
+     * The same, but a new input continues its warmed-up series, which must {@linkplain DetachedSeries#connectsTo
+     * connect}.
+     */
+    public void request(List<BarInput> inputs, Scale scale, Function<BarInput, Optional<DetachedSeries>> warmedUp) {
         flush();
         requested = inputs.stream()
                 .map(input -> requested.stream()
                         .filter(known -> known.input().equals(input))
                         .findFirst()
-                        .orElseGet(() -> begin(input, scale)))
+                        .orElseGet(() -> begin(input, scale, warmedUp.apply(input))))
                 .toList();
         arrange();
     }
 
-    private RequestedSeries begin(BarInput input, Scale scale) {
+    private RequestedSeries begin(BarInput input, Scale scale, Optional<DetachedSeries> warmedUp) {
         BarSeries series = series(input.size(), RequestedSeries.rules(input), scale);
+        warmedUp.ifPresent(older -> older.copyTo((TimeBars) series));
         fill(series, ofRules);
         return new RequestedSeries(input, series);
+    }
+
+    /** Whether the input's lookback may reach beyond the kept bars, to bars that only the history has. */
+    public boolean needsHistory(BarInput input) {
+        BarSize size = input.size();
+        if (!size.isMultipleOf(BarSize.MINUTE)) {
+            return false;
+        }
+        boolean evicted = ofRules.stream()
+                .anyMatch(series -> hasSameTrades(size, series.size()) && series.keptFrom() > Long.MIN_VALUE);
+        return evicted
+                && sources(size).stream()
+                        .noneMatch(source -> source.count() * source.size().nominalMillis() / size.nominalMillis()
+                                > input.lookback() + 1);
+    }
+
+    /** Copies the bars that a time size can be joined from. Market time has reached millisecond {@code now}. */
+    public BarSnapshot snapshot(BarSize size, long now) {
+        flush();
+        List<BarSnapshot.Source> copies =
+                sources(size).stream().map(BarSeries::snapshot).toList();
+        return new BarSnapshot(
+                size, ofRules.getFirst().scale(), calendar.trading(), copies, revision(size), completeUntil(now));
+    }
+
+    long completeUntil(long now) {
+        return Math.max(now, closedUntil);
+    }
+
+    BarSnapshot.Revision revision(BarSize size) {
+        long rewrites = 0;
+        long changes = 0;
+        for (BarSeries source : sources(size)) {
+            rewrites += source.rewrites();
+            changes += source.revision();
+        }
+        return new BarSnapshot.Revision(rewrites, changes);
+    }
+
+    private List<BarSeries> sources(BarSize size) {
+        List<BarSeries> sources = new ArrayList<>();
+        for (BarSeries series : ofRules) {
+            if (series.size().equals(size)) {
+                return List.of(series);
+            }
+            if (size.isMultipleOf(series.size()) && hasSameTrades(size, series.size())) {
+                sources.addFirst(series);
+            }
+        }
+        return sources;
     }
 
     /** Returns the microsecond from which the filled series is complete. */

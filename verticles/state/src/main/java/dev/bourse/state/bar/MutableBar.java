@@ -7,6 +7,7 @@ import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.Snapshot;
 import java.math.BigDecimal;
 import java.math.BigInteger;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -116,6 +117,32 @@ final class MutableBar extends Ohlc {
 
     private static long carry(long sum, long added) {
         return Long.compareUnsigned(sum, added) < 0 ? 1 : 0;
+    }
+
+    /** The reverse of {@link #toBar}, for a bar with the instrument's decimals. */
+    static MutableBar of(Bar value) {
+        MutableBar bar = new MutableBar();
+        bar.reset(value.start() / 1_000, value.end() / 1_000);
+        value.prices().ifPresent(prices -> {
+            for (BigDecimal price : List.of(prices.open(), prices.high(), prices.low(), prices.close())) {
+                bar.add(bar.start, word(price, 0), 0);
+            }
+        });
+        Bar.Totals totals = value.totals();
+        bar.trades = totals.trades();
+        bar.volume = word(totals.volume(), 0);
+        bar.volumeUpper = word(totals.volume(), 1);
+        bar.bought = word(totals.buyVolume(), 0);
+        bar.boughtUpper = word(totals.buyVolume(), 1);
+        bar.sold = word(totals.sellVolume(), 0);
+        bar.soldUpper = word(totals.sellVolume(), 1);
+        bar.turnover = word(totals.turnover(), 0);
+        bar.turnoverUpper = word(totals.turnover(), 1);
+        return bar;
+    }
+
+    private static long word(BigDecimal value, int index) {
+        return value.unscaledValue().shiftRight(index * Long.SIZE).longValue();
     }
 
     /** This bar as a value. High and low always include open and close. */

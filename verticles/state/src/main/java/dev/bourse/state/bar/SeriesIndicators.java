@@ -42,6 +42,12 @@ final class SeriesIndicators {
         stale = true;
     }
 
+    /** Starts after the bars that another calculator has seen. */
+    void continueFrom(IndicatorCalculator older) {
+        evicted = older;
+        rewind();
+    }
+
     void forgetEvicted() {
         evicted = empty.copy();
     }

@@ -61,7 +61,7 @@ final class TimeBars extends BarSeries {
     }
 
     /**
-     * Fills this empty series with the kept bars of another one, if each of them lies within one bar of this size.
+     * Extends this series with the later kept bars of another one, if each of them lies within one bar of this size.
      * Returns whether they do.
      */
     boolean fillFrom(TimeBars parts) {
@@ -70,14 +70,20 @@ final class TimeBars extends BarSeries {
                 || bars.stream().anyMatch(bar -> startAt(bar.start) != startAt(bar.end - 1))) {
             return false;
         }
-        for (MutableBar part : bars) {
-            // Skips a bar whose first parts were evicted, because it would be wrong.
-            MutableBar bar = intervals.start(part.start) * 1_000 < parts.keptFrom() ? null : barAt(part.start);
-            if (bar != null) {
-                bar.merge(part);
-            }
-        }
+        long from = Math.max(parts.keptFrom(), newestEnd() * 1_000);
+        // Skips a bar whose first parts were evicted, because it would be wrong.
+        bars.stream()
+                .filter(part -> intervals.start(part.start) * 1_000 >= from)
+                .forEach(this::append);
         return true;
+    }
+
+    /** Adds a part of the latest bar, or of a later one. */
+    void append(MutableBar part) {
+        MutableBar bar = barAt(part.start);
+        if (bar != null) {
+            bar.merge(part);
+        }
     }
 
     /**
@@ -103,9 +109,8 @@ final class TimeBars extends BarSeries {
         // Indicators continue from the evicted bars of whichever series reaches back further without a gap.
         restartAfter(past.keptFrom() > Long.MIN_VALUE && keptFrom() <= past.newestEnd() * 1_000 ? past : this);
         for (MutableBar part : bars.values()) {
-            MutableBar bar = part.start * 1_000 < keptFrom() ? null : barAt(part.start);
-            if (bar != null) {
-                bar.merge(part);
+            if (part.start * 1_000 >= keptFrom()) {
+                append(part);
             }
         }
     }

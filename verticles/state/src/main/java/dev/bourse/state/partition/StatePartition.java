@@ -13,17 +13,21 @@ import dev.bourse.market.message.TickFlags;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.market.snapshot.Snapshot;
 import dev.bourse.platform.partition.Partitions;
+import dev.bourse.state.bar.DetachedSeries;
 import dev.bourse.state.bar.MarketCalendar;
 import dev.bourse.state.derived.ClosingPrices;
 import dev.bourse.state.instrument.Backfill;
 import dev.bourse.state.instrument.InstrumentState;
 import dev.bourse.state.instrument.StateRules;
 import dev.bourse.state.instrument.TickOutcome;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** The states of one partition's instruments. Used by one thread, except for {@link #counts()}. */
@@ -114,10 +118,16 @@ public final class StatePartition {
 
     /** From now on, the batches of states carry these inputs, and a record at each close of their bars. */
     public void request(List<BarInput> inputs) {
+        request(inputs, (state, input) -> Optional.empty());
+    }
+
+    /** The same, but new inputs continue the series that were warmed up from history. */
+    public void request(
+            List<BarInput> inputs, BiFunction<InstrumentState, BarInput, Optional<DetachedSeries>> warmedUp) {
         if (!inputs.equals(requested)) {
             requested = List.copyOf(inputs);
             nextClose = 0;
-            forEach(state -> state.bars().request(requested, state.scale()));
+            forEach(state -> state.bars().request(requested, state.scale(), input -> warmedUp.apply(state, input)));
         }
     }
 
@@ -173,6 +183,14 @@ public final class StatePartition {
     /** The state of an instrument. */
     public Optional<InstrumentState> find(int instrument) {
         return Optional.ofNullable(instrument < 0 ? null : state(instrument));
+    }
+
+    /** The states that match, in the order of the ids. */
+    public List<InstrumentState> select(Predicate<InstrumentState> filter) {
+        List<InstrumentState> all = new ArrayList<>(size);
+        forEach(all::add);
+        all.removeIf(filter.negate());
+        return all;
     }
 
     /** Passes the state of each instrument to the consumer, in the order of the ids. */

@@ -1,6 +1,7 @@
 package dev.bourse.web.bridge;
 
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.formula.Expression;
 import dev.bourse.market.indicator.Indicator;
 import dev.bourse.web.market.RowQuery;
 import dev.bourse.web.market.Sort;
@@ -68,8 +69,8 @@ final class ViewRequest {
 
     private static PageView.ScanView scan(JsonObject scan) {
         String text = text(scan, "scan");
-        if (text.length() > Scan.MAX_LENGTH) {
-            throw invalid("scan", text, "a text of up to " + Scan.MAX_LENGTH + " characters");
+        if (text.length() > Expression.MAX_LENGTH) {
+            throw invalid("scan", text, "a text of up to " + Expression.MAX_LENGTH + " characters");
         }
         return new PageView.ScanView((int) number(scan, "id", Integer.MAX_VALUE), new Scan.Query(text, (int)
                 number(scan, "limit", Scan.MAX_ROWS)));

@@ -1,6 +1,7 @@
 package dev.bourse.web.market;
 
 import dev.bourse.market.instrument.Company;
+import dev.bourse.market.instrument.CompanyIndex;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.market.message.StateDecimals;
@@ -8,8 +9,6 @@ import dev.bourse.market.message.StateField;
 import java.math.BigDecimal;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,7 +27,7 @@ public final class MarketView {
     private long trades;
     private final FeedCadence cadence = new FeedCadence();
     private List<Company> companies = List.of();
-    private Map<String, String> currencies = Map.of();
+    private CompanyIndex companyIndex = CompanyIndex.EMPTY;
     private int companiesHash;
 
     public InstrumentTable instruments() {
@@ -105,20 +104,17 @@ public final class MarketView {
     public void setCompanies(List<Company> all) {
         companies = all;
         companiesHash = all.hashCode();
-        currencies = all.stream()
-                .filter(company -> !company.currency().isEmpty())
-                .collect(Collectors.toMap(Company::symbol, Company::currency));
+        companyIndex = new CompanyIndex(all);
         instrumentsVersion++;
     }
 
     /** The currency of a row's prices, or {@link Company#NO_CURRENCY}. */
     public String currency(int slot) {
-        Instrument instrument = instruments.instrument(slot);
-        String currency = Company.NO_CURRENCY;
-        for (String former : instrument.formerSymbols()) {
-            currency = currencies.getOrDefault(former, currency);
-        }
-        return currencies.getOrDefault(instrument.symbol(), currency);
+        return companyIndex.currency(instruments.instrument(slot).symbols());
+    }
+
+    public CompanyIndex companyIndex() {
+        return companyIndex;
     }
 
     /** The number of trades since the first row of each instrument, without derived instruments. */

@@ -2,11 +2,14 @@ package dev.bourse.web.observe;
 
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.message.IndicatorValues;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.SignalRequest;
 import dev.bourse.platform.bus.Stage;
+import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.partition.Partitions;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Hop;
@@ -24,6 +27,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 
 /**
  * Queries the owners of states and signals. Call it on the clients' context. The answers arrive on the same context.
@@ -77,6 +81,17 @@ public final class OwnerQueries {
     /** The complete state of an instrument. */
     public Future<JsonObject> state(int instrument) {
         return send(Stage.STATES, instrument, query("state", instrument));
+    }
+
+    /** An on-demand indicator's values from each partition. The owners drop an indicator that is no longer polled. */
+    public Future<List<IndicatorValues>> indicator(BarIndicator indicator, Party user) {
+        JsonObject query = JsonObject.of("op", "indicator", "indicator", indicator.toString(), "user", user.toString());
+        return send(() -> Future.all(IntStream.range(0, partitions.count())
+                        .mapToObj(partition -> OwnerQuery.<byte[]>send(
+                                        clustered, Stage.STATES.query(partition), query, timeout, retries)
+                                .map(IndicatorValues::decode))
+                        .toList())
+                .map(all -> all.<IndicatorValues>list()));
     }
 
     /** The newest bars, oldest first. */

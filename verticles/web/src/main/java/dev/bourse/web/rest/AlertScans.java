@@ -36,9 +36,7 @@ public final class AlertScans {
 
     /** Answers at once with the newest result. A new scan of a party that has used its share is unavailable. */
     public Api.ConditionResult check(String text, Party party, long nowMillis) {
-        while (!kept.isEmpty() && nowMillis - kept.firstEntry().getValue().askedAtMillis() > KEEP_MILLIS) {
-            scans.release(kept.pollFirstEntry().getValue().scan());
-        }
+        expire(nowMillis);
         Api.ConditionResult answer = new Api.ConditionResult().status("unavailable");
         if (!isComplete.getAsBoolean()) {
             return answer;
@@ -55,8 +53,10 @@ public final class AlertScans {
         scans.work(nowMillis);
         return switch (scan.result()) {
             case null -> answer;
+            case ScanResult.Loading loading -> answer.detail(loading.detail());
             case ScanResult.Matches matches ->
                 answer.status("waiting")
+                        .detail(matches.warning().isEmpty() ? null : matches.warning())
                         .symbols(matches.rows().stream()
                                 .map(ScanResult.Match::symbol)
                                 .toList());
@@ -65,5 +65,12 @@ public final class AlertScans {
                         .missing("scan")
                         .detail("At character " + (refused.start() + 1) + " of the scan: " + refused.reason());
         };
+    }
+
+    /** Releases the scans that nobody has asked for in a minute. */
+    public void expire(long nowMillis) {
+        while (!kept.isEmpty() && nowMillis - kept.firstEntry().getValue().askedAtMillis() > KEEP_MILLIS) {
+            scans.release(kept.pollFirstEntry().getValue().scan());
+        }
     }
 }

@@ -1,19 +1,26 @@
 package dev.bourse.web.scan;
 
+import dev.bourse.market.formula.Expression;
 import dev.bourse.market.formula.FormulaException;
+import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.indicator.BarInput;
+import dev.bourse.market.message.StateColumns.Unit;
 import dev.bourse.platform.http.limit.FairPool;
+import dev.bourse.platform.http.limit.Party;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
 import java.util.PriorityQueue;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** One scan with its newest result, shared by all who ask for the same. Used by one thread. */
 public final class Scan {
-
-    /** Maximum number of characters of a scan. */
-    public static final int MAX_LENGTH = 500;
 
     /** Maximum number of rows of a result. */
     public static final int MAX_ROWS = 100;
@@ -23,6 +30,8 @@ public final class Scan {
 
     private static final int STEPS_OF_RANKING = 20;
     private static final int STEPS_OF_VALUE = 100;
+
+    private static final int MAX_SHOWN = 6;
 
     final Query query;
     int users;
@@ -57,17 +66,23 @@ public final class Scan {
     }
 
     /** Runs the scan, and returns the steps that this has cost. The text is read anew, because columns can change. */
-    long run(ScanTable table) {
+    long run(ScanTable table, ScanInputs inputs, Party party) {
         long steps = STEPS_OF_READING;
         ScanResult next;
         try {
-            ScanParser.Plan plan = ScanParser.parse(query.text(), table.columns(), table.volumeColumn());
-            ScanResult.Matches matches = matches(plan, table);
-            steps += (long) table.size() * (plan.steps() + STEPS_OF_RANKING)
-                    + (long) STEPS_OF_VALUE
-                            * matches.rows().size()
-                            * plan.shown().size();
-            next = matches;
+            Expression plan = table.parse(query.text());
+            List<BarIndicator> indicators = plan.inputs().stream()
+                    .flatMap(name -> table.onDemand(name).stream())
+                    .distinct()
+                    .toList();
+            Optional<String> loading = inputs.subscribe(this, indicators, plan.classes(), party);
+            next = loading.isPresent() ? new ScanResult.Loading(loading.get()) : matches(plan, table);
+            if (next instanceof ScanResult.Matches matches) {
+                steps += (long) table.size() * (plan.steps() + STEPS_OF_RANKING)
+                        + (long) STEPS_OF_VALUE
+                                * matches.rows().size()
+                                * matches.columns().size();
+            }
         } catch (FormulaException wrong) {
             next = new ScanResult.Refused(String.valueOf(wrong.getMessage()), wrong.start(), wrong.end());
         }
@@ -78,9 +93,10 @@ public final class Scan {
         return steps;
     }
 
-    private ScanResult.Matches matches(ScanParser.Plan plan, ScanTable table) {
-        double[] truth = plan.condition().values().apply(table);
-        double[] rank = plan.rank().values().apply(table);
+    private ScanResult.Matches matches(Expression plan, ScanTable table) {
+        Expression.Table rows = table.rowsFor(plan);
+        double[] truth = plan.condition().apply(rows);
+        double[] rank = plan.rank().apply(rows);
         // An unknown rank comes last, and equal ones are in the order of their symbols. Adding 0 turns -0 into 0.
         Comparator<Integer> order = (a, b) -> {
             int byRank = Double.compare(rank[a] + 0.0, rank[b] + 0.0);
@@ -99,15 +115,42 @@ public final class Scan {
                 best.add(row);
             }
         }
+        List<ScanColumn> shown = shown(plan, table);
         return new ScanResult.Matches(
                 total,
-                plan.shown(),
-                best.stream().sorted(order).map(row -> match(plan, table, row)).toList());
+                shown,
+                best.stream().sorted(order).map(row -> match(shown, table, row)).toList(),
+                warning(plan, table));
     }
 
-    private static ScanResult.Match match(ScanParser.Plan plan, ScanTable table, int row) {
+    /** The last price, the change, and the columns that the scan names or else the volume. */
+    private static List<ScanColumn> shown(Expression plan, ScanTable table) {
+        Set<ScanColumn> shown = new LinkedHashSet<>(
+                List.of(new ScanColumn("last", Unit.PRICE), new ScanColumn("change", Unit.PERCENT)));
+        plan.columns().forEach((name, unit) -> shown.add(new ScanColumn(name, unit)));
+        shown.removeIf(column -> column.name().equals(Expression.AGE));
+        if (shown.size() == 2) {
+            shown.add(table.volumeColumn());
+        }
+        return shown.stream().limit(MAX_SHOWN).toList();
+    }
+
+    private static String warning(Expression plan, ScanTable table) {
+        for (String name : plan.inputs()) {
+            long unknown = BarInput.named(name).isEmpty()
+                    ? 0
+                    : Arrays.stream(table.values(name)).filter(Double::isNaN).count();
+            if (unknown > 0) {
+                return String.format(
+                        Locale.ROOT, "%,d of %,d instruments have too few bars for %s", unknown, table.size(), name);
+            }
+        }
+        return "";
+    }
+
+    private static ScanResult.Match match(List<ScanColumn> shown, ScanTable table, int row) {
         List<@Nullable BigDecimal> values = new ArrayList<>();
-        plan.shown().forEach(column -> values.add(table.shown(column, row)));
+        shown.forEach(column -> values.add(table.shown(column, row)));
         return new ScanResult.Match(table.symbol(row), values);
     }
 }

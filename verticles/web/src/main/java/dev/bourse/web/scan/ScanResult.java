@@ -10,8 +10,12 @@ public sealed interface ScanResult {
     /**
      * @param total the number of all matches
      * @param rows the first of them in the scan's order
+     * @param warning names an indicator that some instruments have too few bars for, or is empty
      */
-    record Matches(int total, List<ScanColumn> columns, List<Match> rows) implements ScanResult {}
+    record Matches(int total, List<ScanColumn> columns, List<Match> rows, String warning) implements ScanResult {}
+
+    /** The scan is valid, but is waiting for an input. */
+    record Loading(String detail) implements ScanResult {}
 
     /** An instrument with a value for each column, which is null if it is unknown. */
     record Match(String symbol, List<@Nullable BigDecimal> values) {}

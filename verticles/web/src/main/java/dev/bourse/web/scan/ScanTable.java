@@ -1,10 +1,18 @@
 package dev.bourse.web.scan;
 
+import dev.bourse.market.formula.Expression;
+import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.indicator.BarInput;
+import dev.bourse.market.instrument.CompanyIndex;
 import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.ComputedColumn;
+import dev.bourse.market.message.IndicatorValues;
+import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateColumns.Unit;
 import dev.bourse.market.message.StateDecimals;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.StateLayout;
+import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.NewestState;
 import java.math.BigDecimal;
@@ -13,6 +21,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.function.IntToDoubleFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,30 +38,44 @@ final class ScanTable {
 
     private final Map<String, double[]> values = new HashMap<>();
     private StateLayout layout = new StateLayout(List.of());
-    private Map<String, ScanColumn> columns = ScanColumn.of(layout);
+    private StateColumns columns = new StateColumns(layout);
+    private final ScanInputs inputs;
+    private CompanyIndex companies = CompanyIndex.EMPTY;
+    private InstrumentTable listed = InstrumentTable.EMPTY;
+
+    /** The row of each slot, or -1. */
+    private int[] rows = {};
+
     private Instrument[] instruments = {};
-    private String[] currencies = {};
+
     private long[][] records = {};
     private int size;
     private long newestTime;
     private boolean isPremarket;
+
+    ScanTable(ScanInputs inputs) {
+        this.inputs = inputs;
+    }
 
     /** Copies the states, so that a column that is read later belongs to the same moment. */
     void load(MarketView market) {
         int[] slots = market.instruments().bySymbol();
         if (records.length < slots.length) {
             instruments = new Instrument[slots.length];
-            currencies = new String[slots.length];
+            rows = new int[slots.length];
             records = new long[slots.length][0];
         }
         values.clear();
+        Arrays.fill(rows, -1);
+        listed = market.instruments();
+        companies = market.companyIndex();
         size = 0;
         newestTime = 0;
         for (int slot : slots) {
             NewestState state = market.state(slot);
             Instrument instrument = market.instruments().instrument(slot);
             if (state != null && !Instrument.isDerived(instrument.symbol())) {
-                currencies[size] = market.currency(slot);
+                rows[slot] = size;
                 add(instrument, state);
             }
         }
@@ -75,14 +99,16 @@ final class ScanTable {
     }
 
     /** The volume column for a scan that names no other column. */
-    String volumeColumn() {
-        return isPremarket ? "premarket_volume" : "session_volume";
+    ScanColumn volumeColumn() {
+        return isPremarket
+                ? new ScanColumn("premarket_volume", Unit.SIZE)
+                : new ScanColumn("session_volume", Unit.VOLUME);
     }
 
     private void add(Instrument instrument, NewestState state) {
         if (size == 0 && !state.layout().equals(layout)) {
             layout = state.layout();
-            columns = ScanColumn.of(layout);
+            columns = new StateColumns(layout);
         }
         long[] record = state.record();
         if (size > 0 && !state.layout().equals(layout)) {
@@ -102,12 +128,28 @@ final class ScanTable {
         return size;
     }
 
-    Map<String, ScanColumn> columns() {
-        return columns;
+    /** @throws dev.bourse.market.formula.FormulaException if the scan is invalid for this market */
+    Expression parse(String text) {
+        Expression expression = Expression.forScanner(text, layout);
+        expression.requireSectors(companies);
+        return expression;
     }
 
-    String currency(int row) {
-        return currencies[row];
+    /** The indicator behind a column, unless the states have that column. */
+    Optional<BarIndicator> onDemand(String column) {
+        return BarInput.named(column)
+                .map(BarIndicator.class::cast)
+                .filter(indicator -> !layout.indicators().contains(indicator));
+    }
+
+    /** The rows for an expression whose inputs are loaded. */
+    Expression.Table rowsFor(Expression expression) {
+        for (Expression.ClassTest test : expression.classes()) {
+            ScanInputs.EngineMembers engine = inputs.members(test);
+            String name = test.className();
+            values.computeIfAbsent(test.column(), first -> byRow(row -> engine.isIn(name, symbol(row)) ? 1 : 0));
+        }
+        return new Expression.Table(size, this::values, row -> instruments[row].symbols(), companies);
     }
 
     String symbol(int row) {
@@ -115,18 +157,47 @@ final class ScanTable {
     }
 
     /** The values of all rows, with NaN for none. They must not be modified. */
-    double[] values(ScanColumn column) {
-        return values.computeIfAbsent(column.name(), first -> {
-            double[] all = new double[size];
-            Arrays.setAll(all, row -> column.reader().read(instruments[row], records[row], newestTime));
-            return all;
-        });
+    double[] values(String column) {
+        return values.computeIfAbsent(column, this::read);
+    }
+
+    private double[] read(String name) {
+        if (name.equals(Expression.AGE)) {
+            return byRow(row -> (double) Math.floorDiv(newestTime - records[row][StateField.TIME.ordinal()], 1_000));
+        }
+        return ComputedColumn.named(name)
+                .map(column -> byRow(row -> column.value(instruments[row], records[row])))
+                .or(() -> columns.find(name)
+                        .map(column ->
+                                byRow(row -> column.unit().asDouble(instruments[row], records[row], column.index()))))
+                .orElseGet(() -> line(onDemand(name).orElseThrow(), name));
+    }
+
+    private double[] line(BarIndicator indicator, String name) {
+        int lines = indicator.columns().size();
+        int line = indicator.columns().indexOf(name);
+        double[] all = byRow(row -> Double.NaN);
+        for (IndicatorValues partition : inputs.values(indicator)) {
+            for (int index = 0; index < partition.instruments().length; index++) {
+                int slot = listed.slot(partition.instruments()[index]);
+                if (slot >= 0 && rows[slot] >= 0) {
+                    all[rows[slot]] = partition.values()[index * lines + line];
+                }
+            }
+        }
+        return all;
+    }
+
+    private double[] byRow(IntToDoubleFunction value) {
+        double[] all = new double[size];
+        Arrays.setAll(all, value);
+        return all;
     }
 
     /** A value as it is shown. Averages are rounded like the price, and percentages to two decimals. */
     @Nullable
     BigDecimal shown(ScanColumn column, int row) {
-        double value = column.reader().read(instruments[row], records[row], newestTime);
+        double value = values(column.name())[row];
         long packed = records[row][StateField.DECIMALS.ordinal()];
         int decimals = switch (column.unit()) {
             case NUMBER, TIME -> 0;

@@ -42,7 +42,8 @@ public final class Scans {
     private static final long NANOS = 1_000_000;
 
     private final MarketView market;
-    private final ScanTable table = new ScanTable();
+    private final ScanInputs inputs = new ScanInputs();
+    private final ScanTable table = new ScanTable(inputs);
     private final Map<Scan.Query, Scan> scans = new HashMap<>();
     private final FairPool ofPages = new FairPool("different scans", PLACES);
     private final TokenBucket allowance = new TokenBucket(STEPS, BURST, Long.MIN_VALUE / 2);
@@ -78,6 +79,7 @@ public final class Scans {
     public void release(Scan scan) {
         if (--scan.users == 0) {
             scans.remove(scan.query);
+            inputs.release(scan);
             scan.close();
         }
     }
@@ -103,7 +105,7 @@ public final class Scans {
                 due.removeFirst();
             }
             if (!due.isEmpty() && shares.take(party, nowMillis * NANOS) == 0) {
-                long cost = run(due.removeFirst(), nowMillis);
+                long cost = run(due.removeFirst(), party, nowMillis);
                 allowance.charge(cost);
                 shares.charge(party, cost, nowMillis * NANOS);
             }
@@ -111,6 +113,11 @@ public final class Scans {
                 waiting.put(party, due);
             }
         }
+    }
+
+    /** The inputs that the server must poll. */
+    public ScanInputs inputs() {
+        return inputs;
     }
 
     /** Whether requested scans have not run yet. */
@@ -123,13 +130,13 @@ public final class Scans {
         return steps;
     }
 
-    private long run(Scan scan, long nowMillis) {
+    private long run(Scan scan, Party party, long nowMillis) {
         if (Math.abs(nowMillis - loadedAtMillis) >= TABLE_MILLIS) {
             loadedAtMillis = nowMillis;
             table.load(market);
         }
         scan.ranAtMillis = nowMillis;
-        long cost = scan.run(table);
+        long cost = scan.run(table, inputs, party);
         steps += cost;
         return cost;
     }

@@ -34,7 +34,11 @@ final class ShownScan {
                 out.field("error").string(refused.reason());
                 out.field("start").number(refused.start()).field("end").number(refused.end());
             }
+            case ScanResult.Loading loading -> out.field("loading").string(loading.detail());
             case ScanResult.Matches matches -> {
+                if (!matches.warning().isEmpty()) {
+                    out.field("warning").string(matches.warning());
+                }
                 out.field("total").number(matches.total()).field("columns").begin('[');
                 for (ScanColumn column : matches.columns()) {
                     out.begin('[').string(column.name());

@@ -6,6 +6,7 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.Company;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.IndicatorValues;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.market.ConflatingBuffer;
@@ -13,7 +14,9 @@ import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.SignalLog;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import net.jqwik.api.Arbitraries;
 import net.jqwik.api.Arbitrary;
@@ -29,6 +32,8 @@ class ScanTest {
     private final MarketView market = new MarketView();
     private final ConflatingBuffer updates = new ConflatingBuffer();
     private final SignalLog log = new SignalLog();
+    private final Scans shared = new Scans(market);
+    private long now;
 
     ScanTest() {
         List<String> symbols = List.of("UP", "DOWN", "GAP", "BANK", "^INDEX", "NEVER");
@@ -40,7 +45,8 @@ class ScanTest {
         states.state(1, 20, 90_000, 9_700).previousClose(10_000);
         states.state(2, 10, 30_000, 10_003).previousClose(8_000);
         states.state(3, 40, 89_500, 10_000).state(4, 1, 90_000, 20_000);
-        market.setCompanies(List.of(new Company("UP", "", "", "USD"), new Company("GAP", "", "", "KRW")));
+        market.setCompanies(
+                List.of(new Company("UP", "", "Real Estate", "USD"), new Company("GAP", "", "Energy", "KRW")));
         updates.live(states.batch(), 0);
         updates.drainTo(market, log);
     }
@@ -65,6 +71,11 @@ class ScanTest {
         currency(USD) order by turnover desc             | UP
         currency(KRW, XXX)                               | BANK DOWN GAP
         symbol(B*, ?P) and not symbol(BANK)              | UP
+            change >= 2% AND NOT Gap > 20% ORDER BY last ASC | UP
+            abs(change) > 2.5% and change < -1%              | DOWN
+            turnover = 30.6K and turnover = 0.0306M          | UP
+            sector(energy, Real*)                            | GAP UP
+            sector != "Real Estate" and symbol != BANK       | DOWN GAP
         """)
     void aScanFindsItsInstrumentsInItsOrderAndAnUnknownValueMatchesNothing(String scan, String symbols) {
         assertThat(((ScanResult.Matches) run(scan, 10))
@@ -102,21 +113,27 @@ class ScanTest {
     @CsvSource(delimiter = '|', textBlock = """
         [chnage] > 2                       | a number or a column such as change
         change > 2 and [volume] > 3        | a number or a column such as session_volume
-        change > [2%]                      | a plain number
+        change > [2x]                      | a number such as 0.5, 2% or 5M
+            last > previous_close + [2%]       | a factor such as 1.02
+            last / session_open - 1 > [2%]     | a factor such as 1.02
+            [rsi_14] < 30                      | a bar size, such as rsi_14_1d
+            [rsi_14_10s] < 30                  | unless state.indicators has rsi:14@10s
+            [bars_20_5m] < 30                  | a number or a column
+            sector([Tech])                     | one of the sectors Energy, Real Estate
         [last-bid] > 2                     | spaces around + - * /
         change[]                           | one of < <= > >= = !=, but found the end
         change [=>] 2                      | one of < <= > >= = !=
         change [and] gap > 1               | one of < <= > >= = !=
         change > 2 and gap [order] by last | one of < <= > >= = !=
         1 < change [<] 2                   | and or or after a condition
-        change > 2 [AND] gap > 1           | and, or, order by or the end, in small letters
+        bid [crosses] above ask            | only last and indicators
         change\u00a0> 2 and [Price] > 9        | a column such as last
         (change > 2[]                      | an operator or )
         change > []                        | a number or a column
         change > 2 order [last]            | by
         change > 2 order by last [down]    | asc, desc or the end
         last > 2 * ([gap] > 1)             | a number and not a condition
-        [index](BANK*) > 1                 | the function abs, currency or symbol
+        [index](BANK*) > 1                 | the function abs, class, currency, sector or symbol
         symbol([^INDEX])                   | a symbol
         """)
     void aWrongScanIsRefusedWithThePlaceOfItsError(String marked, String reason) {
@@ -136,6 +153,49 @@ class ScanTest {
                 .contains("33 characters");
     }
 
+    @Test
+    void aScanShowsItsProgressUntilAllPartitionsHaveItsIndicator() {
+        Scan scan = start("macd_signal_12_26_9_1d > 1", "ann");
+        IndicatorValues ready = new IndicatorValues(1, new int[] {1, 0, 99}, new double[] {9, 0, 9, 0, 2, 0, 9, 9, 9});
+
+        shared.inputs().startPolls().getFirst().received(List.of(ready, IndicatorValues.loading(0.5)));
+        assertThat(rerun(scan, "ann")).isEqualTo(new ScanResult.Loading("Loading macd_12_26_9_1d: 75 %"));
+
+        shared.inputs().startPolls().getFirst().received(List.of(ready));
+        assertThat(symbols(scan)).containsExactly("UP");
+        assertThat(rerun(scan, "ann").toString()).contains("2 of 4 instruments have too few bars for macd_signal");
+
+        shared.release(scan);
+        assertThat(shared.inputs().startPolls()).isEmpty();
+    }
+
+    @Test
+    void aUserWaitsForItsOwnIndicatorSlotsWhileOthersStillGetSome() {
+        Scan large = start("sma_1000_1d + sma_999_1d + sma_998_1d > 0", "ann");
+        Scan further = start("rsi_14_1d < 30", "ann");
+
+        assertThat(rerun(further, "ann").toString()).contains("A user can have 24 indicator slots");
+        assertThat(start("rsi_2_1d < 30", "ben").result()).isEqualTo(new ScanResult.Loading("Loading rsi_2_1d: 0 %"));
+
+        shared.release(large);
+        assertThat(rerun(further, "ann")).isEqualTo(new ScanResult.Loading("Loading rsi_14_1d: 0 %"));
+    }
+
+    @Test
+    void aScanTestsTheCurrentClassOfAnEngine() {
+        assertThat(start("class(dip) = MATCH", "ann").result()).isInstanceOf(ScanResult.Loading.class);
+        shared.inputs()
+                .setEngines(Map.of(
+                        "dip",
+                        new ScanInputs.EngineMembers(
+                                Map.of("MATCH", Set.of("DOWN"), "NO_MATCH", Set.of()), "NO_MATCH")));
+
+        assertThat(symbols(start("class(dip) = MATCH", "ann"))).containsExactly("DOWN");
+        assertThat(symbols(start("class(dip) = 'NO_MATCH'", "ann"))).containsExactly("BANK", "GAP", "UP");
+        assertThat(start("class(dip) = UP", "ann").result()).asString().contains("one of the classes MATCH, NO_MATCH");
+        assertThat(start("class(dop) = UP", "ann").result()).asString().contains("one of the engines dip");
+    }
+
     @Property
     void noTextMakesARunFail(@ForAll("texts") String text) {
         assertThat(run(text, 2)).isNotNull();
@@ -143,15 +203,33 @@ class ScanTest {
 
     @Provide
     Arbitrary<String> texts() {
-        String words = "9".repeat(400) + " last gap time 0 -1 + - * / < = and or not ( ) , ' abs( symbol( order by";
+        String words = "9".repeat(400) + " last gap time 0 -1 + - * / < = and or not ( ) , ' abs( symbol( order by"
+                + " crosses above rsi_14_1d 2% sector class( \"";
         return Arbitraries.of(words.split(" ")).list().ofMaxSize(9).map(list -> String.join(" ", list));
     }
 
     private ScanResult run(String text, int limit) {
-        Scans scans = new Scans(market);
-        Scan scan = scans.acquire(new Scan.Query(text, limit), Party.of("ann"));
-        scans.request(scan, Party.of("ann"), 0);
-        scans.work(0);
+        Scan scan = shared.acquire(new Scan.Query(text, limit), Party.of("ann"));
+        ScanResult result = rerun(scan, "ann");
+        shared.release(scan);
+        return result;
+    }
+
+    private Scan start(String text, String user) {
+        Scan scan = shared.acquire(new Scan.Query(text, 10), Party.of(user));
+        rerun(scan, user);
+        return scan;
+    }
+
+    private ScanResult rerun(Scan scan, String user) {
+        now += Scans.INTERVAL_MILLIS;
+        shared.request(scan, Party.of(user), now);
+        shared.work(now);
         return Objects.requireNonNull(scan.result());
+    }
+
+    private List<String> symbols(Scan scan) {
+        return ((ScanResult.Matches) rerun(scan, "ann"))
+                .rows().stream().map(ScanResult.Match::symbol).toList();
     }
 }

@@ -31,6 +31,7 @@ public final class ConsoleFeature implements Feature {
                 .addTo(calls);
         new OverviewCalls(gateway, proposals).addTo(calls);
         new FixSessionCalls(survey).addTo(calls);
+        new DeploymentCalls(survey).addTo(calls);
         new SystemCalls(gateway.vertx(), survey, redis, gateway.clock()).addTo(calls);
     }
 }

@@ -1,0 +1,141 @@
+package dev.bourse.classification.model;
+
+import dev.bourse.market.formula.Expression;
+import dev.bourse.market.formula.FormulaException;
+import dev.bourse.market.instrument.CompanyIndex;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.SignalReason;
+import java.nio.charset.StandardCharsets;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** A scan as an engine. An instrument is in the class {@code MATCH} while the scanner would list it. */
+public final class ScanModel implements Model {
+
+    /** Starts a stored scan, which has no file extension to identify it. */
+    public static final String HEADER = "#!bourse-scan\n";
+
+    /** The neutral class. */
+    public static final String NO_MATCH = "NO_MATCH";
+
+    private static final List<String> CLASSES = List.of(NO_MATCH, "MATCH");
+    private static final long FULL_STRENGTH = 10_000;
+    private static final int INPUTS_IN_REASON = 5;
+
+    private final String text;
+    private final Expression expression;
+    private final List<String> inputs;
+    private final Supplier<CompanyIndex> companies;
+    private final Map<String, String> properties;
+
+    /**
+     * @throws IllegalArgumentException if the scan is invalid or cannot be an engine, with the position and the reason
+     */
+    public ScanModel(String scan, Supplier<CompanyIndex> companies) {
+        this.text = scan.strip().replaceAll("\\s", " ");
+        this.companies = companies;
+        if (text.length() > Expression.MAX_LENGTH) {
+            throw new IllegalArgumentException(
+                    "a scan must have at most " + Expression.MAX_LENGTH + " characters, but has " + text.length());
+        }
+        try {
+            this.expression = Expression.forEngine(text);
+        } catch (FormulaException invalid) {
+            throw new IllegalArgumentException(
+                    "at character " + (invalid.start() + 1) + " of the scan: " + invalid.getMessage(), invalid);
+        }
+        this.inputs = Stream.concat(Stream.of("last"), expression.inputs().stream())
+                .distinct()
+                .toList();
+        this.properties = Map.of(
+                "version",
+                version(),
+                "resting",
+                NO_MATCH,
+                "reason.MATCH",
+                reason("Matches "),
+                "reason.NO_MATCH",
+                reason("No longer matches "));
+    }
+
+    public Expression expression() {
+        return expression;
+    }
+
+    /** The stored form of the scan. */
+    public byte[] payload() {
+        return (HEADER + text).getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** The start of the checksum, so that an edited scan gets its own scorecard. */
+    public String version() {
+        return sha256().substring(0, 8);
+    }
+
+    /** The payload's checksum in hex. */
+    public String sha256() {
+        try {
+            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(payload()));
+        } catch (NoSuchAlgorithmException impossible) {
+            throw new IllegalStateException(impossible);
+        }
+    }
+
+    @Override
+    public List<String> inputs() {
+        return inputs;
+    }
+
+    @Override
+    public List<String> classes() {
+        return CLASSES;
+    }
+
+    @Override
+    public Map<String, String> properties() {
+        return properties;
+    }
+
+    private String reason(String verb) {
+        String values = expression.columns().keySet().stream()
+                .limit(INPUTS_IN_REASON)
+                .map(name -> ", " + name + " is {" + name + "}")
+                .collect(Collectors.joining());
+        String scan = text.replaceAll("[{}]", "");
+        return Stream.of(verb + scan + values, verb + "the scan" + values)
+                .filter(reason -> reason.length() <= SignalReason.MAX_TEMPLATE)
+                .findFirst()
+                .orElse(verb + "the scan");
+    }
+
+    @Override
+    public void classify(ModelRows rows, int[] classes, long[] strengths) {
+        double[][] columns = new double[inputs.size()][rows.size()];
+        for (int row = 0; row < rows.size(); row++) {
+            for (int input = 0; input < columns.length; input++) {
+                columns[input][row] = rows.asDouble(row, input);
+            }
+        }
+        double[] truth = expression
+                .condition()
+                .apply(new Expression.Table(
+                        rows.size(), name -> columns[inputs.indexOf(name)], rows::symbols, companies.get()));
+        for (int row = 0; row < truth.length; row++) {
+            boolean scanned = !Instrument.isDerived(rows.symbol(row));
+            classes[row] = scanned && truth[row] == 1 ? 1 : 0;
+            strengths[row] = classes[row] * FULL_STRENGTH;
+            if (scanned && classes[row] == 0) {
+                rows.waits(row);
+            }
+        }
+    }
+
+    @Override
+    public void close() {}
+}

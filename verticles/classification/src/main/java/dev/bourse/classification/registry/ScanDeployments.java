@@ -1,0 +1,61 @@
+package dev.bourse.classification.registry;
+
+import dev.bourse.classification.evaluation.ModelEvaluator;
+import dev.bourse.classification.model.ScanModel;
+import dev.bourse.classification.payload.EngineLoader;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.instrument.CompanyIndex;
+import dev.bourse.market.instrument.Universe;
+import dev.bourse.market.message.StateLayout;
+import dev.bourse.platform.management.ScanDeployer;
+import dev.bourse.platform.survey.SurveyQuery.DeployScan;
+import dev.bourse.platform.time.Clock;
+import io.vertx.core.Future;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Stores the scans that operators deploy through a gateway. */
+public record ScanDeployments(
+        EngineRegistry registry,
+        EngineLoader factories,
+        StateLayout layout,
+        Supplier<CompanyIndex> companies,
+        BooleanSupplier responsible)
+        implements ScanDeployer {
+
+    @Override
+    public Future<DeployScan.Answer> deploy(DeployScan request) {
+        if (!responsible.getAsBoolean()) {
+            return Future.succeededFuture(DeployScan.Answer.NONE);
+        }
+        String id = request.id();
+        try {
+            EngineRegistry.requireValidId(id);
+            factories.requireUnused(id);
+        } catch (IllegalArgumentException invalid) {
+            return reject("id", String.valueOf(invalid.getMessage()));
+        }
+        try {
+            ScanModel scan = new ScanModel(request.scan(), companies);
+            scan.expression().requireSectors(companies.get());
+            new ModelEvaluator(id, scan, () -> Universe.EMPTY, TradingCalendar.of(TradingCalendar.CONTINUOUS))
+                    .require(layout);
+            return registry.list().compose(entries -> store(id, scan, entries.get(id), request.replace()));
+        } catch (IllegalArgumentException invalid) {
+            return reject("scan", String.valueOf(invalid.getMessage()));
+        }
+    }
+
+    private Future<DeployScan.Answer> store(
+            String id, ScanModel scan, @Nullable RegistryEntry existing, boolean replace) {
+        if (existing != null && !replace && !existing.current().sha256().equals(scan.sha256())) {
+            return reject("replace", "The engine '" + id + "' already exists. Choose another id, or set replace");
+        }
+        return registry.put(id, scan, Clock.SYSTEM.millis()).map(new DeployScan.Answer(scan.version(), "", ""));
+    }
+
+    private static Future<DeployScan.Answer> reject(String field, String detail) {
+        return Future.succeededFuture(new DeployScan.Answer("", field, detail));
+    }
+}

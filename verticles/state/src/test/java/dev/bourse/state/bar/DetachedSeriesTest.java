@@ -1,0 +1,125 @@
+package dev.bourse.state.bar;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import dev.bourse.market.arithmetic.Ratio;
+import dev.bourse.market.bar.Bar;
+import dev.bourse.market.bar.BarSize;
+import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.market.indicator.BarIndicator;
+import dev.bourse.market.indicator.BarInput;
+import dev.bourse.market.instrument.Instrument;
+import dev.bourse.market.message.Scale;
+import java.math.BigInteger;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Compares late inputs with ones that saw every tick. There is one trade a minute. */
+class DetachedSeriesTest {
+
+    private static final Instrument ACME = new Instrument(7, "ACME", 2, 0, 1, 1, 0);
+    private static final Scale SCALE = Scale.of(ACME);
+    private static final long MINUTE = 60_000;
+
+    private final InstrumentBars allAlong = bars(BarRules.DEFAULT.plus(List.of("1m:9000", "5m:9000")));
+    private final InstrumentBars late = bars(BarRules.DEFAULT);
+    private final Random random = new Random(1);
+    private long now = Instant.parse("2025-03-04T00:00:00Z").toEpochMilli();
+    private long price = 10_000;
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"ema_200_1m", "sma_1000_1m", "adx_50_1m", "previous_rsi_14_15m", "bars_500_1m", "atr_14_7m"})
+    void aLateEngineInputEqualsOneThatRanAllAlong(String name) {
+        BarInput input = BarInput.named(name).orElseThrow();
+        allAlong.request(List.of(input), SCALE);
+        trade(5_003);
+        DetachedSeries series = warmedUp(DetachedSeries.forEngines(input).get(), input);
+        trade(100);
+
+        assertThat(late.needsHistory(input) && series.connectsTo(late)).isTrue();
+        late.request(List.of(input), SCALE, any -> Optional.of(series));
+        trade(3);
+
+        assertThat(values(late))
+                .isNotEmpty()
+                .usingElementComparator((a, b) -> Math.abs(a - b) <= 1 ? 0 : 1)
+                .containsExactly(values(allAlong));
+    }
+
+    @Test
+    void aScanIndicatorFollowsEachBarAndIsColdAfterAGapOrASplit() {
+        BarIndicator input = BarIndicator.parse("sma:200@3m");
+        allAlong.request(List.of(input), SCALE);
+        trade(1_000);
+        DetachedSeries series = warmedUp(DetachedSeries.forScans(input).get(), input);
+        for (int minute = 0; minute < 20; minute++) {
+            assertThat(series.isBehind(late, now, false)).isFalse();
+            trade(1);
+            assertThat(series.isBehind(late, now, false)).isTrue();
+            series.advance(late.snapshot(input.size(), now));
+            assertThat(series.values()).containsExactly(values(allAlong)[0] / 1e6);
+        }
+
+        trade(400);
+        series.advance(late.snapshot(input.size(), now));
+        assertThat(series.isCold(late)).isTrue();
+
+        assertThat(warmedUp(series, input).isCold(late)).isFalse();
+        late.adjust(new Ratio(BigInteger.ONE, BigInteger.TWO), new Ratio(BigInteger.TWO, BigInteger.ONE), SCALE, true);
+        assertThat(series.isCold(late)).isTrue();
+    }
+
+    @Test
+    void historyThatEndsBeforeTheKeptBarsIsNotUsed() {
+        trade(500);
+        List<Bar> lagging = allAlong.newest(BarSize.MINUTE, 500).orElseThrow();
+        trade(500);
+        DetachedSeries series =
+                DetachedSeries.forScans(BarIndicator.parse("sma:400")).get();
+
+        series.warmUp(late.snapshot(BarSize.MINUTE, now), Optional.of(lagging));
+
+        assertThat(series.lacksHistory()).isTrue();
+        assertThat(series.values()[0]).isNaN();
+    }
+
+    private DetachedSeries warmedUp(DetachedSeries series, BarInput input) {
+        BarSnapshot snapshot = late.snapshot(input.size(), now);
+        series.warmUp(
+                snapshot,
+                series.olderBars(snapshot)
+                        .map(query -> allAlong.newest(input.size(), 9_000).orElseThrow().reversed().stream()
+                                .filter(bar -> bar.start() / 1_000 < query.before())
+                                .limit(query.count())
+                                .toList()
+                                .reversed()));
+        return series;
+    }
+
+    private void trade(int minutes) {
+        for (int minute = 0; minute < minutes; minute++, now += MINUTE) {
+            price += random.nextInt(-9, 10);
+            for (InstrumentBars bars : List.of(allAlong, late)) {
+                bars.add(now, price, 10, 0);
+                bars.closeUntil(now + MINUTE);
+            }
+        }
+    }
+
+    private static long[] values(InstrumentBars bars) {
+        long[][] values = new long[1][];
+        bars.writeRequested(values, 0);
+        return values[0];
+    }
+
+    private static InstrumentBars bars(BarRules rules) {
+        return new InstrumentBars(
+                ACME, rules, new MarketCalendar(TradingCalendar.of(TradingCalendar.CONTINUOUS)), 5_000);
+    }
+}
