@@ -10,11 +10,17 @@ public final class SecretMask {
     static final String MASK = "********";
 
     private static final Pattern USER = Pattern.compile("(?<=://)[^/?#\\s@]*@");
-    /** User and password in addresses without a scheme, such as {@code user:password@host:80}. */
-    private static final Pattern USER_OF_HOST = Pattern.compile("(?<![^,;\\s])[^\\s,;:/@]+:[^\\s,;/@]+@(?=[\\w\\[])");
+    /** An indicator with numeric parameters and a bar size, such as {@code rsi:14@5m}. */
+    private static final String INDICATOR =
+            "[\\w-]+(?::\\d{1,4}(?:\\.\\d+)?){1,9}@(?:\\d+(?:\\.\\d+)?[a-z]{1,3}|session)(?![^,;\\s])";
 
+    /** User and password in addresses without a scheme, such as {@code user:password@host:80}. */
+    private static final Pattern USER_OF_HOST =
+            Pattern.compile("(?<![^,;\\s])(?!(?:[\\w.-]+=)?" + INDICATOR + ")[^\\s,;:/@]+:[^\\s,;/@]+@(?=[\\w\\[])");
+
+    /** A name that starts with {@code ^} is a derived topic, as in {@code ^SIGNAL=KO-PEP}. */
     private static final Pattern NAMED = Pattern.compile(
-            "(?i)([\\w.~-]*(?:key|token|secret|passw|pwd|pass|auth|signature|sig|credential|session|appid)[\\w.~-]*=)"
+            "(?i)(?<![\\w.~^-])([\\w.~-]*(?:key|token|secret|passw|pwd|pass|auth|signature|sig|credential|session|appid)[\\w.~-]*=)"
                     + "[^&;,#\\s'\")]+");
     /** A mix of letters and digits that is longer than a word. */
     private static final Pattern RANDOM =

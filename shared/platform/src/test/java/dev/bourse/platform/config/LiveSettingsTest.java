@@ -93,6 +93,27 @@ class LiveSettingsTest {
     }
 
     @Test
+    void indicatorsAndDerivedTopicsAreNotMistakenForSecrets() {
+        assertThat(List.of(
+                        "rsi:14@5m",
+                        "macd:12:26:9@1h, bollinger:20:2.5@session,sma:5@2.5v",
+                        "--state.indicators=rsi:14@5m",
+                        "^SIGNAL=KO-PEP"))
+                .allMatch(value ->
+                        SharedSettings.refusal("state.indicators", value).isEmpty());
+        assertThat(List.of(
+                        "ann:1234@host",
+                        "ann:1234@10.0.0.1",
+                        "ann:1234@5m.example",
+                        "ann:x1234@5m",
+                        "rsi:14@5m,ann:1234@db:80",
+                        "a?api_key=1234"))
+                .allMatch(value ->
+                        SharedSettings.refusal("state.indicators", value).isPresent())
+                .noneMatch(value -> SecretMask.text(value).contains("1234"));
+    }
+
+    @Test
     void secretsAreNotTakenFromTheConfiguration() {
         assertThat(SharedSettings.refusal("state.derived", "https://user:password@example.org/ticks"))
                 .hasValueSatisfying(reason -> assertThat(reason).startsWith("state.derived has a secret"));
