@@ -32,8 +32,13 @@ public final class SettingSources {
 
     private static final String PREFIX = "BOURSE_";
     /** Variables of the launcher script and the tests. */
-    private static final Set<String> NOT_SETTINGS =
-            Set.of("BOURSE_DATA", "BOURSE_CHROMIUM", "BOURSE_HEAP", "BOURSE_JAVA_OPTIONS", "BOURSE_POSTGRES");
+    private static final Set<String> NOT_SETTINGS = Set.of(
+            "BOURSE_DATA",
+            "BOURSE_CHROMIUM",
+            "BOURSE_HEAP",
+            "BOURSE_JAVA_OPTIONS",
+            "BOURSE_POSTGRES",
+            Plugins.VARIABLE);
     /**
      * Groups whose settings a shared file or environment may contain. Settings of groups that this process does not run
      * are ignored there, because they cannot be checked. On the command line they are faults.

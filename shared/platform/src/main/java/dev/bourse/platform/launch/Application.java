@@ -2,6 +2,7 @@ package dev.bourse.platform.launch;
 
 import dev.bourse.market.snapshot.VersionException;
 import dev.bourse.platform.cluster.HazelcastClock;
+import dev.bourse.platform.config.Plugins;
 import dev.bourse.platform.config.Setting;
 import dev.bourse.platform.config.SettingSources;
 import dev.bourse.platform.config.Settings;
@@ -196,6 +197,7 @@ public final class Application {
         }
         Optional<ProcessConfiguration> configuration;
         try {
+            Plugins.installed();
             checkData(Settings.of(sources), groups);
             configuration = configuration(Settings.of(sources));
         } catch (StartFailure failure) {

@@ -6,7 +6,7 @@ import java.lang.foreign.MemorySegment;
 
 /**
  * Creates engines of one kind from their payloads. Factories are found through {@link java.util.ServiceLoader}. To add
- * an engine, put a jar with its factory on the class path.
+ * an engine, put a jar with its factory in the plugin directory.
  */
 public interface EngineFactory {
     /** The id of the engines that this factory creates. */

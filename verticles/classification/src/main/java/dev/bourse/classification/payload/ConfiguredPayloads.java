@@ -1,5 +1,6 @@
 package dev.bourse.classification.payload;
 
+import dev.bourse.platform.config.Plugins;
 import java.io.FileNotFoundException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -50,6 +51,6 @@ public record ConfiguredPayloads(Map<String, String> locations, Map<String, Stri
     }
 
     private static ClassLoader loader() {
-        return ConfiguredPayloads.class.getClassLoader();
+        return Plugins.installed().loader();
     }
 }

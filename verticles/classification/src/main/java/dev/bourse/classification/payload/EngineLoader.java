@@ -2,6 +2,7 @@ package dev.bourse.classification.payload;
 
 import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.engine.EngineFactory;
+import dev.bourse.platform.config.Plugins;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -15,7 +16,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 
 /** Creates engines from their payloads and checks the checksums of the payloads. Blocks while it reads. */
@@ -35,9 +35,9 @@ public final class EngineLoader {
         }
     }
 
-    /** A loader for the engines on the class path. */
+    /** A loader for the built-in engines and those in the plugin directory. */
     public static EngineLoader fromClassPath() {
-        return new EngineLoader(ServiceLoader.load(EngineFactory.class));
+        return new EngineLoader(Plugins.installed().load(EngineFactory.class));
     }
 
     /** A loader for the engines of these factories. */
@@ -84,16 +84,18 @@ public final class EngineLoader {
     private EngineFactory factory(String id) {
         EngineFactory factory = factories.get(id);
         if (factory == null) {
-            throw new IllegalArgumentException(
-                    "an engine must be one of " + String.join(", ", factories.keySet()) + ", but is '" + id + "'");
+            throw new IllegalArgumentException("an engine must be one of " + String.join(", ", factories.keySet())
+                    + ", but is '" + id + "'. Java engines are loaded at startup from "
+                    + Plugins.installed().directory());
         }
         return factory;
     }
 
     private Loaded load(String id, PayloadSource source) {
         EngineFactory factory = factory(id);
-        PayloadSource.Payload payload =
-                source.find(id).orElseThrow(() -> new IllegalArgumentException("engine '" + id + "' has no payload"));
+        PayloadSource.Payload payload = source.find(id)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "engine '" + id + "' has no payload, set classification." + id + "-payload to its file"));
         MessageDigest digest = sha256();
         Engine engine;
         try (InputStream in =

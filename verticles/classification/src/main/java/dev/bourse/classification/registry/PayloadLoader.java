@@ -12,6 +12,7 @@ import dev.bourse.classification.python.PythonOptions;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.instrument.CompanyIndex;
 import dev.bourse.market.instrument.Universe;
+import dev.bourse.platform.config.Plugins;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -23,7 +24,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.function.Supplier;
 
 /**
@@ -128,7 +128,7 @@ public final class PayloadLoader {
 
     private BatchEngine model(String engine, Path file) {
         List<String> faults = new ArrayList<>();
-        for (ModelFormat format : ServiceLoader.load(ModelFormat.class)) {
+        for (ModelFormat format : Plugins.installed().load(ModelFormat.class)) {
             try {
                 return new ModelEvaluator(engine, format.open(file), instruments, calendar);
             } catch (IllegalArgumentException unsuitable) {
@@ -136,7 +136,8 @@ public final class PayloadLoader {
             }
         }
         throw new IllegalArgumentException(
-                "there is no Java class for it, and the file is neither a scan (.scan), a program (.py) nor a model. "
+                "there is no Java class for it in " + Plugins.installed().directory()
+                        + ", and the file is neither a scan (.scan), a program (.py) nor a model. "
                         + String.join(". ", faults));
     }
 }

@@ -53,7 +53,7 @@ class EngineLoaderTest {
     @Test
     void anUnknownEngineIsRejectedWithTheKnownOnes() {
         assertThatThrownBy(() -> LOADER.load(List.of("oracle"), ConfiguredPayloads.BUILT_IN))
-                .hasMessage("an engine must be one of crossover, range, reversion, but is 'oracle'");
+                .hasMessageStartingWith("an engine must be one of crossover, range, reversion, but is 'oracle'");
     }
 
     @Test

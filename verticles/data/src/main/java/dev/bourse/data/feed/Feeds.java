@@ -2,6 +2,7 @@ package dev.bourse.data.feed;
 
 import dev.bourse.data.venue.Venue;
 import dev.bourse.platform.config.MarketOptions;
+import dev.bourse.platform.config.Plugins;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.config.SharedSettings;
 import java.nio.file.Path;
@@ -10,7 +11,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -31,7 +31,7 @@ public final class Feeds {
      */
     public static List<Feed> configured(Settings settings, Optional<Feed> own) {
         Map<String, Feed> known = new TreeMap<>();
-        ServiceLoader.load(Feed.class, Feeds.class.getClassLoader()).forEach(feed -> known.put(feed.name(), feed));
+        Plugins.installed().load(Feed.class).forEach(feed -> known.put(feed.name(), feed));
         Venue.ALL.stream().map(VenueFeed::new).forEach(feed -> known.put(feed.name(), feed));
         own.ifPresent(feed -> known.put(feed.name(), feed));
         MarketOptions market = MarketOptions.from(settings);
