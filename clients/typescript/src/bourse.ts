@@ -4,7 +4,7 @@ import { Chat } from './chat.ts';
 import { systemClock, type Clock } from './clock.ts';
 import { EventStream, type EventStreamListener } from './event-stream.ts';
 import { Firm } from './firm.ts';
-import { followBooks, followEvents, followPatterns, followTrades } from './loops.ts';
+import { followBooks, followEvents, followPatterns, followSignals, followTrades } from './loops.ts';
 import { MarketStream, type MarketStreamListener } from './market-stream.ts';
 import { Preferences } from './preferences.ts';
 import { PAGE_HEADER, pathOf, Problem, request, type CallOptions, type Query } from './request.ts';
@@ -24,6 +24,7 @@ import type {
   Portfolio,
   Position,
   Schema,
+  SignalOptions,
   Candle,
   ChannelItems,
   MarketInstrument,
@@ -157,14 +158,26 @@ export class Bourse {
   /**
    * The items of all symbols that match a pattern such as `BANK*`. It connects again by itself. A slow loop gets only
    * the newest state of each instrument. If other items may have been left out, it calls `missed`.
+   * Signals resume without loss, as in `signals`.
    */
   subscribe<C extends keyof ChannelItems>(
     channel: C,
     patterns: readonly string[] = ['*'],
-    missed: () => void = () => undefined,
+    missed?: () => void,
   ): AsyncGenerator<ChannelItems[C]> {
+    if (channel === 'signals') {
+      return this.signals({ symbols: patterns, missed }) as AsyncGenerator<ChannelItems[C]>;
+    }
     const open = channelAt(this.urlOf(channel === 'trades' ? '/v1/marketdata/stream' : '/v1/analysis/stream'));
     return followPatterns(open, this.clock, channel, patterns, missed) as AsyncGenerator<ChannelItems[C]>;
+  }
+
+  /**
+   * Each signal once, also across lost connections and server restarts. Throws a `Problem` with the code
+   * `no-longer-kept` if the cursor has expired.
+   */
+  signals(options: SignalOptions = {}): AsyncGenerator<Schema<'Signal'>> {
+    return followSignals(channelAt(this.urlOf('/v1/analysis/stream')), this.clock, options);
   }
 
   /** Market data for a page, with order books and trades of several instruments on one connection. */

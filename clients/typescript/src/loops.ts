@@ -5,7 +5,7 @@ import { Inbox } from './inbox.ts';
 import { LiveBook } from './live-book.ts';
 import type { MarketStream, MarketStreamListener } from './market-stream.ts';
 import { pathOf, Problem, problemOf, type Caller, type Query } from './request.ts';
-import type { AccountEvent, Level, LevelText, OrderBook, Trade } from './types.ts';
+import type { AccountEvent, Level, LevelText, OrderBook, Schema, SignalOptions, Trade } from './types.ts';
 
 /** Maximum number of buffered items. Beyond it, a slow loop fetches the rest from the server later, or misses it. */
 const MAX_WAITING = 10_000;
@@ -132,13 +132,70 @@ export async function* followEvents(bourse: Source, after: number | undefined): 
   }
 }
 
+/** Yields each signal once. Every connection resumes from the last cursor received. */
+export async function* followSignals(
+  open: OpenChannel,
+  clock: Clock,
+  { symbols = ['*'], engine, after = 'latest', checkpoint, missed }: SignalOptions,
+): AsyncGenerator<Schema<'Signal'>, never> {
+  const inbox = new Inbox<{ cursor: string; signal: Schema<'Signal'> | undefined }>();
+  let received = after;
+  let isPaused = true;
+  const add = (cursor: string, signal?: Schema<'Signal'>): void => {
+    received = cursor;
+    inbox.add({ cursor, signal });
+  };
+  const subscribe = (): void =>
+    connection.send({ type: 'subscribe', channel: 'signals', symbols, engine, after: received });
+  const connection: ReconnectingChannel = new ReconnectingChannel(open, clock, {
+    opened: subscribe,
+    message: ({ type, problem, body, cursor, signals }) => {
+      connection.resetBackoff();
+      if (type === 'signals') {
+        signals.forEach((signal: Required<Schema<'Signal'>>) => add(signal.cursor, signal));
+      } else if (type === 'answer' || type === 'cursor') {
+        add(cursor ?? body.cursor);
+      } else if (problem?.code === 'no-longer-kept' && missed !== undefined) {
+        received = 'latest';
+        subscribe();
+        missed();
+      } else if (type === 'problem') {
+        connection.stop();
+        inbox.fail(problemOf(problem.status, problem));
+      }
+      if (inbox.size >= MAX_WAITING) {
+        isPaused = true;
+        connection.stop();
+      }
+    },
+    released: () => undefined,
+    idle: () => connection.send({ type: 'ping' }),
+  });
+  try {
+    for (;;) {
+      if (isPaused) {
+        isPaused = false;
+        connection.start();
+      }
+      for (const { cursor, signal } of await inbox.take()) {
+        if (signal !== undefined) {
+          yield signal;
+        }
+        await checkpoint?.(cursor);
+      }
+    }
+  } finally {
+    connection.stop();
+  }
+}
+
 /** Yields the items of a channel for all symbols that match. A waiting state is replaced by a newer one. */
 export async function* followPatterns(
   open: OpenChannel,
   clock: Clock,
   channel: string,
   patterns: readonly string[],
-  missed: () => void,
+  missed: () => void = () => undefined,
 ): AsyncGenerator<Message, never> {
   const waiting = new Map<unknown, Message>();
   const keys = new Inbox<unknown>();

@@ -150,3 +150,16 @@ export interface ChannelItems {
   readonly news: Schema<'NewsItem'>;
   readonly trades: Trade & { readonly symbol: string };
 }
+
+/** Which signals a loop receives, and where it starts. */
+export interface SignalOptions {
+  /** Symbols, or patterns such as `BANK*`. The default is all symbols. */
+  readonly symbols?: readonly string[];
+  readonly engine?: string;
+  /** A cursor, `oldest` for all retained signals, or `latest` (the default) for future ones. */
+  readonly after?: string;
+  /** Receives the cursor to store, after the loop has processed all signals up to it. A returned promise is awaited. */
+  readonly checkpoint?: (cursor: string) => unknown;
+  /** Called instead of throwing if the cursor has expired. The loop then continues with future signals. */
+  readonly missed?: (() => void) | undefined;
+}

@@ -58,7 +58,7 @@ export function signalOf(tuple: SignalTuple): SignalPart {
   return price === null ? signal : { ...signal, price, priceDecimals };
 }
 
-/** Identifies a signal by its state and engine. */
+/** Identifies a signal by the same fields as its ID in the API. A bar close repeats the last tick's sequence. */
 export function keyOf(signal: SignalPart): string {
-  return `${signal.symbol}|${signal.engine}|${signal.version}|${signal.sequence}|${signal.class}`;
+  return `${signal.symbol}|${signal.engine}|${signal.version}|${signal.sequence}|${signal.time}|${signal.class}`;
 }

@@ -34,7 +34,13 @@ type Explanation = Schema<'SignalExplanation'>;
 /** Lets the engine compute a signal again, and shows both results with the tick and the states. */
 export function proof(signal: SignalPart): Promise<unknown> {
   const { symbol, engine, sequence, time } = signal;
-  const path = pathOf('v1/analysis/signals/explanation', { symbol, engine, sequence, time: time * 1_000 });
+  const path = pathOf('v1/analysis/signals/explanation', {
+    symbol,
+    engine,
+    sequence,
+    time: time * 1_000,
+    class: signal.class,
+  });
   return server.call('GET', path).then(
     (explanation) => content(signal, explanation),
     (error: Error) => html`<p class="error" role="alert">${error.message}</p>`,

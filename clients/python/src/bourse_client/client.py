@@ -18,8 +18,10 @@ import threading
 import time
 import urllib.parse
 from collections.abc import Callable, Iterable, Iterator, Mapping
+from contextlib import suppress
 from datetime import date, datetime, timedelta, timezone
 from decimal import Decimal
+from pathlib import Path
 from typing import TYPE_CHECKING, Any, Literal, Union
 
 if TYPE_CHECKING:
@@ -145,6 +147,53 @@ class Bourse:
 
     # --- subscriptions ----------------------------------------------------------------------------
 
+    def signals(self, *patterns: str, engine: str | None = None, after: str = "latest",
+                cursor_file: str | os.PathLike[str] | None = None,
+                missed: Callable[[], object] | None = None) -> Iterator[Json]:
+        """Yields each signal of the matching symbols once, and resumes after a lost connection or a server restart.
+
+        `after` is the "cursor" of a signal, "oldest" for all retained signals, or "latest" for future ones.
+        `cursor_file` saves the position whenever your loop asks for the next signal, and overrides `after` if it
+        exists. After your program restarts, only the signal that it was processing can come again, with the same "id".
+
+        Raises Problem with the code "no-longer-kept" if the cursor has expired. If `missed` is given, it is called
+        instead, and the loop continues with future signals.
+        """
+        file = Path(cursor_file) if cursor_file else None
+        if file and file.exists():
+            after = file.read_text().strip()
+        subscription = _given(type="subscribe", channel="signals", symbols=list(patterns or ["*"]), engine=engine)
+        wait = _Backoff()
+        while True:
+            try:
+                for signal, cursor in self._signals_until_disconnected({**subscription, "after": after}):
+                    wait.reset()
+                    if signal:
+                        yield signal
+                    after = cursor
+                    if file:
+                        temporary = file.with_name(file.name + ".tmp")
+                        temporary.write_text(cursor)
+                        temporary.replace(file)
+            except Problem as problem:
+                if not missed or problem.code != "no-longer-kept":
+                    raise
+                missed()
+                after = "latest"
+            wait.sleep()
+
+    def _signals_until_disconnected(self, subscription: Json) -> Iterator[tuple[Json | None, str]]:
+        """Yields each signal with its cursor, and None with a cursor that comes without a signal."""
+        with suppress(OSError, http.client.HTTPException), _Stream(self._url, "/v1/analysis/stream") as stream:
+            stream.send(subscription)
+            for message in stream:
+                if message["type"] == "problem":
+                    raise _problem(message["problem"]["status"], message["problem"])
+                if message["type"] == "signals":
+                    yield from ((signal, signal["cursor"]) for signal in message["signals"])
+                elif message["type"] in ("answer", "cursor"):
+                    yield None, message.get("body", message)["cursor"]
+
     def subscribe(self, channel: Literal["states", "signals", "news", "trades"], *patterns: str,
                   missed: Callable[[], object] | None = None,
                   amended: Callable[[Json], object] | None = None) -> Iterator[Json]:
@@ -152,7 +201,11 @@ class Bourse:
 
         It connects again by itself. A slow loop gets only the newest state of each instrument. If other
         items may have been left out, it calls `missed()`. It calls `amended` as `trades` does.
+        Signals resume without loss, as in `signals`.
         """
+        if channel == "signals":
+            yield from self.signals(*patterns, missed=missed)
+            return
         path = "/v1/marketdata/stream" if channel == "trades" else "/v1/analysis/stream"
         wait = _Backoff()
         interrupted = False

@@ -218,19 +218,22 @@ channels:
     address: /v1/analysis/stream
     x-group: web
     title: States, signals and news
-    description: It needs no login. A slow client gets the newest state of each instrument, and is told of the signals and news that it missed.
+    description: It needs no login. A slow client gets the newest state of each instrument, and is told of the news that it missed. Signals resume from a cursor.
     messages:
       subscription:
-        summary: Starts or ends live states, signals or news of instruments
+        summary: Starts or ends live states, signals or news of instruments. It needs either symbol or symbols
         payload:
           type: object
           additionalProperties: false
-          required: [type, channel, symbol]
+          required: [type, channel]
           properties:
             type: {type: string, enum: [subscribe, unsubscribe]}
             id: {$ref: '#/components/schemas/MessageId'}
             channel: {type: string, enum: [states, signals, news]}
             symbol: {$ref: '#/components/schemas/SymbolPattern'}
+            symbols: {type: array, minItems: 1, maxItems: 200, items: {$ref: '#/components/schemas/SymbolPattern'}}
+            engine: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$', description: Only signals of this engine}
+            after: {type: string, minLength: 1, maxLength: 30000, description: 'Where signals start: a cursor, oldest, or latest (the default)'}
         examples:
           - payload: {type: subscribe, id: '1', channel: states, symbol: BANK*}
       ping: {$ref: '#/components/messages/ping'}
@@ -253,6 +256,14 @@ channels:
           properties:
             type: {type: string, enum: [signals]}
             signals: {type: array, items: {$ref: 'openapi.yaml#/components/schemas/Signal'}}
+      cursor:
+        summary: The cursor has moved past signals that the client has not selected. Sent at most once a second
+        payload:
+          type: object
+          required: [type, cursor]
+          properties:
+            type: {type: string, enum: [cursor]}
+            cursor: {type: string}
       news:
         summary: New items that name a matching symbol
         payload:
@@ -387,6 +398,7 @@ operations:
       - {$ref: '#/channels/analysis/messages/pong'}
       - {$ref: '#/channels/analysis/messages/states'}
       - {$ref: '#/channels/analysis/messages/signals'}
+      - {$ref: '#/channels/analysis/messages/cursor'}
       - {$ref: '#/channels/analysis/messages/news'}
       - {$ref: '#/channels/analysis/messages/missed'}
   pageRequests:
@@ -438,7 +450,7 @@ components:
             type: object
             description: >-
               For a call, its answer in the REST API. A login gets user and role, or the largest depth. A subscription gets the sequence after
-              which events follow, or the number of matching instruments of the analysis.
+              which events follow, or the number of matching instruments of the analysis. A signal subscription also gets its starting cursor.
     problem:
       summary: A message was refused
       correlationId: {location: $message.payload#/id}
@@ -457,13 +469,12 @@ components:
         required: [type, channel]
         properties:
           type: {type: string, enum: [missed]}
-          channel: {type: string, enum: [trades, signals, news]}
+          channel: {type: string, enum: [trades, news]}
           symbol: {type: string, description: Only for trades}
           trades: {type: integer, format: int64}
-          signals: {type: integer, format: int64, description: It includes signals that the client has not selected}
           news: {type: integer, format: int64}
       examples:
-        - payload: {type: missed, channel: signals, signals: 120}
+        - payload: {type: missed, channel: news, news: 120}
 
   schemas:
     MessageId:

@@ -3930,12 +3930,17 @@ paths:
     get:
       operationId: signals
       tags: [Analysis]
-      summary: List the newest signals
+      summary: List the latest signals, or page from a cursor
       description: >-
         No login needed. A signal reports that an engine has put an instrument into another class. Without symbol, the server searches
-        the newest 4,096 signals that it has received, and then the history.
+        the newest 4,096 signals that it has received, and then the history. With after, it returns each signal after that cursor once, oldest first.
+        A page with fewer than limit signals is the last one for now. An expired cursor gets 410 no-longer-kept.
       security: []
       parameters:
+        - name: after
+          in: query
+          description: The cursor of a signal or a page, oldest for all retained signals, or latest for future signals
+          schema: {type: string, minLength: 1, maxLength: 30000}
         - name: symbol
           in: query
           description: Only signals of this instrument
@@ -3954,7 +3959,7 @@ paths:
           schema: {type: integer, format: int64, minimum: 1, maximum: 1000, default: 100}
       responses:
         '200':
-          description: The signals, newest first
+          description: The signals, newest first, or oldest first with after
           content:
             application/json:
               schema: {$ref: '#/components/schemas/Signals'}
@@ -4011,7 +4016,7 @@ paths:
       summary: Compute a signal again, and get its inputs
       description: >-
         No login needed. The engine evaluates the states of the signal again, and the server compares the bytes of both results.
-        The four parameters are fields of the signal. A web process runs four of these calls at a time.
+        The parameters are fields of the signal. A web process runs four of these calls at a time.
       security: []
       parameters:
         - name: symbol
@@ -4034,6 +4039,10 @@ paths:
           required: true
           description: Time of that tick
           schema: {$ref: '#/components/schemas/Timestamp', minimum: 0, maximum: 9007199254740991}
+        - name: class
+          in: query
+          description: Distinguishes the signals of a tick and a bar close in the same millisecond
+          schema: {type: string, minLength: 1, maxLength: 256}
       responses:
         '200':
           description: The explanation
@@ -7556,12 +7565,14 @@ components:
           items: {$ref: '#/components/schemas/Signal'}
       examples: [{symbol: ACME, time: 1772461805000000, session: {start: 1772461804000000, open: '102.00', last: '101.50', change: '-0.50', vwap: '101.234567'},
           averages: [{kind: simple, period: 1m, price: '101.000000'}], ticks: [{time: 1772461805000000, price: '101.50', quantity: '20', aggressor: buy}],
-          signals: [{sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, reason: Lowest price of 30 minutes, price: '101.00'}]}]
+          signals: [{id: 'ACME:range:1:NEW_LOW:1772461804000:4', sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, reason: Lowest price of 30 minutes, price: '101.00'}]}]
     Signal:
       type: object
-      required: [sequence, time, symbol, engine, version, class, strength, reason]
+      required: [id, sequence, time, symbol, engine, version, class, strength, reason]
       properties:
-        sequence: {type: integer, format: int64, description: Number of the trade of this instrument that caused the signal}
+        id: {type: string, description: 'Unique and opaque. The same on every process, in Redis and in the history'}
+        cursor: {type: string, description: 'Pass it as after to continue after this signal. Only on the WebSocket, and in responses to a request with after'}
+        sequence: {type: integer, format: int64, description: "Sequence of the instrument's latest tick. Not unique, because a bar close repeats it"}
         time: {$ref: '#/components/schemas/Timestamp', description: 'Time of that trade'}
         symbol: {$ref: '#/components/schemas/InstrumentSymbol'}
         engine: {type: string, description: 'Id of the engine, such as range'}
@@ -7743,9 +7754,9 @@ components:
             The state of the instrument after the tick, then those of other instruments that the engine saw. Each has the columns
             of states.csv. The list is empty if the signal is too old.
           items: {type: object}
-      examples: [{verdict: different, published: {signal: {reason: Lowest price of the day, sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW,
+      examples: [{verdict: different, published: {signal: {reason: Lowest price of the day, id: 'ACME:range:1:NEW_LOW:1772461804000:4', sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW,
               strength: 5000, price: '101.00'}, inputs: [{name: last, value: '101.00'}], bytes: 00000000881300000000000004000000}, states: [],
-          recomputed: {signal: {reason: No new high or low, neutral: true, sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: INSIDE, strength: 5000,
+          recomputed: {signal: {reason: No new high or low, neutral: true, id: 'ACME:range:1:INSIDE:1772461804000:4', sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: INSIDE, strength: 5000,
               price: '101.00'}, inputs: [{name: last, value: '101.00'}], bytes: 00000000881300000000000004000000}}]
     EngineResult:
       type: object
@@ -7973,10 +7984,11 @@ components:
       type: object
       required: [signals]
       properties:
+        cursor: {type: string, description: 'Pass it as after to get the next page. Only in responses to a request with after'}
         signals:
           type: array
           items: {$ref: '#/components/schemas/Signal'}
-      examples: [{signals: [{sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, reason: Lowest price of 30 minutes, price: '101.00'}]}]
+      examples: [{signals: [{id: 'ACME:range:1:NEW_LOW:1772461804000:4', sequence: 4, time: 1772461804000000, symbol: ACME, engine: range, version: '1', class: NEW_LOW, strength: 5000, reason: Lowest price of 30 minutes, price: '101.00'}]}]
     AccountRisks:
       type: object
       required: [asset, accounts, sequence, since, time]

@@ -83,6 +83,8 @@ class RealWeekIT {
     private final Map<String, String> cluster = LocalCluster.isolated(List.of("127.0.0.1"));
     private final Map<String, GroupProcess> processes = new TreeMap<>();
     private final NavigableMap<String, String> minutes = new TreeMap<>();
+    private final List<String> signalIds = new ArrayList<>();
+    private String cursor = "oldest";
     private EmbeddedRedis redis;
     private Path days;
     private Path week;
@@ -197,6 +199,7 @@ class RealWeekIT {
     private void sendWeekAndCompare(Deployment deployment) throws IOException {
         awaitEngine();
         send("", KILL);
+        readSignals();
         killAll();
         deployment.start();
         sendRestAndCheckValues();
@@ -208,6 +211,21 @@ class RealWeekIT {
         await().pollInterval(Polling.SLOW)
                 .untilAsserted(() -> assertThat(query("SELECT count(*) FROM bars" + STOCKS))
                         .containsExactly(String.valueOf(13_429 + 1_348)));
+        await().pollInterval(Polling.SLOW).untilAsserted(() -> {
+            readSignals();
+            assertThat(signalIds)
+                    .doesNotHaveDuplicates()
+                    .containsExactlyInAnyOrderElementsOf(query("SELECT id FROM signals"));
+        });
+    }
+
+    private void readSignals() {
+        JsonObject page = new MarketApi(process("web").awaitPage()).get("analysis/signals?limit=1000&after=" + cursor);
+        page.getJsonArray("signals").forEach(signal -> signalIds.add(((JsonObject) signal).getString("id")));
+        cursor = page.getString("cursor");
+        if (!page.getJsonArray("signals").isEmpty()) {
+            readSignals();
+        }
     }
 
     private void sendRestAndCheckValues() {

@@ -10,7 +10,6 @@ import dev.bourse.market.instrument.Universe;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateLayout;
-import dev.bourse.platform.bus.SignalRequest;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.http.ExplanationDocument;
 import io.vertx.core.Future;
@@ -43,8 +42,8 @@ final class SignalExplainer {
     }
 
     /** Fails if the engine fails, or if its process does not answer. */
-    Future<JsonObject> explain(Signal published, SignalRequest request) {
-        Optional<SignalStates.Seen> found = states.find(request::matches);
+    Future<JsonObject> explain(Signal published) {
+        Optional<SignalStates.Seen> found = states.find(signal -> signal.id().equals(published.id()));
         if (found.isEmpty()) {
             return Future.succeededFuture(new ExplanationDocument(published).tooOld());
         }

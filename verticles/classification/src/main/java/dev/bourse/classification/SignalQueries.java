@@ -89,9 +89,13 @@ final class SignalQueries {
     }
 
     /** The answer is an empty object if the partition does not have the signal. */
-    private Future<JsonObject> explain(SignalRequest request) {
-        List<Signal> found = recent.newest(1, request::matches);
-        return found.isEmpty() ? Future.succeededFuture(JsonObject.of()) : explainer.explain(found.getFirst(), request);
+    private Future<JsonObject> explain(JsonObject query) {
+        SignalRequest request = SignalRequest.of(query);
+        String signalClass = query.getString("class");
+        List<Signal> found = recent.newest(
+                1,
+                signal -> request.matches(signal) && (signalClass == null || signalClass.equals(signal.signalClass())));
+        return found.isEmpty() ? Future.succeededFuture(JsonObject.of()) : explainer.explain(found.getFirst());
     }
 
     private void answer(Message<JsonObject> message) {
@@ -103,7 +107,7 @@ final class SignalQueries {
             return;
         }
         if ("explain".equals(message.body().getValue("op"))) {
-            earlier.transform(known -> explain(SignalRequest.of(message.body())))
+            earlier.transform(known -> explain(message.body()))
                     .onComplete(message::reply, failure -> message.fail(500, String.valueOf(failure.getMessage())));
             return;
         }

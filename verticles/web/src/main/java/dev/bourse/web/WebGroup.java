@@ -5,12 +5,14 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.launch.DedicatedVertx;
 import dev.bourse.platform.launch.Group;
+import dev.bourse.platform.log.Overflow;
 import dev.bourse.web.chat.ChatService;
 import dev.bourse.web.market.ConflatingBuffer;
 import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.MarketObserver;
 import dev.bourse.web.proxy.Upstreams;
 import dev.bourse.web.storage.StorageVerticle;
+import dev.bourse.web.stream.RetainedSignals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import java.util.Optional;
@@ -68,6 +70,7 @@ public final class WebGroup implements Group {
         MarketObserver observer = new MarketObserver(
                 node.partitions(),
                 updates,
+                retainedSignals(node),
                 node.clock(),
                 node.telemetry().flow(),
                 node.logs().signals(),
@@ -84,6 +87,16 @@ public final class WebGroup implements Group {
                     address = "http://" + options.address().withPort(port) + "/";
                     LOG.info("browsers are served at {}", address);
                 });
+    }
+
+    /** Retains as much as the logs do, within an eighth of the heap. */
+    private static RetainedSignals retainedSignals(Node node) {
+        int partitions = node.partitions().count();
+        long bytesPerPartition = Math.min(
+                node.logs().signals().maxBytes() / Overflow.RESERVE,
+                Runtime.getRuntime().maxMemory() / 8 / partitions);
+        return new RetainedSignals(
+                partitions, partitions * bytesPerPartition, node.clock().nanos());
     }
 
     private Future<?> store(Node node, Settings settings) {

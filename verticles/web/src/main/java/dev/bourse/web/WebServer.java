@@ -148,7 +148,7 @@ public final class WebServer extends VerticleBase {
                 reason -> cut.increment());
         this.stream = new AnalysisStream(
                 market,
-                signals,
+                observer.retained(),
                 new AnalysisStream.Limits(
                         options.sockets().sockets(),
                         options.sockets().connectionsOfAddress(),

@@ -107,6 +107,27 @@ class RestIT {
     }
 
     @Test
+    void aCursorResumesOverWebSocketAndRest() throws Exception {
+        String cursor =
+                valid("signals", get("/v1/analysis/signals?after=latest")).getString("cursor");
+        cluster.publish(StateBatches.signal(77, 1, "UP"));
+        BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+        JsonObject subscription = JsonObject.of(
+                "type", "subscribe", "channel", "signals", "symbols", JsonArray.of("A*", "S00077"), "after", cursor);
+        WebSocketClient client = vertx.createWebSocketClient();
+        client.connect(WEB.port(), "localhost", "/v1/analysis/stream")
+                .compose(socket -> socket.textMessageHandler(messages::add).writeTextMessage(subscription.encode()))
+                .await(20, TimeUnit.SECONDS);
+
+        assertThat(messages.poll(20, TimeUnit.SECONDS)).contains(cursor);
+        assertThat(new JsonObject(messages.poll(20, TimeUnit.SECONDS)).getJsonArray("signals"))
+                .hasSize(1)
+                .isEqualTo(valid("signals", get("/v1/analysis/signals?symbol=S00077&after=" + cursor))
+                        .getJsonArray("signals"));
+        client.close().await(20, TimeUnit.SECONDS);
+    }
+
+    @Test
     void instrumentsAreFoundBySearchInPages() throws Exception {
         JsonObject page = valid("analysisInstruments", get("/v1/analysis/instruments?search=s0001&after=1&limit=2"));
         assertThat(page).isEqualTo(new JsonObject("""
@@ -207,6 +228,7 @@ class RestIT {
         "/v1/analysis/signals?symbol=%22, symbol",
         "/v1/analysis/signals?engine=a%2Fb, engine",
         "/v1/analysis/signals?limit=0, limit",
+        "/v1/analysis/signals?after=1.2, after",
         "/v1/analysis/signals?limit=1001, limit"
     })
     void anInvalidParameterIsNamed(String path, String field) throws Exception {

@@ -4,8 +4,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A change of an instrument's class, which an engine has detected. Instrument, engine and sequence identify a signal,
- * even if it is repeated after a failover.
+ * A change of an instrument's class, which an engine has detected.
  *
  * @param instrument instrument id
  * @param symbol the instrument's symbol
@@ -57,6 +56,30 @@ public record Signal(
                 inputs,
                 isBuiltInNeutral(source, signalClass),
                 "");
+    }
+
+    /**
+     * The unique ID, which is the same on every process and after a restart. The sequence alone is not unique: a bar
+     * that closes by time repeats the last tick's sequence, and also its time if the tick came in the bar's last
+     * millisecond. Those two signals differ in their class.
+     */
+    public String id() {
+        return id(symbol, source, signalClass, cause);
+    }
+
+    /** The {@linkplain #id() ID} of the signal with these fields. */
+    public static String id(String symbol, Source source, String signalClass, Cause cause) {
+        return symbol
+                + ':'
+                + source.engine
+                + ':'
+                + source.version
+                + ':'
+                + signalClass
+                + ':'
+                + cause.time
+                + ':'
+                + cause.sequence;
     }
 
     /** Whether this is the normal class of a built-in engine. */

@@ -56,8 +56,11 @@ public final class SignalStates {
         Origin origin = new Origin(states.header(), states.layout(), registry.market(), registry.versions());
         makeRoom(Math.min(capacity, size + signals.size()), states.layout().stride());
         int row = 0;
-        for (Signal signal : signals) {
-            row = rowOf(signal, states, row);
+        for (int index = 0; index < signals.size(); index++) {
+            Signal signal = signals.get(index);
+            // A tick and a bar close can share sequence and time, but an engine signals at most once per row.
+            boolean sameEngine = index > 0 && signals.get(index - 1).source().equals(signal.source());
+            row = rowOf(signal, states, sameEngine ? (row + 1) % states.size() : row);
             kept[next] = signal;
             origins[next] = origin;
             bars[next] = states.bars().select(0, row);

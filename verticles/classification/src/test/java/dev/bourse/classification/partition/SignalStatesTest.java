@@ -41,6 +41,21 @@ class SignalStatesTest {
         assertThat(seen.market().get("^INDEX")).containsExactly(7);
     }
 
+    @Test
+    void aBarCloseThatRepeatsSequenceAndTimeKeepsItsOwnState() {
+        long[] records = new long[2 * StateField.COUNT];
+        records[StateField.COUNT + StateField.LAST.ordinal()] = 101;
+        Signal tick = signal("trend", 0);
+        Signal close = new Signal(0, "ACME", tick.source(), "DOWN", 0, tick.cause(), List.of());
+        states.add(
+                new StateBatch(batch().header(), batch().layout(), new int[2], records),
+                List.of(tick, close),
+                registry);
+
+        assertThat(states.find(close::equals).orElseThrow().state().value(0, StateField.LAST))
+                .isEqualTo(101);
+    }
+
     private static StateBatch batch(long... prices) {
         long[] records = new long[prices.length * StateField.COUNT];
         for (int row = 0; row < prices.length; row++) {

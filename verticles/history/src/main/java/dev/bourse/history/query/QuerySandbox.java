@@ -114,7 +114,8 @@ final class QuerySandbox implements AutoCloseable {
             Map<String, UnaryOperator<String>> ofTable = switch (table) {
                 case TICKS -> TickSql.VIEWS;
                 case TRADES -> Map.of("raw_trades", UnaryOperator.identity(), table.wireName(), this::standing);
-                case SIGNALS, AMENDMENTS, BOOKS -> Map.of(table.wireName(), UnaryOperator.identity());
+                case SIGNALS -> Map.of(table.wireName(), HistorySql::withSignalIds);
+                case AMENDMENTS, BOOKS -> Map.of(table.wireName(), UnaryOperator.identity());
             };
             for (Map.Entry<String, UnaryOperator<String>> view : ofTable.entrySet()) {
                 if (all || words.contains(view.getKey())) {

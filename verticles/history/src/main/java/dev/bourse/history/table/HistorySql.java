@@ -152,6 +152,14 @@ public final class HistorySql {
     """.formatted(trades, amendments);
     }
 
+    /**
+     * Adds the column {@code id}, which equals {@link dev.bourse.market.message.Signal#id()}, to a query of signals.
+     */
+    public static String withSignalIds(String signals) {
+        return "SELECT *, concat_ws(':', symbol, engine, version, class, epoch_ms(time), sequence) AS id FROM ("
+                + signals + ")";
+    }
+
     /** A list of texts as an SQL literal. */
     public static String list(List<String> texts) {
         return texts.stream().map(HistorySql::quoted).collect(Collectors.joining(", ", "[", "]"));

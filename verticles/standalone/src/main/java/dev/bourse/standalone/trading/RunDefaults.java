@@ -75,6 +75,10 @@ public final class RunDefaults {
         if (alone && (ofExchange || settings.local(LogFolder.KEY).isEmpty())) {
             // Each partition has a log to replay and checkpoints to fsync. An explicit folder may have 64 already.
             settings.provide("cluster.partitions", "8");
+            if (!ofExchange && settings.local("cluster.partitions").orElse("8").equals("8")) {
+                // The same total as with 64 partitions, so that clients can resume after a large backfill.
+                settings.provide("log.signals-megabytes", "8");
+            }
         }
     }
 }

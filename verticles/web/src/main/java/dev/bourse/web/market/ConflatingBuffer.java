@@ -125,7 +125,7 @@ public final class ConflatingBuffer {
             filling = new Page(next.size());
             empty = new Page(next.size());
         }
-        log.setInstruments(market.instruments(), next);
+
         market.setInstruments(next);
         log.addWaiting(market);
     }

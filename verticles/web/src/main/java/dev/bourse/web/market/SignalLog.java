@@ -3,17 +3,15 @@ package dev.bourse.web.market;
 import dev.bourse.market.message.Signal;
 import java.util.ArrayDeque;
 import java.util.Deque;
-import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
+import java.util.SequencedSet;
 
 /**
  * The newest signals, and a second ring of those that are not neutral. Signals that arrive again, for example after a
  * failover, are ignored. Used by one thread.
  */
 public final class SignalLog extends SignalRing {
-    /** Number of engines whose repeated signals are detected. Signals of further engines are always added. */
-    private static final int ENGINES = 256;
 
     /**
      * Maximum number of signals that wait for their instruments. Further ones replace the oldest, because some
@@ -22,7 +20,7 @@ public final class SignalLog extends SignalRing {
     private static final int MAX_WAITING = 1024;
 
     private final Deque<Signal> waiting = new ArrayDeque<>();
-    private final Map<String, Seen> seen = new HashMap<>();
+    private final SequencedSet<String> recentIds = new LinkedHashSet<>();
     private final SignalRing notNeutral = new SignalRing();
     private final SignalRanking ranking = new SignalRanking();
     private volatile long unknownDropped;
@@ -63,7 +61,7 @@ public final class SignalLog extends SignalRing {
             waiting.addLast(signal);
             return;
         }
-        if (!isNew(signal, slot, market.instruments().size())) {
+        if (!isNew(signal)) {
             return;
         }
         add(signal);
@@ -87,48 +85,10 @@ public final class SignalLog extends SignalRing {
         arrived.forEach(signal -> append(signal, market));
     }
 
-    void setInstruments(InstrumentTable old, InstrumentTable instruments) {
-        seen.replaceAll((engine, before) -> {
-            Seen after = new Seen(instruments.size());
-            for (int slot = 0; slot < instruments.size(); slot++) {
-                int oldSlot = old.slot(instruments.instrument(slot).id());
-                if (oldSlot >= 0) {
-                    after.sequences[slot] = before.sequences[oldSlot];
-                    after.times[slot] = before.times[oldSlot];
-                }
-            }
-            return after;
-        });
-    }
-
-    /**
-     * A signal is a repeat if neither its sequence nor its time is above those of the last signal. A restarted feed
-     * also has low sequences, but later times.
-     */
-    private boolean isNew(Signal signal, int slot, int size) {
-        Seen last = seen.get(signal.source().engine());
-        if (last == null) {
-            if (seen.size() == ENGINES) {
-                return true;
-            }
-            last = new Seen(size);
-            seen.put(signal.source().engine(), last);
+    private boolean isNew(Signal signal) {
+        if (recentIds.size() > CAPACITY) {
+            recentIds.removeFirst();
         }
-        if (signal.cause().sequence() <= last.sequences[slot] && signal.cause().time() <= last.times[slot]) {
-            return false;
-        }
-        last.sequences[slot] = signal.cause().sequence();
-        last.times[slot] = signal.cause().time();
-        return true;
-    }
-
-    private static final class Seen {
-        private final long[] sequences;
-        private final long[] times;
-
-        Seen(int size) {
-            sequences = new long[size];
-            times = new long[size];
-        }
+        return recentIds.add(signal.id());
     }
 }

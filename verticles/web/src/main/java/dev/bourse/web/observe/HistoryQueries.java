@@ -93,11 +93,8 @@ public final class HistoryQueries {
 
     /** Joins the signals and leaves out repeated ones. */
     static List<Signal> join(List<Signal> older, List<Signal> newer, int limit) {
-        record Key(String symbol, Signal.Source source, Signal.Cause cause) {}
-        Map<Key, Signal> joined = new LinkedHashMap<>();
-        Stream.concat(newer.stream(), older.stream())
-                .forEach(signal ->
-                        joined.putIfAbsent(new Key(signal.symbol(), signal.source(), signal.cause()), signal));
+        Map<String, Signal> joined = new LinkedHashMap<>();
+        Stream.concat(newer.stream(), older.stream()).forEach(signal -> joined.putIfAbsent(signal.id(), signal));
         return joined.values().stream()
                 .sorted(Comparator.comparingLong(
                                 (Signal signal) -> signal.cause().time())

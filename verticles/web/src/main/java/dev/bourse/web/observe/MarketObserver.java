@@ -12,6 +12,7 @@ import dev.bourse.platform.partition.Partitions;
 import dev.bourse.platform.telemetry.Health.Status;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.web.market.ConflatingBuffer;
+import dev.bourse.web.stream.RetainedSignals;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
@@ -31,6 +32,7 @@ public final class MarketObserver extends VerticleBase {
 
     private final Partitions partitions;
     private final ConflatingBuffer updates;
+    private final RetainedSignals retained;
     private final Clock clock;
     private final FlowCounters counters;
     private final List<PartitionObserver<StateBatch>> states = new ArrayList<>();
@@ -46,6 +48,7 @@ public final class MarketObserver extends VerticleBase {
     public MarketObserver(
             Partitions partitions,
             ConflatingBuffer updates,
+            RetainedSignals retained,
             Clock clock,
             FlowCounters counters,
             ReplayLog log,
@@ -53,6 +56,7 @@ public final class MarketObserver extends VerticleBase {
         this.name = name;
         this.partitions = partitions;
         this.updates = updates;
+        this.retained = retained;
         this.clock = clock;
         this.counters = counters;
         this.log = log;
@@ -72,6 +76,7 @@ public final class MarketObserver extends VerticleBase {
             registrations.add(state.start());
             registrations.add(signal.registered());
         }
+        retained.loadedWhen(() -> signals.stream().allMatch(BatchFollower::caughtUp));
         return Future.all(registrations);
     }
 
@@ -81,6 +86,11 @@ public final class MarketObserver extends VerticleBase {
         states.forEach(observer -> ends.add(observer.stop()));
         signals.forEach(follower -> ends.add(follower.close()));
         return Future.join(ends);
+    }
+
+    /** The signals that this observer has received. */
+    public RetainedSignals retained() {
+        return retained;
     }
 
     /** Requests the newest states from the owners of all partitions again, after instruments were added. */
@@ -110,6 +120,7 @@ public final class MarketObserver extends VerticleBase {
     }
 
     private void signals(SignalBatch batch) {
+        retained.add(batch);
         updates.signals(batch.signals());
     }
 }

@@ -110,8 +110,12 @@ public final class OwnerQueries {
     }
 
     /** The explanation of a signal. Empty if the owner does not have the signal. */
-    public Future<Optional<JsonObject>> explanation(int instrument, SignalRequest request) {
-        return this.<JsonObject>send(Stage.SIGNALS, instrument, request.json().put("op", "explain"))
+    public Future<Optional<JsonObject>> explanation(
+            int instrument, SignalRequest request, Optional<String> signalClass) {
+        return this.<JsonObject>send(
+                        Stage.SIGNALS,
+                        instrument,
+                        request.json().put("op", "explain").put("class", signalClass.orElse(null)))
                 .map(answer -> answer.isEmpty() ? Optional.empty() : Optional.of(answer));
     }
 

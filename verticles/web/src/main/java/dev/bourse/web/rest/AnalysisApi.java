@@ -35,6 +35,7 @@ import dev.bourse.web.news.NewsService;
 import dev.bourse.web.observe.HistoryQueries;
 import dev.bourse.web.observe.OwnerQueries;
 import dev.bourse.web.stream.AnalysisStream;
+import dev.bourse.web.stream.RetainedSignals;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.ReplyException;
@@ -161,7 +162,7 @@ public final class AnalysisApi {
                     .put(
                             "signalOutcomes",
                             answering(request -> outcomes.before(instrument(request.required("symbol")), request)))
-                    .put("signals", answering(this::signals));
+                    .put("signals", answering(request -> signals(vertx, stream.signals(), request)));
             chat.addTo(operations);
             Router router = Router.router(vertx);
             router.get("/openapi.json").handler(Responses.constant(all));
@@ -359,12 +360,18 @@ public final class AnalysisApi {
                 .map(results -> new Api.ConditionResults().results(results).json());
     }
 
-    private Future<JsonObject> signals(ApiRequest request) {
+    private Future<JsonObject> signals(Vertx vertx, RetainedSignals retained, ApiRequest request) {
         Optional<String> symbol = request.text("symbol");
         Optional<String> engine = request.text("engine");
         int limit = request.number("limit", 100);
         boolean neutral = request.text("neutral").map(Boolean::parseBoolean).orElse(true);
         SignalRequest wanted = new SignalRequest(symbol, engine, limit).withNeutral(neutral);
+        if (request.text("after").isPresent()) {
+            return vertx.executeBlocking(
+                    () -> retained.page(request.required("after"), wanted::matches, limit)
+                            .json(),
+                    false);
+        }
         Future<List<Signal>> found = symbol.isPresent()
                 ? owners.signals(instrument(symbol.get()).id(), engine, neutral, limit)
                         .map(batch -> batch.signals().reversed())

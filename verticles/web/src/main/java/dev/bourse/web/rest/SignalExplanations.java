@@ -31,16 +31,20 @@ final class SignalExplanations {
     Future<JsonObject> explain(Instrument instrument, ApiRequest call) {
         Signal.Cause cause = new Signal.Cause(
                 Long.parseLong(call.required("sequence")), Long.parseLong(call.required("time")) / 1_000);
+        // A tick and a bar close in the same millisecond can each cause a signal.
         SignalRequest request =
-                new SignalRequest(Optional.of(instrument.symbol()), call.text("engine"), Optional.of(cause), 1);
+                new SignalRequest(Optional.of(instrument.symbol()), call.text("engine"), Optional.of(cause), 2);
+        Optional<String> signalClass = call.text("class");
 
-        return owners.explanation(instrument.id(), request)
-                .compose(found -> found.map(Future::succeededFuture).orElseGet(() -> recorded(request)));
+        return owners.explanation(instrument.id(), request, signalClass)
+                .compose(found -> found.map(Future::succeededFuture).orElseGet(() -> recorded(request, signalClass)));
     }
 
-    private Future<JsonObject> recorded(SignalRequest request) {
+    private Future<JsonObject> recorded(SignalRequest request, Optional<String> signalClass) {
         return history.signals(request, List.of())
                 .map(signals -> signals.stream()
+                        .filter(signal ->
+                                signalClass.map(signal.signalClass()::equals).orElse(true))
                         .findFirst()
                         .map(signal -> new ExplanationDocument(signal).tooOld())
                         .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_SIGNAL)));

@@ -9,6 +9,8 @@ import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.http.limit.TokenBuckets;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.http.socket.SocketServer;
 import dev.bourse.platform.http.socket.SubscriptionLimit;
 import dev.bourse.platform.telemetry.Counter;
@@ -17,18 +19,19 @@ import dev.bourse.platform.time.Clock;
 import dev.bourse.platform.time.OnDemandTimer;
 import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
-import dev.bourse.web.market.SignalLog;
 import io.vertx.core.Future;
 import io.vertx.core.Handler;
 import io.vertx.core.Vertx;
 import io.vertx.core.json.JsonObject;
 import io.vertx.ext.web.RoutingContext;
 import java.time.Duration;
-import java.util.LinkedHashSet;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Set;
+import java.util.SequencedMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -40,13 +43,21 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
     /** Limits the work of a round, so that API clients cannot stall the web page. */
     private static final int STATES_OF_ALL_CLIENTS = 10_000;
 
+    /** Signals per round for a client that is up to date. All such clients share the work of encoding them. */
+    private static final int LIVE_SIGNALS = 4_096;
+    /** Signals per round for all clients of one address that are catching up. */
+    private static final int EARLIER_SIGNALS = 1_000;
+
+    private static final int ROUNDS_PER_CURSOR = 10;
+
     private final MarketView market;
-    private final SignalLog signals;
+    private final RetainedSignals signals;
     private final Limits limits;
     private final Clock clock;
     private final Telemetry telemetry;
     private final Counter missed;
-    private final Set<Subscriber> subscribers = new LinkedHashSet<>();
+    private final SequencedMap<Subscriber, Party> subscribers = new LinkedHashMap<>();
+    private long round;
 
     /**
      * The limits of the stream.
@@ -62,13 +73,19 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
     record Client(Subscriber subscriber, TokenBucket messages) {}
 
     /** A stream without clients. */
-    public AnalysisStream(MarketView market, SignalLog signals, Limits limits, Clock clock, Telemetry telemetry) {
+    public AnalysisStream(MarketView market, RetainedSignals signals, Limits limits, Clock clock, Telemetry telemetry) {
         this.market = market;
         this.signals = signals;
         this.limits = limits;
         this.clock = clock;
         this.telemetry = telemetry;
-        this.missed = telemetry.counter("web.stream.missed", "signals and news that slow programs have missed");
+        this.missed = telemetry.counter(
+                "web.stream.missed", "news items that slow programs have missed, plus their expired signal cursors");
+    }
+
+    /** The signals that clients read by cursor. */
+    public RetainedSignals signals() {
+        return signals;
     }
 
     /** Starts the rounds of states, and returns the handler of new connections. */
@@ -85,40 +102,63 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
                     sockets.check();
                     sendSignals();
                     sendStates();
+                    if (++round % ROUNDS_PER_CURSOR == 0) {
+                        List.copyOf(subscribers.keySet()).forEach(Subscriber::sendCursor);
+                    }
                     return !subscribers.isEmpty();
                 });
-        return context ->
-                sockets.accept(context, Party.of(ConnectionGuard.of(context).client()), connection -> {
-                    rounds.wake();
-                    return open(connection);
-                });
+        return context -> {
+            if (!signals.isLoaded()) {
+                context.response()
+                        .setStatusCode(503)
+                        .putHeader("Retry-After", "1")
+                        .end();
+                return;
+            }
+            Party party = Party.of(ConnectionGuard.of(context).client());
+            sockets.accept(context, party, connection -> {
+                rounds.wake();
+                return open(connection, party);
+            });
+        };
     }
 
     /** A client may send all of its subscriptions at once. */
-    private Client open(ClientConnection connection) {
-        Subscriber subscriber = new Subscriber(connection, market, signals);
-        subscribers.add(subscriber);
+    private Client open(ClientConnection connection, Party party) {
+        Subscriber subscriber = new Subscriber(connection, market, signals, missed::add);
+        subscribers.put(subscriber, party);
         return new Client(
                 subscriber,
                 new TokenBucket(limits.messages(), limits.messages() + SUBSCRIPTIONS.max(), clock.monotonicNanos()));
     }
 
-    /** Sends the new signals of the log. */
+    /** Sends each client the signals after its cursor. */
     public void sendSignals() {
         StreamDocuments documents = new StreamDocuments();
-        List.copyOf(subscribers).forEach(each -> missed.add(each.sendMissedNews() + each.sendSignals(documents)));
+        Map<Party, Integer> used = new HashMap<>();
+        new LinkedHashMap<>(subscribers).forEach((subscriber, party) -> {
+            subscriber.sendMissedNews();
+            int left = EARLIER_SIGNALS - used.getOrDefault(party, 0);
+            if (!subscriber.isBehind()) {
+                subscriber.sendSignals(documents, LIVE_SIGNALS);
+            } else if (left > 0 && subscribers.containsKey(subscriber)) {
+                // Moving to the end lets the clients of an address take turns.
+                subscribers.putLast(subscriber, party);
+                used.merge(party, subscriber.sendSignals(documents, left), Integer::sum);
+            }
+        });
     }
 
     /** Sends an item of news about these instruments. */
     public void sendNews(List<String> symbols, JsonObject item) {
         String text = item.encode();
-        List.copyOf(subscribers).forEach(each -> each.sendNews(symbols, text));
+        List.copyOf(subscribers.keySet()).forEach(each -> each.sendNews(symbols, text));
     }
 
     private void sendStates() {
         StreamDocuments documents = new StreamDocuments();
         int share = Math.clamp(STATES_OF_ALL_CLIENTS / Math.max(1, subscribers.size()), 1, STATES_OF_A_CLIENT);
-        List.copyOf(subscribers).forEach(each -> each.sendStates(documents, share));
+        List.copyOf(subscribers.keySet()).forEach(each -> each.sendStates(documents, share));
     }
 
     @Override
@@ -134,18 +174,56 @@ public final class AnalysisStream implements SocketServer.Service<AnalysisStream
         ApiRequest message = new ApiRequest(fields);
         Subscriber.Channel channel =
                 Subscriber.Channel.valueOf(message.required("channel").toUpperCase(Locale.ROOT));
-        SymbolPattern pattern = new SymbolPattern(message.required("symbol"));
-        if (type.equals("unsubscribe")) {
-            client.subscriber().unsubscribe(channel, pattern);
-        } else {
-            SUBSCRIPTIONS.check(client.subscriber().subscriptions(), pattern);
-            client.subscriber().subscribe(channel, pattern);
+        List<SymbolPattern> patterns = patterns(fields);
+        boolean opensSignals = type.equals("subscribe") && channel == Subscriber.Channel.SIGNALS;
+        for (String field : List.of("after", "engine")) {
+            if (!opensSignals && fields.containsKey(field)) {
+                throw Problem.of(ErrorCode.INVALID_FIELD, field + " is only allowed when subscribing to signals")
+                        .field(field);
+            }
         }
+        JsonObject body = new JsonObject();
+        if (type.equals("unsubscribe")) {
+            patterns.forEach(pattern -> client.subscriber().unsubscribe(channel, pattern));
+        } else {
+            checkLimit(client.subscriber().subscriptions(), patterns);
+            if (opensSignals) {
+                body.put("cursor", client.subscriber().openSignals(message.text("after"), message.text("engine")));
+            }
+            patterns.forEach(pattern -> client.subscriber().subscribe(channel, pattern));
+        }
+        return Future.succeededFuture(Reply.ok(body.put("instruments", countInstruments(patterns))));
+    }
+
+    private static List<SymbolPattern> patterns(Map<String, @Nullable Object> fields) {
+        if (fields.containsKey("symbol") == fields.containsKey("symbols")) {
+            throw Problem.of(ErrorCode.INVALID_FIELD, "Exactly one of symbol and symbols is required")
+                    .field("symbol");
+        }
+        List<?> given = fields.get("symbols") instanceof List<?> several
+                ? several
+                : List.of(String.valueOf(fields.get("symbol")));
+        List<SymbolPattern> patterns =
+                given.stream().map(String::valueOf).map(SymbolPattern::new).toList();
+        checkLimit(List.of(), patterns);
+        return patterns;
+    }
+
+    private static void checkLimit(List<SymbolPattern> present, List<SymbolPattern> added) {
+        List<SymbolPattern> all = new ArrayList<>(present);
+        for (SymbolPattern pattern : added) {
+            SUBSCRIPTIONS.check(all, pattern);
+            all.add(pattern);
+        }
+    }
+
+    private long countInstruments(List<SymbolPattern> patterns) {
+        PatternSet selected = new PatternSet();
+        patterns.forEach(selected::add);
         InstrumentTable instruments = market.instruments();
-        long matches = IntStream.range(0, instruments.size())
-                .filter(slot -> pattern.matches(instruments.instrument(slot).symbol()))
+        return IntStream.range(0, instruments.size())
+                .filter(slot -> selected.matches(instruments.instrument(slot).symbol()))
                 .count();
-        return Future.succeededFuture(Reply.ok(JsonObject.of("instruments", matches)));
     }
 
     @Override

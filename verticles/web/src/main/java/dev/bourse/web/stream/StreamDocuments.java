@@ -2,12 +2,14 @@ package dev.bourse.web.stream;
 
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateColumns;
 import dev.bourse.market.message.StateJson;
 import dev.bourse.market.message.StateLayout;
 import dev.bourse.platform.http.SignalDocument;
 import dev.bourse.web.market.NewestState;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
 
@@ -15,7 +17,8 @@ import java.util.Map;
 final class StreamDocuments {
     private final Map<StateLayout, List<StateColumns.Column>> columns = new HashMap<>();
     private final Map<Integer, String> states = new HashMap<>();
-    private final Map<Long, String> signals = new HashMap<>();
+    private final IdentityHashMap<Signal, String> signals = new IdentityHashMap<>();
+    private final Map<RetainedSignals.Stored, SignalBatch> batches = new HashMap<>();
 
     String state(Instrument instrument, NewestState state) {
         return states.computeIfAbsent(
@@ -27,8 +30,14 @@ final class StreamDocuments {
                         (name, value) -> {}));
     }
 
-    String signal(long number, Signal signal) {
-        return signals.computeIfAbsent(
-                number, absent -> SignalDocument.of(signal).json().encode());
+    SignalBatch batch(RetainedSignals.Stored stored) {
+        return batches.computeIfAbsent(stored, RetainedSignals.Stored::decode);
+    }
+
+    /** The shared document of a signal, extended by one client's cursor. */
+    String signal(Signal signal, SignalCursor cursor) {
+        String shared = signals.computeIfAbsent(
+                signal, absent -> SignalDocument.of(signal).json().encode());
+        return shared.substring(0, shared.length() - 1) + ",\"cursor\":\"" + cursor + "\"}";
     }
 }

@@ -3,11 +3,14 @@ package dev.bourse.web.stream;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.instrument.SymbolPattern;
 import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.flow.ClientConnection;
+import dev.bourse.platform.http.Responses;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.web.market.InstrumentTable;
 import dev.bourse.web.market.MarketView;
 import dev.bourse.web.market.NewestState;
-import dev.bourse.web.market.SignalLog;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -17,26 +20,34 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One client of the stream: its patterns, and how far it has read. Nothing is queued for it. A slow client gets only
- * the newest state of each instrument, and the number of signals and news that it has missed. Used by one thread.
+ * the newest state of each instrument, and the number of news items that it has missed. Its signals wait behind its
+ * cursor. Used by one thread.
  */
 final class Subscriber {
     private static final int ITEMS_OF_A_MESSAGE = 32;
 
     private final ClientConnection connection;
     private final MarketView market;
-    private final SignalLog signals;
+    private final RetainedSignals signals;
+    private final LongConsumer missed;
     private final Map<Channel, PatternSet> patterns = new EnumMap<>(Channel.class);
     /** The instruments whose states it subscribes to. The first one has waited longest for its turn. */
     private final Deque<Followed> followed = new ArrayDeque<>();
 
     private long selectedVersion = -1;
-    private long nextSignal;
+    private @Nullable SignalCursor cursor;
+    private Optional<String> engine = Optional.empty();
+    private boolean behind;
+    private boolean cursorUnsent;
     private long missedNews;
 
     /** The kinds of data. */
@@ -52,7 +63,8 @@ final class Subscriber {
 
     private record Followed(int instrument, long sentVersion) {}
 
-    Subscriber(ClientConnection connection, MarketView market, SignalLog signals) {
+    Subscriber(ClientConnection connection, MarketView market, RetainedSignals signals, LongConsumer missed) {
+        this.missed = missed;
         this.connection = connection;
         this.market = market;
         this.signals = signals;
@@ -62,10 +74,33 @@ final class Subscriber {
         return patterns.values().stream().flatMap(PatternSet::stream).toList();
     }
 
-    void subscribe(Channel channel, SymbolPattern pattern) {
-        if (patterns(Channel.SIGNALS).isEmpty()) {
-            nextSignal = signals.next();
+    /**
+     * Prepares a signal subscription and returns its cursor. All patterns of a connection share one cursor and engine.
+     *
+     * @throws Problem if the cursor is malformed or has expired, or if a further subscription would change either
+     */
+    String openSignals(Optional<String> after, Optional<String> ofEngine) {
+        if (cursor == null || patterns(Channel.SIGNALS).isEmpty()) {
+            cursor = signals.open(after.orElse(RetainedSignals.LATEST));
+            engine = ofEngine;
+            behind = after.isPresent();
+        } else if (after.isPresent() || !ofEngine.equals(engine)) {
+            throw Problem.of(
+                            ErrorCode.INVALID_FIELD,
+                            "A further signal subscription must have no after, and the engine of the first one: "
+                                    + engine.orElse("none"))
+                    .field(after.isPresent() ? "after" : "engine");
         }
+        return cursor.toString();
+    }
+
+    /** Whether the client is catching up on earlier signals. */
+    boolean isBehind() {
+        return behind;
+    }
+
+    void subscribe(Channel channel, SymbolPattern pattern) {
+
         if (patterns(channel).add(pattern)) {
             selectedVersion = -1;
         }
@@ -77,22 +112,58 @@ final class Subscriber {
         }
     }
 
-    /** Sends the signals since the last call. Returns how many were missed because they had left the log. */
-    long sendSignals(StreamDocuments documents) {
-        if (patterns(Channel.SIGNALS).isEmpty() || connection.isFull()) {
+    /**
+     * Sends the selected signals among the next {@code max}, rounded up to whole batches. If the cursor has expired, it
+     * sends the error and ends the signal subscriptions.
+     *
+     * @return the number of signals examined
+     */
+    int sendSignals(StreamDocuments documents, int max) {
+        if (cursor == null || patterns(Channel.SIGNALS).isEmpty() || connection.isFull()) {
             return 0;
         }
-        long missed = Math.max(0, signals.oldest() - nextSignal);
-        sendMissed(Channel.SIGNALS, missed);
+        try {
+            return sendSignals(documents, max, cursor);
+        } catch (Problem expired) {
+            patterns.remove(Channel.SIGNALS);
+            missed.accept(1);
+            connection.send(JsonObject.of("type", "problem", "id", "", "problem", Responses.document(expired))
+                    .encode());
+            return 0;
+        }
+    }
+
+    private int sendSignals(StreamDocuments documents, int max, SignalCursor position) {
         List<String> items = new ArrayList<>();
-        for (nextSignal += missed; nextSignal < signals.next() && !connection.isFull(); nextSignal++) {
-            Signal signal = signals.get(nextSignal);
-            if (wants(Channel.SIGNALS, signal.symbol())) {
-                add(Channel.SIGNALS, items, documents.signal(nextSignal, signal));
+        int examined = 0;
+        for (RetainedSignals.Stored stored : signals.read(position, max)) {
+            SignalBatch batch = documents.batch(stored);
+            examined += batch.size();
+            for (int index = position.firstUnread(batch); index < batch.size(); index++) {
+                Signal signal = batch.signals().get(index);
+                position.advance(batch, index);
+                cursorUnsent = !wants(signal);
+                if (!cursorUnsent) {
+                    add(Channel.SIGNALS, items, documents.signal(signal, position));
+                }
+                if (items.isEmpty() && connection.isFull()) {
+                    behind = true;
+                    return examined;
+                }
             }
         }
         send(Channel.SIGNALS, items);
-        return missed;
+        behind = examined >= max;
+        return examined;
+    }
+
+    /** Reports progress past unselected signals, so that the cursor of a quiet subscription does not expire. */
+    void sendCursor() {
+        if (cursorUnsent && !patterns(Channel.SIGNALS).isEmpty() && !connection.isFull()) {
+            cursorUnsent = false;
+            connection.send(JsonObject.of("type", "cursor", "cursor", String.valueOf(cursor))
+                    .encode());
+        }
     }
 
     /** Sends up to this number of changed states. The next call continues with the other instruments. */
@@ -128,12 +199,14 @@ final class Subscriber {
         }
     }
 
-    /** Reports the news items that did not fit, and returns their number. */
-    long sendMissedNews() {
-        long missed = connection.isFull() ? 0 : missedNews;
-        sendMissed(Channel.NEWS, missed);
-        missedNews -= missed;
-        return missed;
+    /** Reports the number of news items that did not fit. */
+    void sendMissedNews() {
+        if (missedNews > 0 && !connection.isFull()) {
+            connection.send(JsonObject.of("type", "missed", "channel", "news", "news", missedNews)
+                    .encode());
+            missed.accept(missedNews);
+            missedNews = 0;
+        }
     }
 
     private void select() {
@@ -147,6 +220,11 @@ final class Subscriber {
         followed.forEach(each -> added.remove(each.instrument()));
         added.forEach(instrument -> followed.add(new Followed(instrument, 0)));
         selectedVersion = market.instrumentsVersion();
+    }
+
+    private boolean wants(Signal signal) {
+        return wants(Channel.SIGNALS, signal.symbol())
+                && engine.map(signal.source().engine()::equals).orElse(true);
     }
 
     private boolean wants(Channel channel, String symbol) {
@@ -169,13 +247,6 @@ final class Subscriber {
         if (!items.isEmpty()) {
             connection.send(
                     "{\"type\":\"%1$s\",\"%1$s\":[%2$s]}".formatted(channel.wireName(), String.join(",", items)));
-        }
-    }
-
-    private void sendMissed(Channel channel, long count) {
-        if (count > 0) {
-            connection.send(JsonObject.of("type", "missed", "channel", channel.wireName(), channel.wireName(), count)
-                    .encode());
         }
     }
 }

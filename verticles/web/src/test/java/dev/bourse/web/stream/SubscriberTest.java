@@ -3,6 +3,9 @@ package dev.bourse.web.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.instrument.SymbolPattern;
+import dev.bourse.market.message.BatchHeader;
+import dev.bourse.market.message.Signal;
+import dev.bourse.market.message.SignalBatch;
 import dev.bourse.platform.flow.ClientConnection;
 import dev.bourse.web.StateBatches;
 import dev.bourse.web.market.ConflatingBuffer;
@@ -14,6 +17,7 @@ import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -22,7 +26,10 @@ class SubscriberTest implements ClientConnection {
     private final MarketView market = new MarketView();
     private final SignalLog log = new SignalLog();
     private final ConflatingBuffer updates = new ConflatingBuffer();
-    private final Subscriber subscriber = new Subscriber(this, market, log);
+    private final RetainedSignals signals = RetainedSignalsTest.loaded(4_000_000, 0);
+    private final Subscriber subscriber = new Subscriber(this, market, signals, missed -> {});
+    private String cursor = "";
+    private long batches;
     private final List<String> received = new ArrayList<>();
     private boolean full;
 
@@ -74,15 +81,52 @@ class SubscriberTest implements ClientConnection {
     }
 
     @Test
-    void signalsWaitInTheLogAndTheirLossIsReported() {
-        list(2);
-        signal(1, 1);
-        subscriber.subscribe(Channel.SIGNALS, new SymbolPattern("*1"));
-        signal(1, 2);
-        signal(1, 3);
-        IntStream.range(1, SignalLog.CAPACITY).forEach(sequence -> signal(0, sequence));
+    void aSlowClientGetsEverySignalOfABurst() {
+        signal(1);
+        subscribeToSignals();
+        IntStream.range(0, 10_000).forEach(index -> signal(index % 2));
+        full = true;
+        assertThat(round(0)).isEmpty();
+        full = false;
 
-        assertThat(round(0)).containsExactly("missed signals 1", "S00001 3");
+        assertThat(IntStream.range(0, 11)
+                        .mapToObj(each -> round(0))
+                        .flatMap(List::stream)
+                        .toList())
+                .isEqualTo(IntStream.range(0, 5_000)
+                        .mapToObj(index -> "S00001 " + (3 + 2 * index))
+                        .toList());
+    }
+
+    @Test
+    void aQuietSubscriptionLearnsItsCursor() {
+        subscribeToSignals();
+        signal(0);
+        assertThat(round(0)).isEmpty();
+        subscriber.sendCursor();
+
+        assertThat(cursor).isEqualTo(signals.open("latest").toString());
+    }
+
+    @Test
+    void anExpiredCursorEndsTheSubscriptionWithAnError() {
+        subscribeToSignals();
+        batches++;
+        signal(1);
+
+        assertThat(round(0)).containsExactly("no-longer-kept");
+        assertThat(subscriber.subscriptions()).isEmpty();
+    }
+
+    @Test
+    void aTickAndABarCloseInTheSameMillisecondAreDifferentSignals() {
+        list(1);
+        Signal tick = StateBatches.signal(0, 7, "UP");
+        Signal close = StateBatches.signal(0, 7, "DOWN");
+        updates.signals(List.of(tick, close, tick, close));
+        updates.drainTo(market, log);
+
+        assertThat(log.newest(10, any -> true)).containsExactly(close, tick);
     }
 
     @Test
@@ -112,14 +156,21 @@ class SubscriberTest implements ClientConnection {
         updates.drainTo(market, log);
     }
 
-    private void signal(int instrument, long sequence) {
-        updates.signals(List.of(StateBatches.signal(instrument, sequence, "UP")));
-        updates.drainTo(market, log);
+    private void subscribeToSignals() {
+        subscriber.openSignals(Optional.empty(), Optional.of("range"));
+        subscriber.subscribe(Channel.SIGNALS, new SymbolPattern("*1"));
+    }
+
+    private void signal(int instrument) {
+        batches++;
+        signals.add(new SignalBatch(
+                new BatchHeader(0, 1, batches, 0, 0, batches),
+                List.of(StateBatches.signal(instrument, batches, "UP"))));
     }
 
     private List<String> round(int states) {
         subscriber.sendMissedNews();
-        subscriber.sendSignals(new StreamDocuments());
+        subscriber.sendSignals(new StreamDocuments(), 1_000);
         subscriber.sendStates(new StreamDocuments(), states);
         List<String> taken = List.copyOf(received);
         received.clear();
@@ -139,6 +190,10 @@ class SubscriberTest implements ClientConnection {
             items.stream()
                     .map(JsonObject.class::cast)
                     .forEach(item -> received.add(item.getString("symbol") + " " + item.getLong("sequence")));
+        } else if (channel.equals("cursor")) {
+            cursor = message.getString("cursor");
+        } else if (channel.equals("problem")) {
+            received.add(message.getJsonObject("problem").getString("code"));
         } else {
             received.add("missed " + channel + " " + message.getLong(channel));
         }

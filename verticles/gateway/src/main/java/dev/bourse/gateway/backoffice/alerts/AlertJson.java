@@ -9,6 +9,7 @@ import dev.bourse.platform.access.EncryptionKey;
 import dev.bourse.platform.access.Secret;
 import dev.bourse.platform.api.Api;
 import dev.bourse.platform.cluster.ConditionChecks;
+import dev.bourse.platform.http.SignalDocument;
 import io.vertx.core.buffer.Buffer;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
@@ -69,7 +70,7 @@ final class AlertJson {
                 .time(cause.time())
                 .symbols(cause.symbols().isEmpty() ? null : cause.symbols())
                 .price(unlessEmpty(cause.price()));
-        return cause.signal().isEmpty() ? json : json.signal(new Api.Signal(new JsonObject(cause.signal())));
+        return cause.signal().isEmpty() ? json : json.signal(SignalDocument.parse(cause.signal()));
     }
 
     /** Without path and query, which many receivers use as their password. */
