@@ -196,19 +196,21 @@ public final class Application {
             Settings.of(sources).provide("cluster.config", clusterXml.toString());
         }
         Optional<ProcessConfiguration> configuration;
+        Settings settings;
         try {
             Plugins.installed();
             checkData(Settings.of(sources), groups);
             configuration = configuration(Settings.of(sources));
+            settings = checked(
+                    configuration
+                            .map(shared ->
+                                    sources.withShared(shared.start().join().values()))
+                            .orElse(sources),
+                    groups);
         } catch (StartFailure failure) {
             err.println("bourse: " + failure.getMessage());
             return 1;
         }
-        Settings settings = checked(
-                configuration
-                        .map(shared -> sources.withShared(shared.start().join().values()))
-                        .orElse(sources),
-                groups);
         List<String> faults = settings.faults();
         if (!faults.isEmpty()) {
             faults.forEach(fault -> err.println("bourse: " + fault));
