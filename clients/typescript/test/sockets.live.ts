@@ -105,7 +105,8 @@ describe('the messages of the WebSockets', { timeout: 120_000 }, async () => {
 
   it('of the analysis are as documented', async (test) => {
     const stream = await connect(test, '/v1/analysis/stream');
-    stream.send(...['states', 'signals', 'news'].map((channel) => ({ type: 'subscribe', channel, symbol: '*' })));
+    stream.send(...['states', 'news'].map((channel) => ({ type: 'subscribe', channel, symbol: '*' })));
+    stream.send({ type: 'subscribe', channel: 'signals', symbols: ['*1', '*2'], engine: 'range', after: 'oldest' });
     stream.send({ type: 'ping' });
     await stream.until(({ type }) => type === 'pong');
     await fetch(`${url}/v1/analysis/news`, {

@@ -3934,7 +3934,7 @@ paths:
       description: >-
         No login needed. A signal reports that an engine has put an instrument into another class. Without symbol, the server searches
         the newest 4,096 signals that it has received, and then the history. With after, it returns each signal after that cursor once, oldest first.
-        A page with fewer than limit signals is the last one for now. An expired cursor gets 410 no-longer-kept.
+        A page without next is the last one for now. An expired cursor gets 410 no-longer-kept.
       security: []
       parameters:
         - name: after
@@ -7984,7 +7984,8 @@ components:
       type: object
       required: [signals]
       properties:
-        cursor: {type: string, description: 'Pass it as after to get the next page. Only in responses to a request with after'}
+        cursor: {type: string, description: 'The position after this page, from which to poll or subscribe. Only in responses to a request with after'}
+        next: {type: string, description: 'Equals cursor. Missing on the last page'}
         signals:
           type: array
           items: {$ref: '#/components/schemas/Signal'}

@@ -149,7 +149,8 @@ class RestIT {
             "averages":[{"kind":"simple","period":"1m","price":"101.000000"}],
             "ticks":[{"time":5000000,"price":"101.50","quantity":"20","aggressor":"buy"},
             {"time":4500000,"price":"102.00","quantity":"10"}],
-            "signals":[{"sequence":4,"time":4000000,"symbol":"S00005","engine":"range","version":"1",
+            "signals":[{"id":"S00005:range:1:NEW_LOW:4000:4",
+            "sequence":4,"time":4000000,"symbol":"S00005","engine":"range","version":"1",
             "class":"NEW_LOW","strength":5000,"price":"101.00",
             "reason":"The engine gives no reason. It saw last 101.00"}]}\
             """));

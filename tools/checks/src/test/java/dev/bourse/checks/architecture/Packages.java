@@ -172,6 +172,7 @@ final class Packages {
         "dev.bourse.marketdata.reader.MarketLatency",
         "dev.bourse.state.StateEndpoint",
         "dev.bourse.state.StateVerticle",
+        "dev.bourse.web.WebGroup",
         "dev.bourse.web.bridge.WebMetrics"
     };
 

@@ -136,7 +136,8 @@ public final class RetainedSignals {
                 }
             }
         }
-        return new Api.Signals().signals(found).cursor(cursor.toString());
+        Api.Signals page = new Api.Signals().signals(found).cursor(cursor.toString());
+        return found.size() == limit ? page.next(cursor.toString()) : page;
     }
 
     boolean isLoaded() {

@@ -132,11 +132,14 @@ class ConflatingBufferTest {
     void aRepeatedSignalIsIgnoredUnlessTheFeedWasRestarted() {
         Signal later = new Signal(
                 1, "S00001", new Signal.Source("range", "1"), "INSIDE", 0, new Signal.Cause(1, 99_000), List.of());
-        updates.signals(List.of(StateBatches.signal(1, 5, "NEW_HIGH"), StateBatches.signal(1, 5, "NEW_HIGH")));
+        Signal inside = StateBatches.signal(1, 4, "INSIDE");
+        Signal high = StateBatches.signal(1, 5, "NEW_HIGH");
+        updates.signals(List.of(inside, high, high));
         updates.drainTo(market, log);
-        updates.signals(List.of(StateBatches.signal(1, 4, "INSIDE"), StateBatches.signal(1, 5, "NEW_HIGH"), later));
+        updates.signals(List.of(inside, high, later));
         updates.drainTo(market, log);
-        assertThat(log.newest(10, signal -> true)).containsExactly(later, StateBatches.signal(1, 5, "NEW_HIGH"));
+
+        assertThat(log.newest(10, signal -> true)).containsExactly(later, high, inside);
     }
 
     private static BatchHeader header(long epoch) {
