@@ -73,6 +73,14 @@ export const PANELS: readonly PanelType[] = [
     linked: true,
     load: () => import('./signals/signals-panel.ts'),
   },
+  {
+    id: 'engine',
+    title: 'Engine',
+    group: 'Analysis',
+    linked: true,
+    needsServers: true,
+    load: () => import('./signals/engine-panel.ts'),
+  },
   { id: 'alerts', title: 'Alerts', group: 'Analysis', linked: true, load: () => import('./alerts/alerts-panel.ts') },
 
   // The account

@@ -49,11 +49,17 @@ export async function fetchState(symbol: string, abort: AbortSignal): Promise<In
 }
 
 /** Returns the newest signals of all instruments or of one, oldest first, in the form of frames. */
-export async function fetchSignals(limit: number, symbol?: string, neutral = false): Promise<readonly SignalPart[]> {
+export async function fetchSignals(
+  limit: number,
+  symbol?: string,
+  neutral = false,
+  engine = '',
+): Promise<readonly SignalPart[]> {
   const path = pathOf('v1/analysis/signals', {
     limit,
     neutral: String(neutral),
     ...(symbol === undefined ? {} : { symbol }),
+    ...(engine === '' ? {} : { engine }),
   });
   const answer = await server.call('GET', path);
   return answer.signals.map((signal) => asSignalPart({ ...signal, time: millis(signal.time) })).reverse();

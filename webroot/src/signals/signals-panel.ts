@@ -10,16 +10,13 @@ import { closeOn, inTurn } from '../kit/schedule.ts';
 import { DataTable, type Column } from '../kit/table.ts';
 import { during } from '../kit/value.ts';
 import { decimalText } from '../market/scaled.ts';
-import { feed, showFeedStatus } from '../shell/services.ts';
+import { configuration, feed, showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
+import { engineIds, engineSelect, openEngine } from './engines.ts';
 import { classLabel, reasonText } from './reason.ts';
 import { watchSignals } from './watch.ts';
 
-const SCOPES = [
-  { value: 'all', label: 'Strongest' },
-  { value: 'chosen', label: 'This instrument' },
-] as const;
-type Scope = (typeof SCOPES)[number]['value'];
+type Scope = 'all' | 'chosen';
 
 /** A signal. If it is one of the strongest, it stands for an event. */
 interface Row extends SignalPart {
@@ -41,7 +38,6 @@ function why({ reason, event }: Row): unknown {
 }
 
 const COLUMNS: readonly Column<Row>[] = [
-  { title: 'Time', text: ({ time }) => formatClock(time) },
   { title: 'Symbol', text: ({ symbol }) => symbol },
   { title: 'Signal', text: (signal) => signal.class, cell: (signal) => classLabel(signal.class) },
   {
@@ -53,13 +49,8 @@ const COLUMNS: readonly Column<Row>[] = [
   { title: 'Why', wrap: true, text: ({ reason }) => reasonText(reason), cell: why },
 ];
 
-/**
- * The strongest signals of the market, or all of one instrument, with their reasons. A row opens the chart at its
- * moment, and its button explains the signal.
- */
-export function mount(panel: Panel): void {
-  const scope = panel.setting<Scope>('scope', 'all');
-  const neutral = panel.setting('neutral', false);
+/** A table of signals. A row opens the chart at its moment, and its button explains the signal. */
+export function signalTable(panel: Panel, tools?: () => unknown, formatTime = formatClock): DataTable<Row> {
   const explain = async (signal: SignalPart): Promise<void> =>
     (await import('./explanation.ts')).explain(signal, panel);
   const reveal = ({ symbol, time, price, priceDecimals = 0, class: name }: Row): void => {
@@ -68,29 +59,59 @@ export function mount(panel: Panel): void {
   };
   const table = new DataTable<Row>({
     label: 'Signals',
-    columns: [...COLUMNS, { title: '', cell: (signal) => iconButton('help', 'Explain', () => void explain(signal)) }],
+    columns: [
+      { title: 'Time', text: ({ time }) => formatTime(time) },
+      ...COLUMNS,
+      { title: '', cell: (signal) => iconButton('help', 'Explain', () => void explain(signal)) },
+    ],
     key: (row) => (row.event ? row.symbol : keyOf(row)),
     empty: 'No signals yet.',
     activate: reveal,
-    tools: () =>
+    ...(tools && { tools }),
+  });
+  table.element.classList.add('signals');
+  return table;
+}
+
+/** The strongest signals of the market, or all signals of one instrument or engine, with their reasons. */
+export function mount(panel: Panel): void {
+  const scope = panel.setting<Scope>('scope', 'all');
+  const neutral = panel.setting('neutral', false);
+  const engine = panel.setting<string>('engine', '');
+  const engines = engineIds(panel);
+  const table = signalTable(
+    panel,
+    () =>
       html`${segments<Scope>({
           label: 'Signals to show',
-          options: SCOPES,
+          options: [
+            { value: 'all', label: engine.value ? 'All' : 'Strongest' },
+            { value: 'chosen', label: 'This instrument' },
+          ],
           value: scope.value === 'chosen' ? 'chosen' : 'all',
           change: (value) => scope.set(value),
         })}
+        ${engineSelect(['', ...engines.value], engine)}
         <button
           type="button"
           class="button ghost"
           title="Also show the returns to normal"
-          ?hidden=${scope.value !== 'chosen'}
+          ?hidden=${scope.value !== 'chosen' && !engine.value}
           aria-pressed=${neutral.value}
           @click=${() => neutral.set(!neutral.value)}
         >
           Neutral
+        </button>
+        <button
+          type="button"
+          class="button ghost"
+          ?hidden=${!engine.value || !!configuration.value.sandbox}
+          @click=${() => openEngine(panel, engine.value)}
+        >
+          Dashboard
         </button>`,
-  });
-  table.element.classList.add('signals');
+  );
+  engines.watch(table.refresh, panel.closed);
   panel.root.append(table.element);
   panel.status('loading');
 
@@ -108,6 +129,7 @@ export function mount(panel: Panel): void {
             panel.status('ready');
           },
           withNeutral,
+          engine.value,
         );
       },
       shown,
@@ -124,12 +146,17 @@ export function mount(panel: Panel): void {
     };
     closeOn(until, feed.strongest(changed));
   };
+  const showScope = (value: Scope, until: AbortSignal): void => {
+    if (value === 'chosen') {
+      during(panel.symbol, show, until);
+    } else if (engine.value) {
+      show(undefined, until);
+    } else {
+      showStrongest(until);
+    }
+  };
   panel.whileVisible((visible) => {
     showFeedStatus(panel, visible);
-    during(
-      scope,
-      (value, until) => (value === 'chosen' ? during(panel.symbol, show, until) : showStrongest(until)),
-      visible,
-    );
+    during(engine, (_, until) => during(scope, showScope, until), visible);
   });
 }

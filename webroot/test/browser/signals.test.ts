@@ -50,7 +50,6 @@ describe('signals', () => {
 
     await page.keyboard.press('Enter');
     await expect(page.getByTestId('reason')).toContainText('The short average is now above');
-    await expect(page.getByTestId('outcomes')).toContainText('no earlier signal of this kind');
     await expect(page.getByRole('dialog')).not.toContainText('byte');
     await page.getByText('Check the calculation').press('Enter');
     await expect(page.getByTestId('verdict')).toHaveText('Equal to the byte');
@@ -72,18 +71,10 @@ describe('signals', () => {
     await expect.poll(() => candles.getAttribute('aria-label')).toContain(symbol);
   });
 
-  it('hide the returns to normal, and say in the language of the user what followed such signals @live @long', async () => {
-    // A market of a few minutes has too few cases.
-    const outcomes = [
-      { seconds: 60, cases: 40, rises: 22, falls: 16, median: 0.0012 },
-      { seconds: 300, cases: 12, rises: 3, falls: 9, median: -0.004 },
-      { seconds: 1800, cases: 2, rises: 2, falls: 0, median: 0.05 },
-    ];
+  it('hide the returns to normal, and give their reasons in the language of the user @live @long', async () => {
     const { page } = await open({
       path: '?panels=signals,chart',
       device: { locale: 'de-DE' },
-      prepare: ({ network }) =>
-        network.mock(/signals\/outcomes/, () => reply<'GET', '/v1/analysis/signals/outcomes'>({ outcomes })),
     });
     const rows = page.locator('[data-panel=signals] tbody tr');
     const neutral = rows.filter({ hasText: /Inside|Normal/ });
@@ -97,13 +88,51 @@ describe('signals', () => {
     await expectSound(page, '[data-panel=signals]');
 
     await page.keyboard.press('Enter');
-    await expect(page.getByTestId('outcomes').locator('tbody tr')).toHaveText([
-      /1 min\s*40\s*\+0,12%\s*55%\s*40%/,
-      /5 min\s*12\s*.0,40%\s*25%\s*75%/,
-      /30 min\s*2\s*too few to tell/,
-    ]);
     await expectSound(page, 'dialog');
     await page.getByRole('button', { name: 'Show on the chart' }).press('Enter');
     await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
+  });
+
+  it('are filtered by engine, and lead to its dashboard', async () => {
+    const stock = await newStock();
+    const horizons = [
+      {
+        horizon: '5m',
+        verdict: 'outperforms',
+        completed: 40,
+        compared: 40,
+        independent: 22,
+        hitRate: 0.55,
+        meanExcess: 0.0012,
+        low: 0.0002,
+        high: 0.0022,
+      } as const,
+      { horizon: '1d', verdict: 'too-little-data', completed: 0, compared: 0, independent: 0 } as const,
+    ];
+    const classes = [{ version: '1', class: 'ABOVE', signals: 41, startTime: 0, endTime: 0, horizons }];
+    const { page } = await open({
+      path: `?panels=signals#${stock.symbol}`,
+      prepare: ({ network }) =>
+        network.mock(/crossover\/scorecard/, () =>
+          reply<'GET', '/v1/analysis/engines/{engine}/scorecard'>({ engine: 'crossover', updating: false, classes }),
+        ),
+    });
+    const rows = page.locator('[data-panel=signals] tbody tr');
+    await page.getByRole('radio', { name: 'This instrument' }).press('Enter');
+    await stock.trade('100.10', 7);
+    await expect(rows).toHaveText([/Above/]);
+
+    await page.getByRole('combobox', { name: 'Engine' }).selectOption('reversion');
+    await expect(rows).toHaveCount(0);
+    await page.getByRole('combobox', { name: 'Engine' }).selectOption('crossover');
+    await expect(rows).toHaveText([/Above/]);
+    await page.getByRole('button', { name: 'Dashboard' }).press('Enter');
+
+    await expect(page.locator('.scorecard tbody tr')).toHaveText([
+      /5 min.*55%.*\+0.120%.*Beat the market/s,
+      /1 day.*Too little data/s,
+    ]);
+    await expect(page.getByRole('group', { name: 'Above' }).getByRole('button').first()).toBeVisible();
+    await expectSound(page, '[data-panel=engine]');
   });
 });

@@ -3964,49 +3964,56 @@ paths:
             application/json:
               schema: {$ref: '#/components/schemas/Signals'}
         default: {$ref: '#/components/responses/Refused'}
-  /v1/analysis/signals/outcomes:
+  /v1/analysis/engines:
     x-group: web
     get:
-      operationId: signalOutcomes
+      operationId: listEngines
       tags: [Analysis]
-      summary: Get what the price did after such signals before
-      description: >-
-        No login needed. The five parameters are fields of a signal. The cases are the earlier signals of this instrument, engine,
-        version and class, in up to 1,500 minutes with trades. Each begins with the close of its minute, has ended before the time,
-        and overlaps no other.
+      summary: List the engines
+      description: No login needed. Includes built-in and stored engines.
       security: []
-      parameters:
-        - name: symbol
-          in: query
-          required: true
-          description: The instrument
-          schema: {$ref: '#/components/schemas/InstrumentSymbol'}
-        - name: engine
-          in: query
-          required: true
-          description: Id of the engine, such as range
-          schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$'}
-        - name: version
-          in: query
-          required: true
-          description: Version of the engine
-          schema: {type: string, minLength: 1, maxLength: 64}
-        - name: class
-          in: query
-          required: true
-          description: The class, such as NEW_HIGH
-          schema: {type: string, minLength: 1, maxLength: 64}
-        - name: time
-          in: query
-          required: true
-          description: Nothing after this time is used
-          schema: {$ref: '#/components/schemas/Timestamp', minimum: 0, maximum: 9007199254740991}
       responses:
         '200':
-          description: The outcomes after 1, 5 and 30 minutes
+          description: The engine IDs in alphabetical order
           content:
             application/json:
-              schema: {$ref: '#/components/schemas/SignalOutcomes'}
+              schema: {$ref: '#/components/schemas/EngineIds'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/analysis/engines/{engine}:
+    x-group: web
+    get:
+      operationId: getEngine
+      tags: [Analysis]
+      summary: Get an engine's status and the instruments in each class
+      description: No login needed. The response can be two seconds old.
+      security: []
+      parameters:
+        - $ref: '#/components/parameters/EngineInPath'
+      responses:
+        '200':
+          description: The latest version of the engine
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/AnalysisEngine'}
+        default: {$ref: '#/components/responses/Refused'}
+  /v1/analysis/engines/{engine}/scorecard:
+    x-group: web
+    get:
+      operationId: engineScorecard
+      tags: [Analysis]
+      summary: Get the forward returns of an engine's signals
+      description: >-
+        No login needed. Covers all recorded signals, except neutral ones and those of derived topics. Returns start at the open of the
+        first minute or session after the signal, and are adjusted for splits. The result is cached, and needs the history group.
+      security: []
+      parameters:
+        - $ref: '#/components/parameters/EngineInPath'
+      responses:
+        '200':
+          description: The scorecard
+          content:
+            application/json:
+              schema: {$ref: '#/components/schemas/Scorecard'}
         default: {$ref: '#/components/responses/Refused'}
   /v1/analysis/signals/explanation:
     x-group: web
@@ -4499,6 +4506,12 @@ components:
       required: true
       description: Length of a candle in seconds. 604800 is a week from Monday, 2592000 is a calendar month
       schema: {type: integer, format: int64, enum: [1, 60, 300, 3600, 86400, 604800, 2592000]}
+    EngineInPath:
+      name: engine
+      in: path
+      required: true
+      description: The engine's ID, such as range
+      schema: {type: string, pattern: '^[A-Za-z0-9._-]{1,64}$'}
     SymbolInPath:
       name: symbol
       in: path
@@ -7582,22 +7595,64 @@ components:
         price: {$ref: '#/components/schemas/DecimalText', description: Price of that trade. Missing if the engine did not use it}
         reason: {type: string, description: 'Why it was sent, as an English sentence for people'}
         neutral: {type: boolean, description: "True for a return to the engine's normal class, else missing"}
-    SignalOutcomes:
+    EngineIds:
       type: object
-      required: [outcomes]
+      required: [engines]
       properties:
-        outcomes:
-          type: array
-          items:
-            type: object
-            required: [seconds, cases, rises, falls]
-            properties:
-              seconds: {type: integer, format: int64, description: Length of each case}
-              cases: {type: integer, format: int64, description: Number of earlier signals that count}
-              rises: {type: integer, format: int64, description: Cases in which the price rose}
-              falls: {type: integer, format: int64, description: Cases in which it fell}
-              median: {type: number, description: 'Median change of the price. 0.01 is 1 %. Missing without cases'}
-      examples: [{outcomes: [{seconds: 60, cases: 40, rises: 22, falls: 16, median: 0.0002}, {seconds: 1800, cases: 0, rises: 0, falls: 0}]}]
+        engines: {type: array, items: {type: string}}
+      examples: [{engines: [crossover, range, reversion]}]
+    AnalysisEngine:
+      type: object
+      required: [engine, version, status, details, classes]
+      properties:
+        engine: {type: string}
+        version: {type: string}
+        status: {type: string, enum: [loading, warming-up, running, failing, suspended]}
+        details: {type: array, items: {type: string}, description: 'Errors and missing inputs, without exception messages or stack traces'}
+        classes: {type: array, items: {$ref: '#/components/schemas/EngineClass'}}
+      examples: [{engine: trend, version: '1', status: running, details: [], classes: [{class: UP, neutral: false, symbols: [ACME]}]}]
+    EngineClass:
+      type: object
+      required: [class, neutral, symbols]
+      properties:
+        class: {type: string}
+        neutral: {type: boolean}
+        symbols: {type: array, items: {type: string}, description: 'The instruments now in this class. Empty for the neutral class, which has all others'}
+    Scorecard:
+      type: object
+      required: [engine, updating, classes]
+      properties:
+        engine: {type: string}
+        updating: {type: boolean, description: Whether a newer result is being computed}
+        updateTime: {$ref: '#/components/schemas/Timestamp', description: 'When this result was computed. Missing until the first result after a restart is ready'}
+        classes: {type: array, items: {$ref: '#/components/schemas/ScorecardClass'}}
+      examples: [{engine: trend, updating: false, updateTime: 1772463600000000, classes: [{version: '1', class: UP, signals: 1, startTime: 1772463000000000,
+        endTime: 1772463000000000, horizons: [{horizon: 1d, verdict: too-little-data, completed: 0, compared: 0, independent: 0}]}]}]
+    ScorecardClass:
+      type: object
+      required: [version, class, signals, startTime, endTime, horizons]
+      properties:
+        version: {type: string}
+        class: {type: string}
+        signals: {type: integer, format: int64}
+        startTime: {$ref: '#/components/schemas/Timestamp', description: The minute of the first signal}
+        endTime: {$ref: '#/components/schemas/Timestamp', description: The minute of the latest signal}
+        horizons: {type: array, items: {$ref: '#/components/schemas/ScorecardHorizon'}}
+    ScorecardHorizon:
+      type: object
+      description: Returns and rates are fractions, so 0.01 is 1 %. Unknown values are missing
+      required: [horizon, verdict, completed, compared, independent]
+      properties:
+        horizon: {type: string, description: '1m, 5m or 30m in minutes, or 1d, 5d or 10d in trading days'}
+        verdict: {type: string, enum: [outperforms, underperforms, inconclusive, too-little-data, no-market]}
+        completed: {type: integer, format: int64, description: Signals whose horizon has ended. Those with the same instrument and entry count once}
+        meanReturn: {type: number, description: Mean return of the completed signals}
+        compared: {type: integer, format: int64, description: Completed signals that have a market return. The following fields describe these}
+        independent: {type: integer, format: int64, description: Effective sample size after allowing for overlap. An interval needs 10}
+        hitRate: {type: number, description: Fraction that beat the market}
+        meanExcess: {type: number, description: Mean return relative to the equal-weighted market}
+        low: {type: number, description: Lower end of the 95 % confidence interval of meanExcess}
+        high: {type: number, description: Upper end of that interval}
     AlertPrice:
       description: a decimal number as text with up to 24 digits on each side of the point
       type: string

@@ -82,6 +82,13 @@ final class AsyncEngines {
         return registry;
     }
 
+    /** The latest version of each stored engine, even if it is not running yet, with the current classes. */
+    List<RegistryClasses.Entry> latestVersions() {
+        return registry.checkpoint()
+                .with(offersInUse().stream().map(EngineOffer::version).toList(), Map.of())
+                .engines();
+    }
+
     EngineCalls calls() {
         return calls;
     }

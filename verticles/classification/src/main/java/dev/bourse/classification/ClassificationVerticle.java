@@ -2,7 +2,6 @@ package dev.bourse.classification;
 
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint;
 import dev.bourse.classification.checkpoint.ClassificationCheckpoint.EngineIdentity;
-import dev.bourse.classification.engine.Engine;
 import dev.bourse.classification.log.ResultLog;
 import dev.bourse.classification.partition.EngineOffer;
 import dev.bourse.market.message.Signal;
@@ -16,8 +15,6 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.flow.InboundSequence;
 import io.vertx.core.Future;
 import io.vertx.core.VerticleBase;
-import io.vertx.core.json.JsonArray;
-import io.vertx.core.json.JsonObject;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -133,7 +130,7 @@ final class ClassificationVerticle extends VerticleBase {
                 publisher,
                 () -> watermark,
                 explainer,
-                this::classesByEngine);
+                new EngineOverview(node, engines, classifiers, later));
         receiver = new BatchReceiver<>(
                 vertx,
                 Stage.STATES,
@@ -146,16 +143,6 @@ final class ClassificationVerticle extends VerticleBase {
                         found -> engines.metrics().recordFailover(node.clock().monotonicNanos() - startedNanos));
         queries.registered().onSuccess(found -> publisher.announce());
         return Future.all(queries.registered(), receiver.registered(), checkpointer.registered());
-    }
-
-    /** An engine of the registry replaces a local one with its id. */
-    private JsonObject classesByEngine() {
-        JsonObject classes = new JsonObject();
-        for (Engine.Cost cost : Engine.Cost.values()) {
-            engines.of(cost).forEach(engine -> classes.put(engine.id(), new JsonArray(engine.classes())));
-        }
-        later.registry().versions().forEach(version -> classes.put(version.engine(), new JsonArray(version.classes())));
-        return classes;
     }
 
     private void restore(ClassificationHistory.Restored restored) {

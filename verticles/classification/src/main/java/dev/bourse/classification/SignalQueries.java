@@ -16,7 +16,6 @@ import io.vertx.core.json.JsonObject;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -33,14 +32,13 @@ final class SignalQueries {
     private final LongSupplier watermark;
     private final MessageConsumer<JsonObject> consumer;
     private final SignalExplainer explainer;
-    private final Supplier<JsonObject> engines;
+    private final EngineOverview engines;
     private final SignalCache cache;
     private final Optional<CacheWriter> cacheWriter;
 
     /**
      * @param capacity number of signals that are kept for queries
      * @param before the signals of previous owners, oldest first
-     * @param engines the classes of each engine that runs now
      */
     SignalQueries(
             Node node,
@@ -50,7 +48,7 @@ final class SignalQueries {
             BatchPublisher<SignalBatch> publisher,
             LongSupplier watermark,
             SignalExplainer explainer,
-            Supplier<JsonObject> engines) {
+            EngineOverview engines) {
         this.explainer = explainer;
         this.engines = engines;
         this.recent = new RecentSignals(capacity);
@@ -102,15 +100,20 @@ final class SignalQueries {
         if (publisher.observers().takes(message)) {
             return;
         }
-        if ("engines".equals(message.body().getValue("op"))) {
-            message.reply(engines.get());
-            return;
+        switch (String.valueOf(message.body().getValue("op"))) {
+            case "engines" -> message.reply(engines.classNames());
+            case "statuses" -> message.reply(engines.statuses());
+            case "members" -> reply(message, engines.classes());
+            case "explain" -> reply(message, earlier.transform(known -> explain(message.body())));
+            default -> answerRecent(message);
         }
-        if ("explain".equals(message.body().getValue("op"))) {
-            earlier.transform(known -> explain(message.body()))
-                    .onComplete(message::reply, failure -> message.fail(500, String.valueOf(failure.getMessage())));
-            return;
-        }
+    }
+
+    private static void reply(Message<JsonObject> message, Future<JsonObject> response) {
+        response.onComplete(message::reply, failure -> message.fail(500, String.valueOf(failure.getMessage())));
+    }
+
+    private void answerRecent(Message<JsonObject> message) {
         try {
             RecentQuery query = RecentQuery.of(message.body());
             earlier.onComplete(known -> message.reply(new SignalBatch(

@@ -5,6 +5,7 @@ import dev.bourse.exchange.follow.ModelSnapshots;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.ImportedSeeds;
+import dev.bourse.history.query.RecordedScores;
 import dev.bourse.history.query.SimulatedSeeds;
 import dev.bourse.history.storage.HistoryFolder;
 import dev.bourse.history.storage.ParquetFiles;
@@ -98,6 +99,8 @@ public final class HistoryGroup extends ServiceGroup {
                 new TradeCandleQueries(node, database, options.query(), calendar, recorders::tradesUntil);
 
         RecordedSignalQueries signals = new RecordedSignalQueries(node, database, options.query());
+        serveScorecards(
+                node, new RecordedScores(history, calendar, options.query().megabytes()));
         Future<?> seeds = serveSeeds(node, history, calendar);
         onStop(() -> Future.join(recorders.stop(), maintenance.stop()));
         onStop(() -> Future.join(bars.close(), tradeCandles.close(), signals.close()));
@@ -122,6 +125,11 @@ public final class HistoryGroup extends ServiceGroup {
                     maintenance.start();
                     LOG.info("history: recording to {}", options.folder());
                 });
+    }
+
+    private void serveScorecards(Node node, RecordedScores scores) {
+        onStop(new ScorecardQueries(node, scores)::close);
+        closeOnStop(node, scores);
     }
 
     private Future<?> serveSeeds(Node node, HistoryFolder history, TradingCalendar calendar) {

@@ -17,7 +17,6 @@ import io.vertx.core.eventbus.Message;
 import io.vertx.core.eventbus.MessageConsumer;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -25,8 +24,6 @@ import org.jspecify.annotations.Nullable;
 /** Answers requests for old signals on the event bus. Workers run the queries. */
 final class RecordedSignalQueries {
     private static final int FAILED = 500;
-    /** How far the search for earlier signals of one kind goes back. */
-    private static final Duration EARLIER = Duration.ofDays(7);
 
     private final Node node;
     private final HistoryDatabase database;
@@ -57,14 +54,6 @@ final class RecordedSignalQueries {
         return " AND sequence = " + tick.sequence() + " AND time = epoch_ms(" + tick.time() + ")";
     }
 
-    private static String onePerMinute(SignalRequest.Earlier kind) {
-        return " AND version = " + HistorySql.quoted(kind.version())
-                + " AND class = " + HistorySql.quoted(kind.signalClass())
-                + " AND time < epoch_ms(" + kind.before() + ")"
-                + " AND time >= epoch_ms(" + Math.max(0, kind.before() - EARLIER.toMillis()) + ")"
-                + " QUALIFY row_number() OVER (PARTITION BY date_trunc('minute', time) ORDER BY sequence) = 1";
-    }
-
     static String sql(SignalRequest request) {
         return "SELECT epoch_ms(time), symbol, sequence, engine, version, class, strength, inputs FROM signals"
                 + " WHERE true"
@@ -76,7 +65,6 @@ final class RecordedSignalQueries {
                         .orElse("")
                 + request.cause().map(RecordedSignalQueries::condition).orElse("")
                 + (request.neutral() ? "" : " AND NOT " + RecordedSignal.isNeutral())
-                + request.earlier().map(RecordedSignalQueries::onePerMinute).orElse("")
                 + " ORDER BY time DESC, sequence DESC LIMIT " + request.limit();
     }
 

@@ -10,6 +10,7 @@ import dev.bourse.history.query.CsvRows;
 import dev.bourse.history.query.HistoryDatabase;
 import dev.bourse.history.query.QueryException;
 import dev.bourse.history.query.QueryLimits;
+import dev.bourse.history.query.RecordedScores;
 import dev.bourse.history.record.BatchRows;
 import dev.bourse.history.record.RowBuilder;
 import dev.bourse.history.storage.HistoryFolder;
@@ -28,11 +29,13 @@ import dev.bourse.market.message.BatchHeader;
 import dev.bourse.market.message.TickBatch;
 import dev.bourse.market.message.TickBatchBuilder;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.market.score.HorizonScore;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.time.Clock;
 import io.vertx.core.Vertx;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
@@ -397,6 +400,43 @@ class HistoryQueryTest {
 
         assertEquals(TODAY, files.latestDay(TODAY.plusYears(13)));
         assertEquals(TODAY.minusDays(1), files.latestDay(TODAY.minusDays(1)));
+    }
+
+    @Test
+    void scoresAreAdjustedForSplitsFollowLateTicksAndSurviveARestart() throws IOException, SQLException {
+        try (Journal journal = Journal.open(history, HistoryTable.SIGNALS)) {
+            RowBuilder rows = new RowBuilder();
+            rows.row(NOON.toEpochMilli() * 1_000)
+                    .put("M&M 'B'")
+                    .put(1)
+                    .put("trend")
+                    .put("1")
+                    .put("UP")
+                    .put(0)
+                    .skip()
+                    .end();
+            journal.append(rows.lines(), "1");
+        }
+        add(70, 10_000, 1, 0);
+        add(125, 2, 1, TickFlags.SPLIT);
+        add(130, 5_500, 1, 0);
+        add(3 * 86_400, 5_500, 1, 0);
+        convertAdded();
+        try (RecordedScores running = new RecordedScores(history, TradingCalendar.of("continuous"), 256);
+                RecordedScores restarted = new RecordedScores(history, TradingCalendar.of("continuous"), 256)) {
+            assertEquals(new BigDecimal("0.10000000"), afterOneMinute(running).meanReturn());
+            assertEquals("no-market", afterOneMinute(running).verdict());
+
+            add(121, 12_000, 1, 0);
+            convertAdded();
+
+            assertEquals(new BigDecimal("0.20000000"), afterOneMinute(running).meanReturn());
+            assertEquals(running.update(Universe.EMPTY), restarted.update(Universe.EMPTY));
+        }
+    }
+
+    private static HorizonScore afterOneMinute(RecordedScores scores) throws IOException {
+        return scores.update(Universe.EMPTY).getFirst().horizons().getFirst();
     }
 
     @Test

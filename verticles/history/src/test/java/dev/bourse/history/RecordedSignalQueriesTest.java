@@ -22,12 +22,6 @@ class RecordedSignalQueriesTest {
         assertThat(sequences(ALL.withNeutral(false))).containsExactly(7L, 6L, 5L, 3L, 1L);
     }
 
-    @Test
-    void earlierSignalsOfOneKindComeOnceForEachMinute() throws SQLException {
-        assertThat(sequences(ALL.like(new SignalRequest.Earlier("1", "NEW_HIGH", 120_000))))
-                .containsExactly(5L, 1L);
-    }
-
     private static List<Long> sequences(SignalRequest request) throws SQLException {
         try (Connection database = DriverManager.getConnection("jdbc:duckdb:");
                 Statement statement = database.createStatement()) {

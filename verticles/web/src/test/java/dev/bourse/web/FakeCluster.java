@@ -12,6 +12,7 @@ import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateBatch;
 import dev.bourse.market.message.StateField;
 import dev.bourse.market.message.TickFlags;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.BatchMessageCodec;
 import dev.bourse.platform.bus.BatchPublisher;
@@ -253,6 +254,15 @@ public final class FakeCluster implements InstrumentRegistry, Telemetry {
     private void signals(int partition, Message<JsonObject> query) {
         if (signals.get(partition).observers().takes(query)) {
             observing(query);
+            return;
+        }
+        if (List.of("members", "statuses").contains(query.body().getString("op"))) {
+            Api.EngineClass low =
+                    new Api.EngineClass().class_("NEW_LOW").neutral(false).symbols(List.of("S" + partition));
+            Api.AnalysisEngine engine =
+                    new Api.AnalysisEngine().engine("range").version("1").classes(List.of(low));
+            engine.status(partition == 1 ? "failing" : "running").details(List.of());
+            query.reply(JsonObject.of("node", "node-" + partition, "engines", JsonArray.of(engine.json())));
             return;
         }
         if ("explain".equals(query.body().getString("op"))) {

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 import static org.hamcrest.Matchers.equalTo;
 
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.Stage;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.Contract;
@@ -192,12 +193,16 @@ class RestIT {
     }
 
     @Test
-    void theOutcomesOfASignalUseOnlyTheCasesThatHadEndedBeforeIt() throws Exception {
-        String path = "/v1/analysis/signals/outcomes?symbol=S00005&engine=range&version=1&class=NEW_LOW&time=";
+    void anEngineHasTheInstrumentsOfAllPartitionsAndTheWorstStatus() throws Exception {
+        Api.AnalysisEngine engine = new Api.AnalysisEngine(valid("getEngine", get("/v1/analysis/engines/range")));
 
-        assertThat(valid("signalOutcomes", get(path + 400_000_000)).getJsonArray("outcomes"))
-                .map(outcome -> ((JsonObject) outcome).getInteger("cases"))
-                .containsExactly(1, 1, 0);
+        assertThat(engine.status()).isEqualTo("failing");
+        assertThat(engine.classes().getFirst().symbols()).contains("S0", "S1");
+        assertThat(valid("listEngines", get("/v1/analysis/engines")).getJsonArray("engines"))
+                .containsExactly("range");
+        assertThat(get("/v1/analysis/engines/none").json().getString("code")).isEqualTo("unknown-engine");
+        assertThat(get("/v1/analysis/engines/range/scorecard").json().getString("detail"))
+                .contains("need the history group");
     }
 
     @Test

@@ -13,26 +13,14 @@ import java.util.Optional;
  * @param cause only signals of this tick
  * @param limit most signals
  * @param neutral whether {@linkplain Signal#neutral neutral} signals are wanted too
- * @param earlier only signals of this version and class before this time. The history answers with one for each minute
  */
 public record SignalRequest(
-        Optional<String> symbol,
-        Optional<String> engine,
-        Optional<Signal.Cause> cause,
-        int limit,
-        boolean neutral,
-        Optional<Earlier> earlier) {
+        Optional<String> symbol, Optional<String> engine, Optional<Signal.Cause> cause, int limit, boolean neutral) {
     /** The address of the history on the event bus. */
     public static final String ADDRESS = "history.signals";
 
-    /** The signals of one version and class before a time, in milliseconds since 1970. */
-    public record Earlier(String version, String signalClass, long before) {
-        private boolean matches(Signal signal) {
-            return signal.source().version().equals(version)
-                    && signal.signalClass().equals(signalClass)
-                    && signal.cause().time() < before;
-        }
-    }
+    /** The history's address for scorecards. A request is an engine ID, and the reply is the API's Scorecard. */
+    public static final String SCORECARD_ADDRESS = "history.scorecard";
 
     /** A request for the signals of all ticks. */
     public SignalRequest(Optional<String> symbol, Optional<String> engine, int limit) {
@@ -41,17 +29,12 @@ public record SignalRequest(
 
     /** A request for signals of all classes. */
     public SignalRequest(Optional<String> symbol, Optional<String> engine, Optional<Signal.Cause> cause, int limit) {
-        this(symbol, engine, cause, limit, true, Optional.empty());
+        this(symbol, engine, cause, limit, true);
     }
 
     /** This request with or without neutral signals. */
     public SignalRequest withNeutral(boolean wanted) {
-        return new SignalRequest(symbol, engine, cause, limit, wanted, earlier);
-    }
-
-    /** This request for earlier signals of one kind. */
-    public SignalRequest like(Earlier kind) {
-        return new SignalRequest(symbol, engine, cause, limit, neutral, Optional.of(kind));
+        return new SignalRequest(symbol, engine, cause, limit, wanted);
     }
 
     /** Reads the message of {@link #json}. */
@@ -62,9 +45,7 @@ public record SignalRequest(
                 Optional.ofNullable(message.getLong("sequence"))
                         .map(sequence -> new Signal.Cause(sequence, message.getLong("time"))),
                 message.getInteger("limit"),
-                message.getBoolean("neutral", true),
-                Optional.ofNullable(message.getLong("before"))
-                        .map(before -> new Earlier(message.getString("version"), message.getString("class"), before)));
+                message.getBoolean("neutral", true));
     }
 
     /** The message on the event bus. */
@@ -73,9 +54,7 @@ public record SignalRequest(
         symbol.ifPresent(text -> message.put("symbol", text));
         engine.ifPresent(text -> message.put("engine", text));
         cause.ifPresent(tick -> message.put("sequence", tick.sequence()).put("time", tick.time()));
-        earlier.ifPresent(kind -> message.put("version", kind.version)
-                .put("class", kind.signalClass)
-                .put("before", kind.before));
+
         return message;
     }
 
@@ -84,7 +63,6 @@ public record SignalRequest(
         return (cause.isEmpty() || cause.get().equals(signal.cause()))
                 && (symbol.isEmpty() || symbol.get().equals(signal.symbol()))
                 && (engine.isEmpty() || engine.get().equals(signal.source().engine()))
-                && (neutral || !signal.neutral())
-                && (earlier.isEmpty() || earlier.get().matches(signal));
+                && (neutral || !signal.neutral());
     }
 }

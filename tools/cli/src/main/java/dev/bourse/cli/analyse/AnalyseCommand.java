@@ -27,7 +27,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "analyse",
         description = {
-            "Writes bars, states and signals for files of trades, quotes or bars.",
+            "Writes bars, states, signals and their scorecard for files of trades, quotes or bars.",
             "Rows that cannot be used go to rejects.csv. The exit code is 1 for an invalid file or setting, 2 for an"
                     + " invalid command line, and 3 if rows were dropped or an engine failed."
         })
@@ -55,7 +55,8 @@ public final class AnalyseCommand implements Callable<Integer> {
             names = "--tables",
             split = ",",
             paramLabel = "TABLE",
-            description = "Tables to compute and write (default: bars,states,signals). Bars alone are the fastest.")
+            description =
+                    "Tables to compute and write (default: bars,states,signals,scorecard). Bars alone are the fastest.")
     private List<Table> tables = List.of(Table.values());
 
     @Option(names = "--trades", description = "Also writes each trade with the quote in force.")
@@ -81,6 +82,10 @@ public final class AnalyseCommand implements Callable<Integer> {
         if (!engines.isEmpty() && !tables.contains(Table.SIGNALS)) {
             throw new IllegalArgumentException("--engines: '" + String.join(",", engines)
                     + "' is not allowed without signals, add them to --tables");
+        }
+        if (tables.contains(Table.SCORECARD) && !tables.contains(Table.SIGNALS)) {
+            throw new IllegalArgumentException(
+                    "--tables: 'scorecard' is not allowed without signals, add them to the list");
         }
         input.checkOutput(directory);
         try (NamedEngines loaded = NamedEngines.load(engines, options)) {
@@ -131,7 +136,11 @@ public final class AnalyseCommand implements Callable<Integer> {
                 Locale.ROOT,
                 "written   %s%,d rejects in %s%n",
                 result.rows().entrySet().stream()
-                        .map(rows -> String.format(Locale.ROOT, "%,d %s, ", rows.getValue(), rows.getKey()))
+                        .map(rows -> String.format(
+                                Locale.ROOT,
+                                "%,d %s, ",
+                                rows.getValue(),
+                                rows.getKey() == Table.SCORECARD ? "scorecard rows" : rows.getKey()))
                         .collect(Collectors.joining()),
                 report.rejections(),
                 directory);

@@ -37,6 +37,7 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
     private final @Nullable BarsTable barsTable;
     private final @Nullable StatesTable statesTable;
     private final @Nullable SignalsTable signalsTable;
+    private final @Nullable ScorecardTable scorecard;
     private final long[] minuteEnds;
 
     /** Number of rows written and of inexact cancels, and the reason for each derived topic without a value. */
@@ -63,7 +64,8 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
         TableFormat format = tables.format();
         this.barsTable = tables.has(Table.BARS) ? new BarsTable(directory, format, rules.bars()) : null;
         this.statesTable = tables.has(Table.STATES) ? new StatesTable(directory, format, rules.layout()) : null;
-        this.signalsTable = tables.has(Table.SIGNALS) ? new SignalsTable(directory, format, engines) : null;
+        this.scorecard = tables.has(Table.SCORECARD) ? new ScorecardTable(recording, rules.calendar()) : null;
+        this.signalsTable = tables.has(Table.SIGNALS) ? new SignalsTable(directory, format, engines, scorecard) : null;
         this.classifier = signalsTable == null
                 ? null
                 : new ClassifierThread(engines, named::status, rules.layout(), signalsTable);
@@ -114,7 +116,7 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
     }
 
     /** Writes the last states and the remaining bars, sorted by symbol. */
-    private Result finish() {
+    private Result finish() throws IOException {
         Map<String, String> undefined = states.finish();
         if (batched != null) {
             batched.flush();
@@ -134,6 +136,9 @@ final class Analysis implements StateReplay.Listener, AutoCloseable {
         if (classifier != null && signalsTable != null) {
             classifier.finish();
             rows.put(Table.SIGNALS, signalsTable.rows());
+        }
+        if (scorecard != null) {
+            rows.put(Table.SCORECARD, scorecard.write(tables.directory(), tables.format()));
         }
         return new Result(rows, states.estimates(), undefined);
     }

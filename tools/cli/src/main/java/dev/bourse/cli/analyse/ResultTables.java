@@ -10,7 +10,8 @@ record ResultTables(Set<Table> tables, Path directory, TableFormat format) {
     enum Table {
         BARS,
         STATES,
-        SIGNALS;
+        SIGNALS,
+        SCORECARD;
 
         @Override
         public String toString() {

@@ -10,9 +10,11 @@ import dev.bourse.files.table.TableWriter;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.StateField;
+import dev.bourse.market.score.ScoredClass;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes the table {@code signals}. It has a row for each change of a class, in the order of the ticks and then of the
@@ -22,11 +24,12 @@ final class SignalsTable implements ClassListener, Rule.Inputs, AutoCloseable {
     private static final int STRENGTH_DECIMALS = 4;
 
     private final TableWriter file;
-    private final String[] ids;
-    private final String[] versions;
-    private final String[][] classes;
+    private final @Nullable ScorecardTable scorecard;
+    private final List<Engine> engines;
+    private final ScoredClass[][] classes;
 
-    SignalsTable(Path directory, TableFormat format, List<Engine> engines) throws IOException {
+    SignalsTable(Path directory, TableFormat format, List<Engine> engines, @Nullable ScorecardTable scorecard)
+            throws IOException {
         file = format.create(
                 directory,
                 "signals",
@@ -40,40 +43,41 @@ final class SignalsTable implements ClassListener, Rule.Inputs, AutoCloseable {
                         Column.decimal("strength"),
                         Column.decimal("price"),
                         Column.text("inputs")));
-        ids = engines.stream().map(Engine::id).toArray(String[]::new);
-        versions = engines.stream().map(Engine::version).toArray(String[]::new);
+        this.scorecard = scorecard;
+        this.engines = engines;
         classes = engines.stream()
-                .map(engine -> engine.classes().toArray(String[]::new))
-                .toArray(String[][]::new);
+                .map(engine -> engine.classes().stream()
+                        .map(name -> new ScoredClass(engine.id(), engine.version(), name))
+                        .toArray(ScoredClass[]::new))
+                .toArray(ScoredClass[][]::new);
     }
 
     @Override
     public void changed(Instrument instrument, int engine, int signalClass, long strength, StateView state, Rule rule) {
-        begin(instrument, ids[engine], versions[engine], classes[engine][signalClass], strength, state);
+        boolean neutral = signalClass == engines.get(engine).restingClass();
+        begin(instrument, classes[engine][signalClass], neutral, strength, state);
         rule.inputs(state, this);
         file.endRow();
     }
 
     void write(Instrument instrument, Signal signal, StateView state) {
-        begin(
-                instrument,
-                signal.source().engine(),
-                signal.source().version(),
-                signal.signalClass(),
-                signal.strength(),
-                state);
+        ScoredClass scored =
+                new ScoredClass(signal.source().engine(), signal.source().version(), signal.signalClass());
+        begin(instrument, scored, signal.neutral(), signal.strength(), state);
         signal.inputs().forEach(input -> input(input.name(), input.value(), input.decimals()));
         file.endRow();
     }
 
-    private void begin(
-            Instrument instrument, String engine, String version, String signalClass, long strength, StateView state) {
+    private void begin(Instrument instrument, ScoredClass scored, boolean neutral, long strength, StateView state) {
+        if (scorecard != null && !neutral) {
+            scorecard.add(scored, instrument, state.value(StateField.TIME));
+        }
         file.integer(state.value(StateField.TIME))
                 .text(instrument.symbol())
                 .integer(state.value(StateField.SEQUENCE))
-                .text(engine)
-                .text(version)
-                .text(signalClass)
+                .text(scored.engine())
+                .text(scored.version())
+                .text(scored.name())
                 .decimal(strength, STRENGTH_DECIMALS)
                 .decimal(state.value(StateField.LAST), state.scale(instrument).price())
                 .text("");

@@ -62,6 +62,31 @@ class AnalyseCommandTest {
     }
 
     @Test
+    void theScorecardOfDailyBarsStartsAtTheNextOpenAndIsAdjustedForSplits() throws IOException {
+        Path file = Files.writeString(directory.resolve("days.csv"), """
+                date,symbol,open,high,low,close,volume,stock splits
+                2024-01-03,A,10,10,10,10,1,0
+                2024-01-04,A,12,12,12,12,1,0
+                2024-01-05,A,20,20,20,20,1,0
+                2024-01-05,B,50,50,50,50,1,0
+                2024-01-08,A,11,11,11,11,1,2
+                2024-01-08,B,51,51,51,51,1,0
+                """);
+        Path engine = Files.writeString(directory.resolve("dozen.py"), """
+                INPUTS, CLASSES, RESTING = ["last"], ["NO", "YES"], "NO"
+                def classify(state): return "YES" if state.last == 12 else "NO"
+                """);
+
+        Run run = run(file.toString(), "--engines", engine.toString(), "--calendar", "us-equities");
+
+        assertThat(run.code()).as(run.err()).isZero();
+        assertThat(directory.resolve("out/scorecard.csv"))
+                .content()
+                .contains("YES,1,1m,0,,", "YES,1,1d,1,0.10000000,1,1,1.00000000,0.04000000,,,too-little-data")
+                .doesNotContain(",NO,");
+    }
+
+    @Test
     void selectedBarsHaveVwapSidesAndIndicators() throws IOException {
         Path file = Files.writeString(directory.resolve("ticks.csv"), """
             timestamp,symbol,price,size,side
@@ -299,7 +324,7 @@ class AnalyseCommandTest {
 
         assertThat(failed.code()).isEqualTo(1);
         assertThat(out.toFile().list())
-                .containsExactlyInAnyOrder("bars.csv", "states.csv", "signals.csv", "rejects.csv");
+                .containsExactlyInAnyOrder("bars.csv", "states.csv", "signals.csv", "scorecard.csv", "rejects.csv");
         assertThat(out.resolve("rejects.csv")).content().contains("yesterday");
         assertThat(out.resolve("bars.csv")).content().contains("ACME");
     }

@@ -1,11 +1,15 @@
 package dev.bourse.classification.serving;
 
 import dev.bourse.classification.partition.EngineStatus;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
+import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -29,6 +33,9 @@ public final class EngineMonitor {
     /** Newest first. Versions can share a name, and then the newest one is published. */
     private final List<Watched> shown = new CopyOnWriteArrayList<>();
 
+    /** Also has the versions that are loading or were rejected. Oldest first. */
+    private final List<Watched> watched = new CopyOnWriteArrayList<>();
+
     /** A monitor without engines. */
     public EngineMonitor(Node node) {
         this.node = node;
@@ -37,7 +44,16 @@ public final class EngineMonitor {
 
     /** Starts to count and log the failures of an engine version. */
     public Watched watch(String engine, String version) {
-        return new Watched(engine, version);
+        Watched added = new Watched(engine, version);
+        watched.add(added);
+        return added;
+    }
+
+    /** The status of each engine version in this process, without its classes. The latest of each name counts. */
+    public List<Api.AnalysisEngine> statuses() {
+        Map<String, Watched> latest = new LinkedHashMap<>();
+        watched.forEach(version -> latest.put(version.check, version));
+        return latest.values().stream().map(Watched::publicStatus).toList();
     }
 
     /** One engine version. */
@@ -95,7 +111,25 @@ public final class EngineMonitor {
             return this;
         }
 
+        /**
+         * Exception messages and stack traces can contain an engine's secrets, so a detail ends with its cause, such as
+         * the exception type.
+         */
+        private Api.AnalysisEngine publicStatus() {
+            boolean loading = !shown.contains(this) && status.blocker().isEmpty();
+            List<String> details = status.details().stream()
+                    .map(detail -> detail.lines().findFirst().orElse(""))
+                    .map(line -> Arrays.stream(line.split(": ", -1)).limit(2).collect(Collectors.joining(": ")))
+                    .toList();
+            return new Api.AnalysisEngine()
+                    .engine(engine)
+                    .version(version)
+                    .status(loading ? "loading" : state())
+                    .details(loading ? List.of() : details);
+        }
+
         void hide() {
+            watched.remove(this);
             if (shown.remove(this) && published().isEmpty()) {
                 telemetry.health().remove(check);
             }

@@ -129,6 +129,17 @@ final class QuerySandbox implements AutoCloseable {
         if (all || words.contains(HistorySql.BARS)) {
             define(HistorySql.BARS, history.allBars());
         }
+        if (words.contains(RecordedScores.TICKS)) {
+            define(
+                    RecordedScores.TICKS,
+                    HistorySql.rows(HistoryTable.TICKS, history.files(HistoryTable.TICKS.wireName())));
+        }
+        if (words.contains(RecordedScores.BARS)) {
+            define(
+                    RecordedScores.BARS,
+                    HistorySql.barsView(
+                            history.barFiles(HistorySql.BARS), history.files(HistoryTable.TICKS.wireName())));
+        }
     }
 
     private String standing(String trades) {

@@ -170,7 +170,8 @@ public final class HistorySql {
         return "'" + text.replace("'", "''") + "'";
     }
 
-    private static String day(String path) {
+    /** The day of a Parquet file, such as {@code 2026-12-22}. */
+    public static String day(String path) {
         int slash = path.lastIndexOf('/');
         return HistoryFiles.day(path.substring(path.lastIndexOf('/', slash - 1) + 1, slash))
                 .orElseThrow();

@@ -5,14 +5,19 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
+import dev.bourse.platform.api.Api;
 import dev.bourse.platform.bus.BarJson;
 import dev.bourse.platform.bus.BarRequest;
 import dev.bourse.platform.bus.SignalRequest;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
+import io.vertx.core.eventbus.ReplyException;
+import io.vertx.core.eventbus.ReplyFailure;
 import io.vertx.core.json.JsonObject;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -80,14 +85,29 @@ public final class HistoryQueries {
                         newest);
     }
 
+    /** An engine's scorecard. Fails with {@link ErrorCode#UNAVAILABLE} if the history cannot provide it. */
+    public Future<Api.Scorecard> scorecard(String engine) {
+        return this.<JsonObject, Api.Scorecard>request(SignalRequest.SCORECARD_ADDRESS, engine, Api.Scorecard::new)
+                .recover(failure -> {
+                    String detail = failure instanceof ReplyException reply
+                                    && reply.failureType() == ReplyFailure.RECIPIENT_FAILURE
+                            ? String.valueOf(reply.getMessage())
+                            : "Scorecards need the history group, which is not responding";
+                    return Future.failedFuture(Problem.of(ErrorCode.UNAVAILABLE, detail));
+                });
+    }
+
     private <A, R> Future<R> send(String address, JsonObject request, Function<A, R> result, R otherwise) {
+        return request(address, request, result).otherwise(otherwise);
+    }
+
+    private <A, R> Future<R> request(String address, Object request, Function<A, R> result) {
         Promise<R> promise = Promise.promise();
         clusterContext.runOnContext(now -> clustered
                 .eventBus()
                 .<A>request(address, request, options)
                 .map(answer -> result.apply(answer.body()))
-                .otherwise(otherwise)
-                .onSuccess(joined -> callerContext.runOnContext(back -> promise.complete(joined))));
+                .onComplete(done -> callerContext.runOnContext(back -> promise.handle(done))));
         return promise.future();
     }
 

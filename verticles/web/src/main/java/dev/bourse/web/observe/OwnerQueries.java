@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Queries the owners of states and signals. Call it on the clients' context. The answers arrive on the same context.
@@ -35,6 +36,8 @@ import java.util.stream.IntStream;
  * too many are in flight, further ones fail with {@link Overloaded}.
  */
 public final class OwnerQueries {
+    private static final long ENGINES_CACHE_MILLIS = 2_000;
+
     private final Vertx clustered;
     private final Context clusterContext;
     private final Context callerContext;
@@ -45,6 +48,7 @@ public final class OwnerQueries {
     private final Counter failures;
     private final Counter retries;
     private int inFlight;
+    private @Nullable Future<List<Api.AnalysisEngine>> engines;
 
     /**
      * The limits of queries.
@@ -117,6 +121,20 @@ public final class OwnerQueries {
                         instrument,
                         request.json().put("op", "explain").put("class", signalClass.orElse(null)))
                 .map(answer -> answer.isEmpty() ? Optional.empty() : Optional.of(answer));
+    }
+
+    /** All engines, sorted by ID. This queries every partition, so all callers share a result for two seconds. */
+    public Future<List<Api.AnalysisEngine>> engines() {
+        Future<List<Api.AnalysisEngine>> shared = engines;
+        if (shared == null) {
+            shared = send(() -> EngineSurvey.run(
+                    partitions.count(),
+                    (partition, op) -> OwnerQuery.send(
+                            clustered, Stage.SIGNALS.query(partition), JsonObject.of("op", op), timeout, retries)));
+            engines = shared;
+            shared.onComplete(done -> callerContext.owner().setTimer(ENGINES_CACHE_MILLIS, expired -> engines = null));
+        }
+        return shared;
     }
 
     /** The books of an instrument at other venues. Empty if no feed follows it. */

@@ -147,7 +147,7 @@ public final class AnalysisApi {
         return Contract.readAll(vertx).map(all -> {
             Contract contract = Contract.of(all, GROUP);
             SignalExplanations explanations = new SignalExplanations(owners, history);
-            SignalOutcomes outcomes = new SignalOutcomes(vertx, owners, history);
+
             Operations operations = new Operations(contract)
                     .put("analysisInstruments", answering(this::instruments))
                     .put("companies", answering(request -> companies()))
@@ -159,9 +159,9 @@ public final class AnalysisApi {
                     .put(
                             "explainSignal",
                             answering(request -> explanations.explain(instrument(request.required("symbol")), request)))
-                    .put(
-                            "signalOutcomes",
-                            answering(request -> outcomes.before(instrument(request.required("symbol")), request)))
+                    .put("listEngines", answering(request -> engineIds()))
+                    .put("getEngine", answering(request -> engine(request.required("engine"))))
+                    .put("engineScorecard", answering(request -> scorecard(request.required("engine"))))
                     .put("signals", answering(request -> signals(vertx, stream.signals(), request)));
             chat.addTo(operations);
             Router router = Router.router(vertx);
@@ -225,10 +225,15 @@ public final class AnalysisApi {
         };
         return (operation, context) -> (switch (operation) {
                     case "explainSignal" -> explanations;
-                    case "analysisCandles", "signals", "signalOutcomes" -> past;
+                    case "analysisCandles", "signals" -> past;
                     case "checkConditions" -> checks;
                     case "analysisState", "venueBooks" -> queries;
-                    case "analysisInstruments", "listNews", "companies" -> searches;
+                    case "analysisInstruments",
+                            "listNews",
+                            "companies",
+                            "listEngines",
+                            "getEngine",
+                            "engineScorecard" -> searches;
                     default -> operations;
                 })
                 .answer(operation, context);
@@ -271,6 +276,32 @@ public final class AnalysisApi {
         } finally {
             sortedRowsCache.release(sortedRows);
         }
+    }
+
+    private Future<JsonObject> engineIds() {
+        return owners.engines()
+                .map(engines -> new Api.EngineIds()
+                        .engines(
+                                engines.stream().map(Api.AnalysisEngine::engine).toList())
+                        .json());
+    }
+
+    private Future<JsonObject> engine(String id) {
+        return owners.engines()
+                .map(engines -> engines.stream()
+                        .filter(engine -> engine.engine().equals(id))
+                        .findFirst()
+                        .orElseThrow(() -> Problem.of(ErrorCode.UNKNOWN_ENGINE, "No engine has the ID '" + id + "'")
+                                .field("engine"))
+                        .json());
+    }
+
+    /** A removed engine keeps its scorecard, so only an ID without signals can be unknown. */
+    private Future<JsonObject> scorecard(String id) {
+        return history.scorecard(id)
+                .compose(scorecard -> scorecard.classes().isEmpty() && !scorecard.updating()
+                        ? engine(id).map(scorecard.json())
+                        : Future.succeededFuture(scorecard.json()));
     }
 
     private Future<JsonObject> companies() {

@@ -263,6 +263,7 @@ public enum ErrorCode {
     // History.
     NO_LONGER_KEPT(410, "Data for the requested time or sequence is no longer stored"),
     EXCHANGE_RESTORED(410, "The exchange was restored from a backup, and has lost what came after it"),
+    UNKNOWN_ENGINE(404, "No engine has this ID"),
     UNKNOWN_SIGNAL(404, "The analysis does not have the signal, and the history did not find it"),
     SEQUENCE_AHEAD(400, "The exchange has not reached the sequence yet"),
     QUERY_TOO_EXPENSIVE(422, "The query exceeds the limits of time or memory. Select fewer days or symbols"),
