@@ -1,6 +1,6 @@
 import './engine.css';
 import { html, nothing, render } from 'lit';
-import type { Schema } from '../../../clients/typescript/src/bourse.ts';
+import { Problem, type Schema } from '../../../clients/typescript/src/bourse.ts';
 import { formatScaled } from '../format/number.ts';
 import { formatClock, formatDate, formatMinute } from '../format/time.ts';
 import { humanise } from '../format/word.ts';
@@ -85,6 +85,9 @@ function keepLoaded<T>(target: Value<Loaded<T>>, load: () => Promise<T>, until: 
 }
 
 function whenLoaded<T>(value: Loaded<T>, view: (loaded: T) => unknown): unknown {
+  if (value instanceof Problem && value.status === 404) {
+    return html`<p class="quiet">This engine is not running. A newly deployed engine appears within a few seconds.</p>`;
+  }
   if (value instanceof Error) {
     return html`<p class="error" role="alert">${value.message}</p>`;
   }
@@ -144,9 +147,9 @@ function scores(scorecard: Scorecard, current: string | undefined): unknown {
         <b>${classLabel(score.class)}</b>
         <span class="quiet"
           >${count(score.signals, 'signal')} · ${formatDate(score.startTime / 1_000)} to
-          ${formatDate(score.endTime / 1_000)} · version ${score.version}</span
-        >
-        ${current && score.version !== current ? html`<span class="badge warn">Earlier version</span>` : nothing}
+          ${formatDate(score.endTime / 1_000)}
+        </span>
+        ${score.version === current ? nothing : html`<span class="badge warn">Version ${score.version}</span>`}
       </p>
       ${scoreTable(score)}
     </div>`;

@@ -8,11 +8,11 @@ export type Scorecard = Schema<'Scorecard'>;
 type Horizon = Schema<'ScorecardHorizon'>;
 
 const VERDICTS: Record<Horizon['verdict'], readonly [text: string, colour: string]> = {
-  outperforms: ['Beat the market', 'up'],
-  underperforms: ['Lagged the market', 'down'],
+  outperforms: ['Outperforms', 'up'],
+  underperforms: ['Underperforms', 'down'],
   inconclusive: ['No clear edge', ''],
   'too-little-data': ['Too little data', 'quiet'],
-  'no-market': ['No market to compare', 'quiet'],
+  'no-market': ['No market', 'quiet'],
 };
 
 export function fetchScorecard(engine: string): Promise<Scorecard> {
@@ -28,7 +28,7 @@ export function noScores({ updating }: Scorecard): unknown {
 
 /** The horizons of one class, with a plot of their confidence intervals. A narrow container hides some columns. */
 export function scoreTable({ class: name, horizons }: Schema<'ScorecardClass'>): unknown {
-  const extent = Math.max(1e-5, ...horizons.flatMap(({ low = 0, high = 0 }) => [-low, high]));
+  const inUnit = (unit: string): Horizon[] => horizons.filter(({ horizon }) => horizon.endsWith(unit));
   return html`<div class="scorecard">
     <table class="table" aria-label="Forward returns after ${name}">
       <thead>
@@ -41,15 +41,21 @@ export function scoreTable({ class: name, horizons }: Schema<'ScorecardClass'>):
           <th class="number" title="The share of signals that beat the market">Hit rate</th>
           <th class="number wide" title="Mean return">Return</th>
           <th class="number" title="Mean return minus that of the market">vs. market</th>
-          <th class="interval">95% confidence interval</th>
+          <th class="interval">95% <span class="wide">confidence</span> interval</th>
           <th>Verdict</th>
         </tr>
       </thead>
-      <tbody>
-        ${horizons.map((horizon) => row(horizon, extent))}
-      </tbody>
+      ${['m', 'd'].map(inUnit).map(rowGroup)}
     </table>
   </div>`;
+}
+
+/** Minutes and days have separate scales, because daily returns would dwarf the others. */
+function rowGroup(horizons: readonly Horizon[]): unknown {
+  const extent = Math.max(1e-5, ...horizons.flatMap(({ low = 0, high = 0 }) => [-low, high]));
+  return html`<tbody>
+    ${horizons.map((horizon) => row(horizon, extent))}
+  </tbody>`;
 }
 
 function row(score: Horizon, extent: number): unknown {

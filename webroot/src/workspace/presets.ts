@@ -20,7 +20,7 @@ export const PRESETS: Record<string, Layout> = {
   Watch: split(
     1,
     split(29, scanner(4, 'movers', 'watchlist'), ...(IS_LOW ? [] : [scanner(3, 'now')]), scanner(3, 'volume')),
-    split(43, tabs(54, 'chart'), tabs(46, 'sectors')),
+    split(43, tabs(54, 'chart'), tabs(46, 'sectors', 'engine')),
     split(28, tabs(58, 'signals', 'details', 'alerts'), tabs(42, 'news', 'chat')),
   ),
   Trade: split(

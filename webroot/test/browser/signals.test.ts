@@ -129,7 +129,7 @@ describe('signals', () => {
     await page.getByRole('button', { name: 'Dashboard' }).press('Enter');
 
     await expect(page.locator('.scorecard tbody tr')).toHaveText([
-      /5 min.*55%.*\+0.120%.*Beat the market/s,
+      /5 min.*55%.*\+0.120%.*Outperforms/s,
       /1 day.*Too little data/s,
     ]);
     await expect(page.getByRole('group', { name: 'Above' }).getByRole('button').first()).toBeVisible();

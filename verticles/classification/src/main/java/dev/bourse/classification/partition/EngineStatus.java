@@ -165,6 +165,14 @@ public final class EngineStatus {
         return details.isEmpty() && warm.isEmpty() ? List.of("no market data since it was loaded") : details;
     }
 
+    /**
+     * Cuts a detail after the exception's location and type, because its message and stack trace can contain secrets.
+     */
+    public static String redact(String detail) {
+        String summary = detail.lines().findFirst().orElse("");
+        return Stream.of(summary.split("(?<!, line \\d{1,9}): ", -1)).limit(2).collect(Collectors.joining(": "));
+    }
+
     static String count(long number, String noun) {
         return String.format(Locale.ROOT, "%,d %s%s", number, noun, number == 1 ? "" : "s");
     }

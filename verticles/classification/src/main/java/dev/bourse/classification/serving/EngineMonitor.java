@@ -6,7 +6,6 @@ import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.telemetry.Counter;
 import dev.bourse.platform.telemetry.Health;
 import dev.bourse.platform.telemetry.Telemetry;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -111,16 +110,10 @@ public final class EngineMonitor {
             return this;
         }
 
-        /**
-         * Exception messages and stack traces can contain an engine's secrets, so a detail ends with its cause, such as
-         * the exception type.
-         */
         private Api.AnalysisEngine publicStatus() {
             boolean loading = !shown.contains(this) && status.blocker().isEmpty();
-            List<String> details = status.details().stream()
-                    .map(detail -> detail.lines().findFirst().orElse(""))
-                    .map(line -> Arrays.stream(line.split(": ", -1)).limit(2).collect(Collectors.joining(": ")))
-                    .toList();
+            List<String> details =
+                    status.details().stream().map(EngineStatus::redact).toList();
             return new Api.AnalysisEngine()
                     .engine(engine)
                     .version(version)

@@ -29,6 +29,14 @@ class ClassificationPartitionTest {
     private static final Instrument OTHER = new Instrument(4, "OTHER", 2, 0, 1, 1, 0);
 
     @Test
+    void aRedactedErrorEndsWithTheExceptionType() {
+        assertThat(EngineStatus.redact("failed at 11:05: dip.py, line 5: KeyError: secret\ntrace"))
+                .isEqualTo("failed at 11:05: dip.py, line 5: KeyError");
+        assertThat(EngineStatus.redact("cannot run: java.io.IOException: secret"))
+                .isEqualTo("cannot run: java.io.IOException");
+    }
+
+    @Test
     void rangeGivesNewHighAboveTheMaximumNewLowBelowTheMinimumAndElseInside() {
         EngineHarness harness = new EngineHarness("range", "version 7\nlookback 20\n");
         harness.state(ACME, record(1, 100).lookback(20, StateField.ABSENT, StateField.ABSENT, 0, 0));
