@@ -7,6 +7,7 @@ import { humanise } from '../format/word.ts';
 import { onNextFrame, poll } from '../kit/schedule.ts';
 import { during, Value } from '../kit/value.ts';
 import { server } from '../rest.ts';
+import { showFeedStatus } from '../shell/services.ts';
 import type { Panel } from '../workspace/panel.ts';
 import { engineIds, engineSelect, requestedEngine } from './engines.ts';
 import { classLabel } from './reason.ts';
@@ -73,6 +74,7 @@ export function mount(panel: Panel): void {
         requestedEngine.set(null);
       }
     }, visible);
+    showFeedStatus(panel, visible);
     during(chosen, follow, visible);
   });
   panel.status('ready');

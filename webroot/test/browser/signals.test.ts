@@ -93,7 +93,7 @@ describe('signals', () => {
     await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
   });
 
-  it('are filtered by engine, and lead to its dashboard', async () => {
+  it('are filtered by engine, and lead to its dashboard @live', async () => {
     const stock = await newStock();
     const horizons = [
       {

@@ -31,7 +31,7 @@ final class ScorecardQueries {
     private static final long WAIT_MILLIS = 3_000;
 
     /** After an update, the worker rests this many times as long as it worked, within the following bounds. */
-    private static final int REST_FACTOR = 9;
+    private static final int REST_FACTOR = 4;
 
     private static final long MIN_REST_MILLIS = 5_000;
     private static final long MAX_REST_MILLIS = 600_000;

@@ -97,7 +97,10 @@ public final class AnalysisApi {
     /** A search reads all instruments or news, on the thread that also forwards orders. */
     private static final int SEARCHES_PER_SECOND = 100;
 
-    /** The list of companies has no pages, so it counts as this many further searches. */
+    /**
+     * The lists of companies and of an engine's instruments have no pages, so each counts as this many further
+     * searches.
+     */
     private static final int SEARCHES_OF_COMPANIES = 10;
 
     private static final int SEARCH_BURST = 500;
@@ -218,7 +221,7 @@ public final class AnalysisApi {
         TokenBuckets<Party> rates = new TokenBuckets<>(SEARCHES_PER_SECOND, SEARCH_BURST, MAX_ADDRESSES);
         ContractRouter.Service searches = (operation, context) -> {
             rates.admit(address.apply(context), clock.monotonicNanos());
-            if (operation.equals("companies")) {
+            if (operation.equals("companies") || operation.equals("getEngine")) {
                 rates.charge(address.apply(context), SEARCHES_OF_COMPANIES, clock.monotonicNanos());
             }
             return operations.answer(operation, context);
