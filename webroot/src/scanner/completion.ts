@@ -27,7 +27,9 @@ const OTHER_NAMES: Readonly<Record<string, string>> = {
   average_session: 'mean trade price today',
   exponential_short: 'EMA over 12 ticks',
   exponential_long: 'EMA over 26 ticks',
-  ...Object.fromEntries(['maximum', 'minimum', 'mean', 'deviation'].map((name) => [`${name}_20`, `${name} of the previous 20 ticks`])),
+  ...Object.fromEntries(
+    ['maximum', 'minimum', 'mean', 'deviation'].map((name) => [`${name}_20`, `${name} of the previous 20 ticks`]),
+  ),
   'sector(': "sector(Energy, 'Real Estate')",
   'symbol(': 'symbol(BANK*, JPM)',
   'currency(': 'currency(USD)',
@@ -58,7 +60,14 @@ const INDICATORS: readonly (readonly [name: string, parameters: string, definiti
   ['obv', '', 'on-balance volume'],
 ];
 
-const BAR_SIZES = { '1d': 'daily', '1m': '1-minute', '5m': '5-minute', '15m': '15-minute', '1h': 'hourly', '1w': 'weekly' };
+const BAR_SIZES = {
+  '1d': 'daily',
+  '1m': '1-minute',
+  '5m': '5-minute',
+  '15m': '15-minute',
+  '1h': 'hourly',
+  '1w': 'weekly',
+};
 const SHOWN = 18;
 
 /** The names for a partly typed word, best first. An indicator keeps the parameters that were typed. */
@@ -76,7 +85,10 @@ function indicators(word: string): Completion[] {
   return Object.entries(BAR_SIZES).flatMap(([size, bars]) =>
     INDICATORS.flatMap(([name, defaults, definition, ...lines]) => {
       const parameters = (defaults.match(/_[^_]+/g) ?? []).map((standard, index) => typed[index] ?? standard).join('');
-      return (lines.length > 0 ? lines : ['']).map((line): Completion => [`${name}${line}${parameters}_${size}`, `${definition}${line.replace('_', ', ')}, on ${bars} bars`]);
+      return (lines.length > 0 ? lines : ['']).map((line): Completion => [
+        `${name}${line}${parameters}_${size}`,
+        `${definition}${line.replace('_', ', ')}, on ${bars} bars`,
+      ]);
     }),
   );
 }

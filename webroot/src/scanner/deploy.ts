@@ -8,12 +8,18 @@ import { withoutOrder } from './scans.ts';
 /** Asks an operator for an engine ID, and deploys the scan under it. */
 export async function deployScan(name: string, text: string, deployed: (engine: string) => void): Promise<void> {
   const scan = withoutOrder(text).replace(/\s/g, ' ').trim();
-  const suggestion = name.toLowerCase().replace(/[^a-z0-9]+/g, '-').replace(/^[^a-z]+|-$/g, '').slice(0, 32);
+  const suggestion = name
+    .toLowerCase()
+    .replace(/[^a-z0-9]+/g, '-')
+    .replace(/^[^a-z]+|-$/g, '')
+    .slice(0, 32);
   await openForm({
     title: 'Deploy as an engine',
     text: html`<p><code>${scan}</code></p>
-      <p>The engine signals MATCH when an instrument enters this scan. All users see its signals and its scorecard.
-      ${withoutOrder(text) === text ? '' : 'An engine does not rank instruments, so “order by” is left out.'}</p>`,
+      <p>
+        The engine signals MATCH when an instrument enters this scan. All users see its signals and its scorecard.
+        ${withoutOrder(text) === text ? '' : 'An engine does not rank instruments, so “order by” is left out.'}
+      </p>`,
     inputs: [{ name: 'id', label: 'Engine ID', value: suggestion, hint: 'Lowercase letters, digits and hyphens' }],
     action: 'Deploy',
     done: 'The engine is deployed.',

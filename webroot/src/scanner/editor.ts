@@ -73,27 +73,27 @@ export async function editScan(from: NamedScan | undefined, saved: (id: string) 
     isSaving = false;
     clearTimeout(timer);
     timer = setTimeout(() => asked.set(input.value), TYPED_AFTER);
-dialog.update();
+    dialog.update();
   };
   const insert = (text: string): void => {
-complete(input, text);
-input.focus();
-typed();
-};
-const deploy = async (): Promise<void> =>
-(await import('./deploy.ts')).deployScan(name.value, input.value, (engine) => {
-input.form?.requestSubmit();
-openEngine(panel, engine);
-});
-['keyup', 'click'].forEach((caretMove) => input.addEventListener(caretMove, () => dialog.update()));
+    complete(input, text);
+    input.focus();
+    typed();
+  };
+  const deploy = async (): Promise<void> =>
+    (await import('./deploy.ts')).deployScan(name.value, input.value, (engine) => {
+      input.form?.requestSubmit();
+      openEngine(panel, engine);
+    });
+  ['keyup', 'click'].forEach((caretMove) => input.addEventListener(caretMove, () => dialog.update()));
   input.addEventListener('input', typed);
   input.addEventListener('keydown', (event) => {
     const { word, offers } = wordAtCaret(input);
-const [best = word] = offers[0] ?? [];
-if (event.key === 'Tab' && !event.shiftKey && word !== '' && best !== word) {
-event.preventDefault();
-insert(best);
-} else if (event.key === 'Enter' && !event.shiftKey) {
+    const [best = word] = offers[0] ?? [];
+    if (event.key === 'Tab' && !event.shiftKey && word !== '' && best !== word) {
+      event.preventDefault();
+      insert(best);
+    } else if (event.key === 'Enter' && !event.shiftKey) {
       event.preventDefault();
       input.form?.requestSubmit();
     }
@@ -120,40 +120,62 @@ insert(best);
     return html`<form class="stack scan-editor" @submit=${submit}>
       ${field('Name', name)} ${field('Scan', input)} ${verdict(answer)}
       <div class="scan-columns" role="group" aria-label="Insert a column">
-        ${wordAtCaret(input).offers.map(([column, meaning]) =>
+        ${wordAtCaret(input).offers.map(
+          ([column, meaning]) =>
             html`<button type="button" @click=${() => insert(column)}>
               <code>${column}</code> <small>${meaning}</small>
             </button>`,
         )}
       </div>
       <small class="quiet">
-        <kbd>Tab</kbd> completes a name. Compare with <code>&lt; &lt;= &gt; &gt;= = !=</code>, and join with <code>and or not</code>. You can also use
-        <code>+ - * /</code>, <code>2%</code>, <code>5M</code>, <code>abs(gap)</code>, <code>crosses above</code>, <code>sector(Energy)</code>, <code>class(range) = NEW_HIGH</code> and <code>symbol(BANK*)</code>.
+        <kbd>Tab</kbd> completes a name. Compare with <code>&lt; &lt;= &gt; &gt;= = !=</code>, and join with
+        <code>and or not</code>. You can also use <code>+ - * /</code>, <code>2%</code>, <code>5M</code>,
+        <code>abs(gap)</code>, <code>crosses above</code>, <code>sector(Energy)</code>,
+        <code>class(range) = NEW_HIGH</code> and <code>symbol(BANK*)</code>.
       </small>
-      <div class="actions">${isOwn ? remove : nothing} ${trading.session.role === 'operator' ? html`<button type="button" class="button" @click=${deploy}>Deploy…</button>` : nothing} <button class="button primary">Save</button></div>
+      <div class="actions">
+        ${isOwn ? remove : nothing}
+        ${trading.session.role === 'operator' ? html`<button type="button" class="button" @click=${deploy}>Deploy…</button>` : nothing}
+        <button class="button primary">Save</button>
+      </div>
     </form>`;
   });
   closed.abort();
 }
 
 /** The name under the caret with its completions. Elsewhere, the word is empty and the common names are offered. */
-function wordAtCaret({ value, selectionStart }: HTMLTextAreaElement): { start: number; word: string; offers: readonly Completion[] } {
-const start = value.slice(0, selectionStart).search(/\w*$/);
-const [word = ''] = start < selectionStart ? (/^[a-z]\w*/i.exec(value.slice(start)) ?? []) : [];
-const offers = completions(word);
-return word !== '' && offers.length > 0 ? { start, word, offers } : { start: selectionStart, word: '', offers: completions('') };
+function wordAtCaret({ value, selectionStart }: HTMLTextAreaElement): {
+  start: number;
+  word: string;
+  offers: readonly Completion[];
+} {
+  const start = value.slice(0, selectionStart).search(/\w*$/);
+  const [word = ''] = start < selectionStart ? (/^[a-z]\w*/i.exec(value.slice(start)) ?? []) : [];
+  const offers = completions(word);
+  return word !== '' && offers.length > 0
+    ? { start, word, offers }
+    : { start: selectionStart, word: '', offers: completions('') };
 }
 
 function complete(input: HTMLTextAreaElement, name: string): void {
-const { start, word } = wordAtCaret(input);
-const gap = /(^|[\s(])$/.test(input.value.slice(0, start)) ? '' : ' ';
-const text = `${gap}${name}${name.endsWith('(') ? '' : ' '}`;
-const room = LONGEST_SCAN - input.value.length + word.length;
-input.setRangeText(text.slice(0, room), start, Math.max(input.selectionEnd, start + word.length), 'end');
+  const { start, word } = wordAtCaret(input);
+  const gap = /(^|[\s(])$/.test(input.value.slice(0, start)) ? '' : ' ';
+  const text = `${gap}${name}${name.endsWith('(') ? '' : ' '}`;
+  const room = LONGEST_SCAN - input.value.length + word.length;
+  input.setRangeText(text.slice(0, room), start, Math.max(input.selectionEnd, start + word.length), 'end');
 }
 
 /** What the scan finds now, or the text with its error marked. */
-function verdict({ scan = '', error, start, end, loading, warning, total, rows = [] }: ScanPart & { readonly scan?: string }): unknown {
+function verdict({
+  scan = '',
+  error,
+  start,
+  end,
+  loading,
+  warning,
+  total,
+  rows = [],
+}: ScanPart & { readonly scan?: string }): unknown {
   const symbols = rows.map(([symbol]) => symbol).join(', ') + ((total ?? 0) > rows.length ? ', …' : '');
   const found = total === 0 ? 'Nothing matches right now.' : `Matches now: ${formatPlain(total, 0)} (${symbols})`;
   const marked = html`<code
@@ -163,7 +185,7 @@ function verdict({ scan = '', error, start, end, loading, warning, total, rows =
     ${start === undefined ? nothing : marked}
     <p class="error" role="alert">${error && (start === undefined ? error : `At character ${start + 1}: ${error}`)}</p>
     ${total === undefined ? nothing : html`<p>${found}</p>`}
-<p class="quiet" role="status">${loading ?? warning}</p>
+    <p class="quiet" role="status">${loading ?? warning}</p>
   </div>`;
 }
 

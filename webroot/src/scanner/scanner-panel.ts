@@ -132,9 +132,9 @@ class Scanner {
     if (error !== undefined) {
       this.panel.status('error', `This scan cannot run: ${error}`);
     } else if (loading !== undefined) {
-this.panel.status('empty', loading);
-} else if (total === 0) {
-this.panel.status('empty', `Nothing matches right now: ${warning ?? withoutOrder(this.text.value)}`);
+      this.panel.status('empty', loading);
+    } else if (total === 0) {
+      this.panel.status('empty', `Nothing matches right now: ${warning ?? withoutOrder(this.text.value)}`);
     } else {
       this.panel.status(total === undefined ? 'loading' : 'ready');
     }
@@ -172,7 +172,9 @@ this.panel.status('empty', `Nothing matches right now: ${warning ?? withoutOrder
       >
         <span>${scan.name}</span>${icon('down')}
       </button>
-      <small class="quiet number" title=${result.warning ?? nothing} data-testid="matches">${result.total ? formatPlain(result.total, 0) : nothing}</small>
+      <small class="quiet number" title=${result.warning ?? nothing} data-testid="matches"
+        >${result.total ? formatPlain(result.total, 0) : nothing}</small
+      >
       <span class="scanner-actions">
         ${iconButton('edit', isOwn ? 'Change this scan' : 'Copy and change this scan', () => this.edit(scan))}
         <button

@@ -56,21 +56,21 @@ describe('the scanner', () => {
   });
 
   it('completes an indicator with its definition, and computes it on demand', async () => {
-await newStock();
-const { page } = await open({ path: '?panels=scanner' });
-await page.getByRole('button', { name: 'Copy and change this scan' }).click();
-const scan = page.getByRole('textbox', { name: 'Scan', exact: true });
+    await newStock();
+    const { page } = await open({ path: '?panels=scanner' });
+    await page.getByRole('button', { name: 'Copy and change this scan' }).click();
+    const scan = page.getByRole('textbox', { name: 'Scan', exact: true });
 
-await scan.fill('30 > rsi_7_1h');
-await page.keyboard.press('Backspace');
-await expect(page.getByRole('button', { name: 'rsi_7_1h' })).toContainText('relative strength index, on hourly');
-await page.keyboard.press('Tab');
+    await scan.fill('30 > rsi_7_1h');
+    await page.keyboard.press('Backspace');
+    await expect(page.getByRole('button', { name: 'rsi_7_1h' })).toContainText('relative strength index, on hourly');
+    await page.keyboard.press('Tab');
 
-await expect(scan).toHaveValue('30 > rsi_7_1d ');
-await expect(page.getByTestId('verdict')).toContainText('have too few bars for rsi_7_1d');
-});
+    await expect(scan).toHaveValue('30 > rsi_7_1d ');
+    await expect(page.getByTestId('verdict')).toContainText('have too few bars for rsi_7_1d');
+  });
 
-it('tells a visitor when an instrument enters a scan', () => enterScan());
+  it('tells a visitor when an instrument enters a scan', () => enterScan());
 
   it('tells a user when an instrument enters a scan', async () => enterScan(await newTrader()));
 

@@ -59,6 +59,17 @@ class SignalServiceIT {
                         .map(JsonObject.class::cast)
                         .map(signal -> signal.getString("symbol") + " " + signal.getString("class"))
                         .containsExactlyInAnyOrder("ACME ABOVE", "TULIP BELOW"));
+
+        shell(steps.get(6));
+        await().pollInterval(Polling.SLOW)
+                .untilAsserted(() -> assertThat(shell("./bourse engine list")).containsPattern("momentum.*running"));
+        shell(steps.get(7));
+        String consumeOne = steps.get(8)
+                .replace("flush=True)", "flush=True); break")
+                .replace(
+                        "clients/python/src",
+                        Path.of("../../clients/python/src").toAbsolutePath().toString());
+        assertThat(shell(consumeOne)).startsWith("ACME MATCH");
     }
 
     @Test
