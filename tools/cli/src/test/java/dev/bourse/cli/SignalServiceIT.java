@@ -68,7 +68,10 @@ class SignalServiceIT {
                 .replace("flush=True)", "flush=True); break")
                 .replace(
                         "clients/python/src",
-                        Path.of("../../clients/python/src").toAbsolutePath().toString());
+                        Command.ROOT
+                                .resolve("clients/python/src")
+                                .toAbsolutePath()
+                                .toString());
         assertThat(shell(consumeOne)).startsWith("ACME MATCH");
     }
 

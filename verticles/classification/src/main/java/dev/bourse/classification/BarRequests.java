@@ -11,7 +11,6 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -29,7 +28,7 @@ final class BarRequests {
     private final EventBus bus;
     private final int partition;
     private List<BarInput> present = List.of();
-    private final Set<EngineVersion> started = new HashSet<>();
+
     private boolean hasStates;
     private String refusal = "";
 
@@ -71,20 +70,16 @@ final class BarRequests {
 
     /** Shows in each engine's status which of its inputs the states still lack. */
     void reportPending(List<EngineOffer> offers, EngineCalls calls) {
-        started.retainAll(offers.stream().map(EngineOffer::version).toList());
         for (EngineOffer offer : offers) {
-            List<String> lacking = offer.barInputs().stream()
-                    .filter(input -> !present.contains(input))
-                    .map(BarInput::name)
-                    .toList();
-            if (hasStates && !lacking.isEmpty()) {
-                started.remove(offer.version());
-                calls.reportPending(
-                        offer.version(),
-                        partition,
-                        refusal.isEmpty() ? "loading " + String.join(", ", lacking) : "cannot get its " + refusal);
-            } else if (!offer.barInputs().isEmpty() && started.add(offer.version())) {
-                calls.reportPending(offer.version(), partition, "");
+            // Without bar inputs nothing can be pending, and one partition is enough to say so.
+            if (offer.ready() && (partition == 0 || !offer.barInputs().isEmpty())) {
+                List<String> lacking = offer.barInputs().stream()
+                        .filter(input -> hasStates && !present.contains(input))
+                        .map(BarInput::name)
+                        .toList();
+                String reason =
+                        refusal.isEmpty() ? "loading " + String.join(", ", lacking) : "cannot get its " + refusal;
+                calls.reportPending(offer.version(), partition, lacking.isEmpty() ? "" : reason);
             }
         }
     }

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Records why an engine has no results: failed states, inputs that are still missing, and a suspension. The first line
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
  */
 public final class EngineStatus {
     private static final int MAX_SYMBOLS = 5;
+    private static final int ALL_PARTITIONS = -1;
 
     private final Consumer<EngineStatus> onFailure;
     private final BitSet warm = new BitSet();
@@ -87,7 +89,13 @@ public final class EngineStatus {
 
     /** Sets why a partition has not started the engine yet, or an empty string once it can. */
     public synchronized void pending(int partition, String reason) {
+        pending.remove(ALL_PARTITIONS);
         pending.compute(partition, (key, before) -> reason.isEmpty() ? null : reason);
+    }
+
+    /** Counts the engine as pending until the first partition reports. */
+    public synchronized void awaitPartitions() {
+        pending.put(ALL_PARTITIONS, "requesting its indicators");
     }
 
     /** Whether a partition is waiting for the engine's indicators. */

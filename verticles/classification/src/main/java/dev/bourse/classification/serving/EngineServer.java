@@ -14,6 +14,7 @@ import dev.bourse.market.indicator.BarInput;
 import dev.bourse.market.message.Signal;
 import dev.bourse.market.message.SignalBatch;
 import dev.bourse.market.message.StateBatch;
+import dev.bourse.market.message.StateLayout;
 import dev.bourse.market.snapshot.DataVersion;
 import dev.bourse.platform.cluster.Node;
 import dev.bourse.platform.cluster.ownership.PartitionOwner;
@@ -317,6 +318,9 @@ public final class EngineServer implements PartitionOwner {
                             version,
                             version.bytes(),
                             TimeUnit.NANOSECONDS.toMillis(node.clock().monotonicNanos() - started));
+                    if (!engine.barInputs(new StateLayout(List.of())).isEmpty()) {
+                        served.status.awaitPartitions();
+                    }
                     served.recovered();
                     served.watched.show();
                     return new Loaded(engine, workers(version, engine));
