@@ -4,7 +4,8 @@ info:
   version: '1'
   description: >-
     These calls exist only in a sandbox. Each is answered once all APIs show its effect.
-    docs/guides/sandbox.md explains them.
+    docs/guides/sandbox.md explains them. Steps wait for the strategies that follow the WebSocket
+    /v1/sandbox/clock, which docs/reference/protocol/strategy.md describes.
 security:
   - token: []
 paths:

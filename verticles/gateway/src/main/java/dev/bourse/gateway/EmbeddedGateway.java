@@ -1,10 +1,15 @@
 package dev.bourse.gateway;
 
 import dev.bourse.exchange.output.FollowedOutputs;
+import dev.bourse.gateway.access.Call;
+import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.backoffice.alerts.AnalysisChecks;
 import dev.bourse.gateway.backoffice.routing.AnalysisBooks;
 import dev.bourse.gateway.backoffice.routing.RoutingOptions;
 import dev.bourse.gateway.backoffice.store.memory.MemoryStores;
+import dev.bourse.gateway.json.EventDocuments;
+import dev.bourse.gateway.model.EventCursor;
+import dev.bourse.gateway.order.Fields;
 import dev.bourse.gateway.port.Exchange;
 import dev.bourse.gateway.port.Outputs;
 import dev.bourse.platform.config.Settings;
@@ -12,6 +17,9 @@ import dev.bourse.platform.http.Contract;
 import dev.bourse.platform.http.Origin;
 import dev.bourse.platform.http.Reply;
 import dev.bourse.platform.http.SessionSource;
+import dev.bourse.platform.http.limit.Address;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.management.ProcessSurvey;
 import dev.bourse.platform.telemetry.Telemetry;
 import dev.bourse.platform.time.Clock;
@@ -19,6 +27,7 @@ import io.vertx.core.Context;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
 import java.util.HashMap;
 import java.util.Map;
@@ -190,6 +199,31 @@ public final class EmbeddedGateway {
     /** As {@link #signIn(String)}, with the answer that a login would give to the request. A page gets its cookie. */
     public Future<Reply> signIn(String user, HttpServerRequest request) {
         return signIn(user).map(tokens -> server.authentication().welcome(request, tokens));
+    }
+
+    /** The caller of a request without a body. Fails unless its token or signature allows reading account events. */
+    public Future<Principal> authenticate(HttpServerRequest request, Address from, long nowMillis) {
+        return services().call(() -> {
+            Principal caller = server.authentication()
+                    .principal(request.headers(), request.method().name(), request.uri(), new byte[0], from, nowMillis);
+            Call.EVENTS.check(caller);
+            return Future.succeededFuture(caller);
+        });
+    }
+
+    /** The stored order and balance events of a caller's account after a sequence, as the WebSocket sends them. */
+    public Future<JsonArray> events(Principal caller, long after, long nowMillis) {
+        return services().call(() -> {
+            if (!server.authentication().isValid(caller, nowMillis)) {
+                throw Problem.of(ErrorCode.NOT_AUTHENTICATED, "The session or key has ended");
+            }
+            EventCursor cursor = new EventCursor(services().accounts().read(caller, Fields.ABSENT), after, true);
+            JsonArray events = new JsonArray();
+            while (cursor.hasNext()) {
+                events.add(EventDocuments.of(cursor.next()).json());
+            }
+            return Future.succeededFuture(events);
+        });
     }
 
     /** Closes all ports and connections, and ends all timers. */

@@ -225,7 +225,7 @@ final class Generation implements Backends {
         return Objects.requireNonNull(gateway);
     }
 
-    private EmbeddedMarketData marketData() {
+    EmbeddedMarketData marketData() {
         return Objects.requireNonNull(marketData);
     }
 

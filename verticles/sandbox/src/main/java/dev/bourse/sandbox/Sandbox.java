@@ -29,6 +29,7 @@ import io.vertx.core.Future;
 import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.http.HttpServerRequest;
+import io.vertx.ext.web.RoutingContext;
 import java.math.BigDecimal;
 import java.nio.file.Path;
 import java.security.SecureRandom;
@@ -94,6 +95,7 @@ public final class Sandbox implements SandboxControl {
         List<Front.Client> clients = traders().stream()
                 .map(each -> new Front.Client(each.name(), each.account(), each.key(), each.faults()))
                 .toList();
+        ControlCalls control = new ControlCalls(context.owner(), this, token);
         front = new Front(
                 new Front.Options(
                         options.host(),
@@ -103,7 +105,14 @@ public final class Sandbox implements SandboxControl {
                         http(options.host()),
                         clients),
                 shared.clock(),
-                new ControlCalls(context.owner(), this, token)::addTo);
+                router -> {
+                    router.get(ClockSocket.PATH).handler(this::followClock);
+                    control.addTo(router);
+                });
+    }
+
+    private void followClock(RoutingContext routing) {
+        ClockSocket.accept(routing, inTurn(() -> Future.succeededFuture(present())), clock());
     }
 
     /** Completes when the sandbox is ready. Fails with a {@code StartFailure} if the user can fix the cause. */

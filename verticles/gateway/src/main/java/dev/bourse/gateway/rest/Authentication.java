@@ -35,7 +35,8 @@ public final class Authentication {
     }
 
     /** The caller of a request. Rejects a request whose credentials are not valid. */
-    Principal principal(MultiMap headers, String method, String target, byte[] body, Address from, long nowMillis) {
+    public Principal principal(
+            MultiMap headers, String method, String target, byte[] body, Address from, long nowMillis) {
         String authorization = headers.get(HttpHeaders.AUTHORIZATION);
         Optional<Signed> signed = signed(
                 headers.get("Bourse-Key"),

@@ -16,7 +16,7 @@ import java.util.List;
  * Writes the JSON documents of the REST API. Prices, quantities and amounts are decimal strings. Ids of orders and
  * trades are strings.
  */
-final class MarketDataDocuments {
+public final class MarketDataDocuments {
     private MarketDataDocuments() {}
 
     static Api.Instrument instrument(InstrumentSnapshot snapshot) {
@@ -105,7 +105,7 @@ final class MarketDataDocuments {
                 .quantity(of.quantity(displayed));
     }
 
-    static Api.Candle candle(InstrumentDefinition of, Candle candle) {
+    public static Api.Candle candle(InstrumentDefinition of, Candle candle) {
         return new Api.Candle()
                 .start(candle.start())
                 .open(of.price(candle.prices().open()))
@@ -129,7 +129,7 @@ final class MarketDataDocuments {
                 .levels(levels);
     }
 
-    static Api.Trade trade(InstrumentDefinition of, Trade trade) {
+    public static Api.Trade trade(InstrumentDefinition of, Trade trade) {
         return new Api.Trade()
                 .id(String.valueOf(trade.matchId()))
                 .sequence(trade.number())

@@ -40,6 +40,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -161,8 +162,13 @@ public final class DrivenMarket {
 
     /** Advances the market towards a time, by at most one slice of work. */
     void advance(long time) {
+        advance(time, () -> time);
+    }
+
+    /** The same with a further limit, which the market's own actions can bring forward. */
+    void advance(long time, LongSupplier limit) {
         long stop = haltEnds.values().stream().reduce(Math.min(time, timers.nextRenewal()), Math::min);
-        for (int actions = 0; actions < SLICE && exchange.step(stop); actions++) {
+        for (int actions = 0; actions < SLICE && exchange.step(Math.min(stop, limit.getAsLong())); actions++) {
             // Each step has moved the clock.
         }
         exchange.runUntil(now());

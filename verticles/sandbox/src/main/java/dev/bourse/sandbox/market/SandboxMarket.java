@@ -65,6 +65,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private static final int MAX_WAITING = 4_096;
     private static final int STORED_HEADLINES = 100;
     private static final long ROUND_MILLIS = 10;
+    private static final Duration TURN_TIMEOUT = Duration.ofSeconds(30);
     /** A market that falls further behind its pace than this does not catch up. */
     private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -92,6 +93,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private final Interventions interventions;
     private final Simulation simulation;
     private final MarketLimits limits;
+    private final Lockstep lockstep;
     private final Thread thread;
     private volatile LongFunction<Future<Void>> shown = output -> Future.succeededFuture();
     private volatile MarketPace pace = new MarketPace(true, BigDecimal.ONE);
@@ -103,6 +105,9 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private long anchorMicros;
 
     private long anchorNanos;
+
+    /** The monotonic time at which the current step last advanced. */
+    private long steppedNanos;
 
     /** A run at full speed up to {@code time}. It continues while an auction lasts, but not beyond {@code latest}. */
     private record FastForward(long time, long latest, Promise<Void> done) {}
@@ -122,6 +127,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
             throw refused;
         }
         interventions = new Interventions(market);
+        lockstep = new Lockstep(market, log);
         simulation = market.past();
         limits = MarketLimits.DEFAULTS
                 .withCalendar(blueprint.calendar())
@@ -222,6 +228,24 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     /** Advances the market's time by a duration, as fast as possible. */
     public Future<Void> step(Duration length) {
         return fastForward(from -> from + TimeUnit.MICROSECONDS.convert(length), 0);
+    }
+
+    /**
+     * Waits for a follower's next turn, which is immediate outside a step. From the first call until {@link #leave},
+     * steps advance only while the follower waits here.
+     *
+     * @param wake the latest market time for the turn, in microseconds since 1970
+     */
+    public Future<Lockstep.Turn> nextTurn(Lockstep.Follower follower, long wake) {
+        Promise<Lockstep.Turn> next = Promise.promise();
+        return execute(() -> lockstep.request(follower, wake, next))
+                .compose(_ -> unlessClosed(next.future()))
+                .compose(turn -> turn.stepping() ? call(_ -> turn) : Future.succeededFuture(turn));
+    }
+
+    /** Lets steps advance without a follower. */
+    public Future<Void> leave(Lockstep.Follower follower) {
+        return execute(() -> lockstep.remove(follower));
     }
 
     /** Runs until the next opening auction has ended, or until the next day of a market that never closes. */
@@ -419,6 +443,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
                     }
                     long time = target.applyAsLong(market.now());
                     fastForward = new FastForward(time, time + forAuctions, done);
+                    steppedNanos = wall.monotonicNanos();
                 })
                 .compose(begun -> unlessClosed(done.future()))
                 .compose(arrived -> change(() -> {}));
@@ -441,7 +466,11 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
                 if (task != null) {
                     task.run();
                 }
-                behind |= fastForward != null;
+                if (fastForward == null) {
+                    lockstep.release();
+                } else {
+                    behind |= task != null;
+                }
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
@@ -473,18 +502,35 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     }
 
     private boolean continueFastForward(FastForward under) {
-        market.advance(under.time());
+        List<Integer> busy = lockstep.giveTurns(under.time());
+        if (!busy.isEmpty()) {
+            if (wall.monotonicNanos() - steppedNanos > TURN_TIMEOUT.toNanos()) {
+                endFastForward();
+                under.done()
+                        .fail(Problem.of(
+                                ErrorCode.CONFLICT,
+                                "The step was aborted, because the strategy of account " + busy.getFirst()
+                                        + " has held the clock for " + TURN_TIMEOUT.toSeconds() + " s"));
+            }
+            return false;
+        }
         if (market.now() < under.time()) {
+            market.advance(under.time(), lockstep::nextTurn);
+            steppedNanos = wall.monotonicNanos();
             return true;
         }
         if (under.time() < under.latest() && market.hasAuction()) {
             fastForward = new FastForward(under.time() + SECOND, under.latest(), under.done());
             return true;
         }
-        fastForward = null;
-        setPace(pace);
+        endFastForward();
         under.done().complete();
         return false;
+    }
+
+    private void endFastForward() {
+        fastForward = null;
+        setPace(pace);
     }
 
     private void awaitReaders() {
