@@ -10,23 +10,26 @@ Both sides take turns on a socket, with one line of JSON each. See docs/referenc
 from __future__ import annotations
 
 import collections
+import contextlib
 import copy
+import io
 import json
 import math
 import os
+import selectors
 import shutil
 import socket
-import subprocess
 import sys
 import tempfile
 import zlib
-from collections.abc import Iterable, Mapping
+from collections.abc import Iterable, Iterator, Mapping
 from dataclasses import dataclass
 from pathlib import Path
 from typing import TYPE_CHECKING, Any, Union
 
 from .client import Json, _given, _plain
 from .strategy import NEVER, Strategy, StrategyRuntime, subscription
+from .worker import Worker
 
 if TYPE_CHECKING:
     import pandas
@@ -34,6 +37,7 @@ if TYPE_CHECKING:
     Prices = Union[str, Path, pandas.DataFrame, Mapping[str, pandas.DataFrame]]
 
 _ROWS_DROPPED = 3  # Exit code of a backtest that dropped input rows. The table `rejects` lists them.
+_SMALL_BYTES = 2_000_000  # For smaller inputs, the optimising JIT costs more CPU time than it saves.
 _decode = json.JSONDecoder().raw_decode
 
 
@@ -48,16 +52,22 @@ class Results:
     """
 
     def __init__(self, folder: str | Path) -> None:
-        self.tables = {file.stem: _table(file) for file in sorted(Path(folder).glob("*.csv"))}
+        self._files = {file.stem: file.read_bytes() for file in sorted(Path(folder).glob("*.csv"))}
+
+    @property
+    def tables(self) -> dict[str, pandas.DataFrame]:
+        """All tables by name."""
+        return {name: getattr(self, name) for name in self._files}
 
     def __getattr__(self, name: str) -> pandas.DataFrame:
-        tables: dict[str, pandas.DataFrame] = vars(self).get("tables", {})
-        if name not in tables:
-            raise AttributeError(f"there is no table {name!r}, there are {', '.join(tables)}")
-        return tables[name]
+        files: dict[str, bytes] = vars(self).get("_files", {})
+        if name not in files:
+            raise AttributeError(f"there is no table {name!r}, there are {', '.join(files)}")
+        table = vars(self)[name] = _table(files[name])
+        return table
 
     def __repr__(self) -> str:
-        return f"Results({', '.join(self.tables)})"
+        return f"Results({', '.join(self._files)})"
 
 
 @dataclass(frozen=True)
@@ -95,7 +105,7 @@ class Run:
     _present: StrategyRuntime | None = None
 
     def __init__(self, connection: socket.socket) -> None:
-        self._send, self._lines = connection.sendall, connection.makefile("rb")
+        self._send, self._lines = connection.sendall, open(connection.fileno(), "rb", closefd=False)
         self._running = False
 
     @property
@@ -250,26 +260,23 @@ class Simulation(Run):
     _answers_kept = None
 
     def __init__(self, *files: Prices, **options: Any) -> None:
-        self._folder = tempfile.TemporaryDirectory(prefix="bourse")
-        options = _with_results(options, self._folder.name)
-        self._out = options["out"]
-        address = str(Path(self._folder.name, "socket"))
-        with socket.socket(socket.AF_UNIX) as server:
-            server.bind(address)
+        with contextlib.ExitStack() as resources, socket.socket(socket.AF_UNIX) as server:
+            folder = resources.enter_context(tempfile.TemporaryDirectory(prefix="bourse"))
+            options = {**_with_results(options, folder), "serve": str(Path(folder, "socket"))}
+            self._out = Path(options["out"]).absolute()
+            server.bind(options["serve"])
             server.listen()
-            server.settimeout(0.1)
-            command = _command("backtest", {**options, "serve": address}, _paths(files, self._folder.name))
-            self._process = subprocess.Popen(command, stdout=subprocess.DEVNULL)
-            while True:
-                try:
-                    self._connection = server.accept()[0]
-                    break
-                except socket.timeout:
-                    if self._process.poll() is not None:
-                        self._folder.cleanup()
-                        raise SimulationError("bourse has ended, see its message above") from None
-        self._connection.settimeout(None)
-        super().__init__(self._connection)
+            worker = resources.enter_context(_running(options, _paths(files, folder)))
+            with selectors.DefaultSelector() as selector:
+                selector.register(server, selectors.EVENT_READ)
+                selector.register(worker.channel, selectors.EVENT_READ)
+                if selector.select()[0][0].fileobj is not server:
+                    raise SimulationError("bourse has failed, see its message above")
+            connection = resources.enter_context(server.accept()[0])
+            connection.settimeout(None)
+            super().__init__(connection)
+            resources.enter_context(self._lines)
+            self._resources = resources.pop_all()
 
     def finish(self) -> Results:
         """Runs to the end, and returns the results."""
@@ -277,15 +284,8 @@ class Simulation(Run):
         return _reported(self._out)
 
     def close(self) -> None:
-        """Ends the program `bourse`."""
-        self._lines.close()
-        self._connection.close()
-        try:
-            self._process.wait(5)
-        except subprocess.TimeoutExpired:
-            self._process.terminate()
-            self._process.wait()
-        self._folder.cleanup()
+        """Frees the market. Its process stays warm for the next simulation or backtest."""
+        self._resources.close()
 
     def __enter__(self) -> Simulation:
         return self
@@ -298,6 +298,7 @@ def backtest(strategy: Strategy | str | Path, *files: Prices, **options: Any) ->
     """Runs a strategy, or the file of one, with the arguments of `Simulation`. `from_` stands for --from.
 
     With a file, `param={"fall": [0.01, 0.02]}` and `seeds=range(100)` make a sweep, whose table is `results.sweep`.
+    The first call starts a `bourse` process, which later calls reuse. It exits with this process.
     """
     if isinstance(strategy, Strategy):
         named = subscription(strategy)["symbols"]
@@ -310,10 +311,23 @@ def backtest(strategy: Strategy | str | Path, *files: Prices, **options: Any) ->
         raise ValueError(f"strategy must be a file or an object, such as Dip(), but is {strategy!r}")
     with tempfile.TemporaryDirectory(prefix="bourse") as folder:
         options = {**_with_results(options, folder), "strategy": strategy}
-        done = subprocess.run(_command("backtest", options, _paths(files, folder)), stdout=subprocess.DEVNULL)
-        if done.returncode not in (0, _ROWS_DROPPED):
-            raise SimulationError(f"bourse has ended with the code {done.returncode}, see its message above")
+        with _running(options, _paths(files, folder)) as worker:
+            if worker.wait() not in (0, _ROWS_DROPPED):
+                raise SimulationError("bourse has failed, see its message above")
         return _reported(options["out"])
+
+
+@contextlib.contextmanager
+def _running(options: Json, files: list[str | Path]) -> Iterator[Worker]:
+    program, _, *arguments = _command("backtest", options, files)
+    size = sum(os.path.getsize(file) for file in files if os.path.isfile(file))
+    is_small = files and size < _SMALL_BYTES and not any(map(os.path.isdir, files))
+    worker = Worker.acquire([program, "backtest", "--small-worker" if is_small else "--worker"])
+    try:
+        worker.submit(arguments)
+        yield worker
+    finally:
+        worker.release()
 
 
 def _reported(folder: str | Path) -> Results:
@@ -365,7 +379,8 @@ def _with_results(options: Json, folder: str) -> Json:
     options = _given(**options)
     if "csv" not in _text(options.get("format", "csv")).lower():
         raise ValueError(f"format must be a list with csv, but is {options['format']!r}")
-    return options if "out" in options else {"out": Path(folder, "result"), "format": "csv", **options}
+    temporary = {"out": Path(folder, "result"), "format": "csv", "tables_only": True}
+    return options if "out" in options else {**temporary, **options}
 
 
 def _command(subcommand: str, options: Json, files: Iterable[str | Path] = ()) -> list[str]:
@@ -397,10 +412,10 @@ def _line(message: Any) -> bytes:
 _encode = json.JSONEncoder(default=_plain, separators=(",", ":"), allow_nan=False).encode
 
 
-def _table(file: Path) -> pandas.DataFrame:
+def _table(csv: bytes) -> pandas.DataFrame:
     import pandas
 
-    table = pandas.read_csv(file, dtype={"symbol": str}, keep_default_na=False, na_values=[""])
+    table = pandas.read_csv(io.BytesIO(csv), dtype={"symbol": str}, keep_default_na=False, na_values=[""])
     for name in table.columns:
         if name in ("time", "signal_time", "entry_time", "exit_time"):
             table[name] = pandas.to_datetime(table[name].astype("Int64"), unit="ms", utc=True)

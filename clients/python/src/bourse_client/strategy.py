@@ -134,7 +134,8 @@ class Market(Protocol):
     def send(self, command: list[Any]) -> None:
         """Takes ["place", order], ["replace", id, fields], ["cancel", id] or ["cancel-all", symbol].
 
-        ["target", order] places as much of a market order as the account can afford.
+        ["target", order, position] cancels earlier targets, resizes the market order to reach the position, and places
+        as much of it as the account can afford.
         """
 
     def money(self) -> tuple[float, float]:
@@ -243,8 +244,9 @@ class Strategy:
         return self._runtime.place(symbol, "sell", _given(quantity=quantity, price=price, **fields))
 
     def target(self, symbol: str, position: Amount | None = None, *, weight: float | None = None) -> str | None:
-        """Trades the difference to a position at the market, counting market orders that are on their way.
+        """Trades the difference to a position at the market. It replaces the unfilled rest of the previous target.
 
+        Open market orders of `buy` and `sell` stay, and count toward the position.
         With `weight`, the position is worth that part of the equity, and -0.5 is a short position of half of it. If the
         account cannot afford the whole order, it gets smaller. Returns its id, or None if none is needed.
         """
@@ -259,7 +261,8 @@ class Strategy:
         Positions get smaller before others grow, so that the sales pay for the purchases.
         """
         runtime, equity = self._runtime, self.equity
-        wanted = {symbol: Decimal(0) for symbol in self.symbols if runtime.expected(symbol)}
+        wanted = {symbol: Decimal(0) for symbol in self.symbols
+                  if self.position(symbol) or runtime.market_orders(symbol)}
         wanted.update((symbol, runtime.weighed(symbol, weight, equity)) for symbol, weight in weights.items())
         for symbol in sorted(wanted, key=lambda each: abs(wanted[each]) > abs(runtime.expected(each))):
             runtime.target(symbol, wanted[symbol])
@@ -335,7 +338,7 @@ class StrategyRuntime:
             raise ValueError(f"symbol must be one of {_some(self._steps)}, but is {symbol!r}")
         return self._steps[symbol]
 
-    def place(self, symbol: str, side: Side, fields: Json, command: str = "place") -> str:
+    def place(self, symbol: str, side: Side, fields: Json, target: Decimal | None = None) -> str:
         """Sends an order, and notes it."""
         self._placed += 1
         order = {"clientOrderId": f"{self._prefix}{self._placed}", "orderType": _order_type(fields),
@@ -359,7 +362,7 @@ class StrategyRuntime:
         if stop is None and order["orderType"] == "stop":
             stop = 0.0  # The exchange sets the stop price of a trailing stop.
         self.orders[name] = Order(name, symbol, side, float(quantity), price, stop)
-        self.market.send([command, order])
+        self.market.send(["place", order] if target is None else ["target", order, format(target, "f")])
         return name
 
     def offered(self, symbol: str) -> Decimal:
@@ -367,13 +370,14 @@ class StrategyRuntime:
         return sum((_decimal("quantity", each.quantity) for each in self.orders.values()
                     if each.symbol == symbol and each.side == "sell" and not each.cancelling), Decimal(0))
 
+    def market_orders(self, symbol: str) -> list[Order]:
+        """The market orders that are in flight or open."""
+        return [order for order in self.orders.values()
+                if order.symbol == symbol and order.price is None and order.stop_price is None]
+
     def expected(self, symbol: str) -> Decimal:
         """The position once the market orders that are on their way have traded."""
-        position = self.positions.get(symbol, Decimal(0))
-        for order in self.orders.values():
-            if order.symbol == symbol and order.price is None and order.stop_price is None:
-                position += _decimal("quantity", order.quantity) * (1 if order.side == "buy" else -1)
-        return position
+        return self.positions.get(symbol, Decimal(0)) + _net(self.market_orders(symbol))
 
     def weighed(self, symbol: str, weight: Any, equity: float) -> Decimal:
         """The position in whole lots that is worth a part of the equity."""
@@ -388,13 +392,16 @@ class StrategyRuntime:
     def target(self, symbol: str, position: Amount) -> str | None:
         """Sends the market order that is needed to reach a position."""
         position = _float(position)
-        wanted, expected = _decimal("position", position), self.expected(symbol)
+        wanted, expected, lot = _decimal("position", position), self.expected(symbol), self.steps(symbol)[1]
         if isinstance(position, float):
             # A first position below one lot stays as it is, so that its rejection says why nothing has traded.
-            wanted = _rounded(wanted, self.steps(symbol)[1], ROUND_DOWN) or (Decimal(0) if expected else wanted)
-        missing = wanted - expected
+            wanted = _rounded(wanted, lot, ROUND_DOWN) or (Decimal(0) if expected else wanted)
+        # The market corrects this estimate. An order that is being cancelled may or may not trade.
+        missing = wanted - expected or _net(order for order in self.market_orders(symbol) if order.cancelling)
+        if expected % lot:  # A fee in the base asset has left a fraction of a lot, which cannot be traded.
+            missing = _rounded(missing, lot, ROUND_DOWN)
         side: Side = "buy" if missing > 0 else "sell"
-        return self.place(symbol, side, {"quantity": abs(missing)}, "target") if missing else None
+        return self.place(symbol, side, {"quantity": abs(missing)}, wanted) if missing else None
 
     def change(self, kind: str, name: str, fields: Json | None) -> None:
         """Sends a change, unless the strategy was told that the order has ended."""
@@ -562,6 +569,10 @@ def _parsed(name: str, text: str, default: Any) -> Any:
         return {"true": True, "false": False}[text.lower()] if isinstance(default, bool) else type(default)(text)
     except (KeyError, ValueError, ArithmeticError):
         raise ValueError(f"{name} must be a value like {default!r}, but is {text!r}") from None
+
+
+def _net(orders: Iterable[Order]) -> Decimal:
+    return sum((_decimal("quantity", each.quantity) * (1 if each.side == "buy" else -1) for each in orders), Decimal(0))
 
 
 def _order_type(fields: Json) -> str:

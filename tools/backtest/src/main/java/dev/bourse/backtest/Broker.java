@@ -148,17 +148,28 @@ public final class Broker {
 
     /** Sends an order, and returns its number. */
     public long place(NewOrder order) {
-        return place(order, /* isTarget= */ false);
+        return submit(order).number;
     }
 
-    /** @param isTarget whether the order gets smaller, and is not rejected, if the account cannot afford all of it */
-    public long place(NewOrder order, boolean isTarget) {
+    /**
+     * Sends a market order that replaces the unfilled rest of earlier targets, and returns its number. Its side and
+     * quantity are corrected on arrival, because fills can cross it. It shrinks to what the account can afford.
+     *
+     * @param position the quantity to hold once all open market orders have traded, negative for a short position
+     */
+    public long placeTarget(NewOrder order, BigDecimal position) {
+        OwnOrder own = submit(order);
+        own.isTarget = true;
+        own.targetLots = account.holding(order.instrumentId()).lots(position);
+        return own.number;
+    }
+
+    private OwnOrder submit(NewOrder order) {
         check(order.instrumentId());
         OwnOrder own = new OwnOrder(orders.nextNumber(), 0, order, cause);
-        own.isTarget = isTarget;
         open.put(own.number, own);
         send(order.instrumentId(), new Place(own));
-        return own.number;
+        return own;
     }
 
     /**
@@ -344,6 +355,7 @@ public final class Broker {
                 // A reverse split has left nothing of it.
             }
             case Place(OwnOrder order) when early -> orders.end(order, Event.REJECTED, "before-the-start");
+            case Place(OwnOrder order) when order.isTarget -> orders.arriveAsTarget(order);
             case Place(OwnOrder order) -> orders.arrive(order);
             case Target target -> {
                 if (!early) {

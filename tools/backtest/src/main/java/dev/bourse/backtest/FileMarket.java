@@ -7,6 +7,7 @@ import dev.bourse.simulator.FlowCommands;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.FlowStart;
 import dev.bourse.simulator.OrderFlow;
+import dev.bourse.simulator.SimulatedExchange;
 import java.math.BigDecimal;
 import java.time.Instant;
 import java.time.LocalDate;
@@ -31,6 +32,7 @@ public final class FileMarket {
     public static final long NO_VOLUME = -1;
 
     private static final long MICROS = 1_000;
+    private static final long DAY_MILLIS = 86_400_000;
     private static final int MAX_INSTRUMENTS = 65_000;
     private static final int MAX_EXAMPLES = 5;
 
@@ -47,11 +49,17 @@ public final class FileMarket {
     /** The time of the last price of any instrument. */
     private long pricedAt;
 
+    private long commandsAtDayEnd;
+
     private record Ending(FileVenue venue, long time) {}
 
     private record Opening(FileVenue venue, long end, long price, long volume) {}
 
-    private record Closing(FileVenue venue, ClosedBar bar) {}
+    private record Closing(FileVenue venue, ClosedBar bar) {
+        void leavePath() {
+            venue.leavePath(bar);
+        }
+    }
 
     /** The account that places the recorded offers. It acts only when it is given a tick. */
     private static final class RecordedOffers extends OrderFlow {
@@ -120,6 +128,7 @@ public final class FileMarket {
         var market = new Broker.Market(offers, TradingCalendar.of(TradingCalendar.CONTINUOUS), start * MICROS, 0);
         this.terms = terms;
         broker = new Broker(market, listing, terms, listener, id -> venues.get(id - 1));
+        broker.exchange().stopPlanning();
         account = broker.account();
         for (RecordedInstrument each : instruments) {
             FileVenue venue = new FileVenue(each, grids.get(venues.size()), broker, terms);
@@ -217,7 +226,20 @@ public final class FileMarket {
             endInstruments(time);
             broker.runUntil(time * MICROS - 1);
             broker.exchange().runUntil(time * MICROS);
+            if (time / DAY_MILLIS != now / DAY_MILLIS) {
+                endCoreDay();
+            }
             now = time;
+        }
+    }
+
+    /** Resets the core's daily totals. With daily bars, the core is idle on most days, which need no end. */
+    private void endCoreDay() {
+        SimulatedExchange exchange = broker.exchange();
+        if (exchange.commands() != commandsAtDayEnd) {
+            exchange.send(exchange.writer().endDay(0));
+            broker.core().finishWork();
+            commandsAtDayEnd = exchange.commands();
         }
     }
 
@@ -275,30 +297,76 @@ public final class FileMarket {
         review();
     }
 
-    /** A file does not say when the extremes of its bars traded, so all positions have their worst at the same time. */
     private void closeBars() {
         account.advance(now);
         List<Closing> held = closings.stream()
                 .filter(closing -> closing.venue().hasOrders()
                         || closing.venue().holding().position().signum() != 0)
                 .toList();
-        walk(held, FileVenue::walkToWorst);
-        walk(held, FileVenue::walkToBoth);
-        walk(held, FileVenue::walkBack);
-        walk(closings, FileVenue::walkToClose);
+        walk(held, FileVenue::walkToWorst, /* reviews= */ true);
+        walk(held, FileVenue::walkToBoth, /* reviews= */ true);
+        walk(held, FileVenue::walkBack, /* reviews= */ true);
+        walk(held, FileVenue::walkToClose, /* reviews= */ false);
+        closings.forEach(closing -> closing.venue().mark(closing.bar().close()));
+        held.forEach(closing -> closing.venue().closingAuction());
+        review();
         closings.clear();
     }
 
-    private void walk(List<Closing> bars, BiConsumer<FileVenue, ClosedBar> leg) {
-        bars.forEach(closing -> leg.accept(closing.venue(), closing.bar()));
-        review();
+    /**
+     * Moves each instrument along one leg of its bar's path. Bars do not say whether their extremes coincided, so the
+     * other positions count at their best prices meanwhile. A drawdown or a margin call that remains is certain.
+     */
+    private void walk(List<Closing> bars, BiConsumer<FileVenue, ClosedBar> leg, boolean reviews) {
+        for (int i = 1; i < bars.size(); i++) {
+            bars.get(i).leavePath();
+        }
+        for (int i = 0; i < bars.size(); i++) {
+            Closing moving = bars.get(i);
+            if (i > 0) {
+                bars.get(i - 1).leavePath();
+                moving.venue().returnToPath();
+            }
+            leg.accept(moving.venue(), moving.bar());
+            if (reviews) {
+                reviewWithinBar(moving, bars);
+            }
+        }
+        for (int i = 0; i < bars.size() - 1; i++) {
+            bars.get(i).venue().returnToPath();
+        }
+        account.measureWorstCase();
+    }
+
+    /**
+     * A liquidation must not sell one long position at its high because another is at its low, so it gets the close.
+     */
+    private void reviewWithinBar(Closing moving, List<Closing> bars) {
+        account.measure();
+        if (isBelowMaintenance()) {
+            int side = moving.venue().holding().position().signum();
+            List<Closing> sameSide = bars.stream()
+                    .filter(other -> !other.equals(moving)
+                            && other.venue().holding().position().signum() * side >= 0)
+                    .toList();
+            sameSide.forEach(other -> other.venue().mark(other.bar().close()));
+            review();
+            for (Closing other : sameSide) {
+                other.venue().returnToPath();
+                other.leavePath();
+            }
+        }
+    }
+
+    private boolean isBelowMaintenance() {
+        return account.exposure().signum() != 0 && broker.core().isBelowMaintenance();
     }
 
     /** Follows new prices. A liquidation trades only with what is in the books, so they get offers for it. */
     private void review() {
         pricedAt = now;
         account.measure();
-        if (account.exposure().signum() != 0 && broker.core().isBelowMaintenance()) {
+        if (isBelowMaintenance()) {
             List<FileVenue> held = venues.stream()
                     .filter(venue -> venue.holding().lots(venue.holding().position()) != 0)
                     .toList();

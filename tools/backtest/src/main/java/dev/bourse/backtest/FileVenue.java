@@ -75,6 +75,8 @@ final class FileVenue implements OrderRoute {
     private long nextBarEnd = Long.MIN_VALUE;
     private long quotedAt;
     private long last;
+    private long pathPrice;
+    private BigDecimal uncertainty = BigDecimal.ZERO;
     private long dayEnd = Long.MIN_VALUE;
 
     /** A recorded price, with the lots that the strategy has not taken. */
@@ -368,7 +370,28 @@ final class FileVenue implements OrderRoute {
         do {
             stepToward(closed, closed.close());
         } while (last != closed.close());
+    }
+
+    void closingAuction() {
         auction(TimeInForce.CLS, bar);
+    }
+
+    /** While another instrument moves, this one may be anywhere in its bar. Values the position at its best price. */
+    void leavePath(ClosedBar closed) {
+        pathPrice = last;
+        if (holding.position().signum() != 0) {
+            mark(isLowWorse() ? closed.high() : closed.low());
+            uncertainty =
+                    holding.worth(holding.position().abs(), holding.instrument().price(closed.high() - closed.low()));
+            broker.account().addUncertainty(uncertainty);
+        }
+    }
+
+    /** Undoes {@link #leavePath}. */
+    void returnToPath() {
+        mark(pathPrice);
+        broker.account().addUncertainty(uncertainty.negate());
+        uncertainty = BigDecimal.ZERO;
     }
 
     private boolean isLowWorse() {

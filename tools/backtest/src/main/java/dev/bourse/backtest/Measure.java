@@ -14,6 +14,7 @@ public enum Measure {
     FINAL_EQUITY,
     MAX_DRAWDOWN,
     MAX_DRAWDOWN_AMOUNT,
+    WORST_CASE_DRAWDOWN,
     MAX_EXPOSURE,
     DAYS,
     ANNUAL_RETURN,
@@ -38,6 +39,7 @@ public enum Measure {
             BUY_AND_HOLD_RETURN,
             BENCHMARK_RETURN,
             MAX_DRAWDOWN,
+            WORST_CASE_DRAWDOWN,
             ANNUAL_RETURN,
             ANNUAL_VOLATILITY,
             WIN_RATE);

@@ -35,6 +35,9 @@ final class OwnOrder {
     /** Whether it trades to a position, and so takes as much as the account can afford. */
     boolean isTarget;
 
+    /** The position that a target in flight is to reach. */
+    long targetLots;
+
     /** Whether it closes the position in an instrument that has ended. */
     boolean settles;
     /** Whether it is an exit that has left the book for another order. */

@@ -132,6 +132,36 @@ final class OwnOrders extends OutputObserver implements OrderListener {
         routes.apply(order.instrumentId()).enter(order);
     }
 
+    /** Cancels the earlier targets, and resizes this one to what is missing now. */
+    void arriveAsTarget(OwnOrder target) {
+        List<OwnOrder> open = of(target.instrumentId());
+        open.stream().filter(order -> order.isTarget).toList().forEach(order -> cancel(order, CancelReason.REQUESTED));
+        long missing = Math.subtractExact(target.targetLots, expectedLots(holding(target)));
+        if (missing == 0) {
+            end(target, Event.CANCELLED, "target-reached");
+            return;
+        }
+        if (missing != (target.isBuy() ? target.remaining : -target.remaining)) {
+            target.terms = atMarket(target.instrumentId(), missing)
+                    .set(OrderField.SELL_SHORT, missing < 0 ? 1 : 0)
+                    .build();
+            changed(target, 0, Math.abs(missing), 0);
+        }
+        arrive(target);
+    }
+
+    /** The position once the open market orders have traded. */
+    private long expectedLots(Holding holding) {
+        long position = holding.lots(holding.position());
+        for (OwnOrder order : of(holding.id())) {
+            if (order.terms.type() == OrderType.MARKET) {
+                long lots = order.terms.closesPosition() ? holding.closable(order.isBuy()) : order.remaining;
+                position += order.isBuy() ? lots : -lots;
+            }
+        }
+        return position;
+    }
+
     private void add(OwnOrder order) {
         holding(order).countOrder();
         of(order.instrumentId()).add(order);
@@ -288,6 +318,7 @@ final class OwnOrders extends OutputObserver implements OrderListener {
             }
             long lots = split.quantity(order.remaining);
             order.filled = split.quantity(order.filled);
+            order.targetLots = Long.signum(order.targetLots) * split.quantity(Math.abs(order.targetLots));
             order.terms = OwnOrder.converted(order.terms, split);
             if (lots > 0) {
                 changed(order, order.terms.price(), lots, 0);

@@ -32,11 +32,9 @@ final class Performance {
     private final BacktestTerms terms;
     private final NavigableMap<LocalDate, BigDecimal> closes = new TreeMap<>();
     private final NavigableMap<YearMonth, MonthEnd> monthEnds = new TreeMap<>();
-    private BigDecimal peak;
-    private BigDecimal trough;
+    private final Drawdown drawdown;
+    private final Drawdown worstCase;
     private BigDecimal maxExposure = BigDecimal.ZERO;
-    private BigDecimal maxDrawdown = BigDecimal.ZERO.setScale(RATIO_DECIMALS);
-    private BigDecimal maxDrawdownAmount = BigDecimal.ZERO;
     private BigDecimal won = BigDecimal.ZERO;
     private BigDecimal lost = BigDecimal.ZERO;
     private long wins;
@@ -46,24 +44,25 @@ final class Performance {
 
     Performance(BacktestTerms terms) {
         this.terms = terms;
-        this.peak = terms.cash();
-        this.trough = peak;
+        this.drawdown = new Drawdown(terms.cash());
+        this.worstCase = new Drawdown(terms.cash());
     }
 
     BigDecimal peak() {
-        return peak;
+        return drawdown.peak();
     }
 
-    void follow(BigDecimal equity, BigDecimal exposure) {
+    /** @param uncertainty how much lower the equity may be, because some prices are only known to be within a bar */
+    void follow(BigDecimal equity, BigDecimal uncertainty, BigDecimal exposure) {
         maxExposure = maxExposure.max(exposure);
-        if (equity.compareTo(peak) > 0) {
-            peak = equity;
-            trough = equity;
-        } else if (equity.compareTo(trough) < 0) {
-            trough = equity;
-            maxDrawdownAmount = maxDrawdownAmount.max(peak.subtract(trough));
-            maxDrawdown = maxDrawdown.max(ratio(peak.subtract(trough), peak).orElseThrow());
-        }
+        BigDecimal atLeast = equity.subtract(uncertainty);
+        drawdown.follow(atLeast, equity);
+        worstCase.follow(atLeast, equity);
+    }
+
+    /** Takes an equity that the account had only if the extremes of different bars coincided. */
+    void followWorstCase(BigDecimal equity) {
+        worstCase.follow(equity, equity);
     }
 
     void roundTrip(BigDecimal profit) {
@@ -105,8 +104,9 @@ final class Performance {
         all.put(Measure.NET_PROFIT, terms.money(profit));
         all.put(Measure.TOTAL_RETURN, ratio(profit, terms.cash()).orElseThrow());
         all.put(Measure.FINAL_EQUITY, terms.money(equity));
-        all.put(Measure.MAX_DRAWDOWN, maxDrawdown);
-        all.put(Measure.MAX_DRAWDOWN_AMOUNT, terms.money(maxDrawdownAmount));
+        all.put(Measure.MAX_DRAWDOWN, drawdown.maxRatio());
+        all.put(Measure.MAX_DRAWDOWN_AMOUNT, terms.money(drawdown.maxAmount()));
+        all.put(Measure.WORST_CASE_DRAWDOWN, worstCase.maxRatio());
         all.put(Measure.MAX_EXPOSURE, terms.money(maxExposure));
         all.put(Measure.DAYS, BigDecimal.valueOf(closes.size()));
         addInstruments(instruments, all);
@@ -167,7 +167,7 @@ final class Performance {
         addStatistic(all, Measure.ANNUAL_VOLATILITY, Math.sqrt(variance * perYear));
         addStatistic(all, Measure.SHARPE_RATIO, mean * Math.sqrt(perYear / variance));
         addStatistic(all, Measure.SORTINO_RATIO, mean * Math.sqrt(perYear / downside));
-        addStatistic(all, Measure.CALMAR_RATIO, annual / maxDrawdown.doubleValue());
+        addStatistic(all, Measure.CALMAR_RATIO, annual / drawdown.maxRatio().doubleValue());
     }
 
     /** The usual 252 for a market that trades on weekdays. Otherwise as in the data: 365 for all days, 52 for weeks. */

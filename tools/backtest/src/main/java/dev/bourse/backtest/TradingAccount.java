@@ -26,6 +26,7 @@ public final class TradingAccount {
     private BigDecimal cash;
     private BigDecimal equity;
     private BigDecimal exposure = BigDecimal.ZERO;
+    private BigDecimal uncertainty = BigDecimal.ZERO;
     private double moved;
     private boolean hasBorrowed;
     private boolean started;
@@ -231,9 +232,20 @@ public final class TradingAccount {
     void measure() {
         if (changed) {
             changed = false;
-            performance.follow(equity, exposure);
+            performance.follow(equity, uncertainty, exposure);
             ruinedAt = equity.signum() > 0 ? ruinedAt : Math.min(ruinedAt, now);
         }
+    }
+
+    /** Counts the current equity only for the worst case, because its prices may never have coincided. */
+    void measureWorstCase() {
+        performance.followWorstCase(equity);
+    }
+
+    /** Changes the amount by which the true equity may be below {@link #equity}. */
+    void addUncertainty(BigDecimal amount) {
+        uncertainty = uncertainty.add(amount);
+        changed = true;
     }
 
     BacktestResult finish(long signals, List<String> aboutOrders) {

@@ -331,13 +331,44 @@ class FileMarketTest implements BacktestListener {
     }
 
     @Test
-    void allPositionsHaveTheirWorstPricesTogetherAlsoOneThatOpensWithinTheBar() {
-        begin(leveraged(TERMS, 5), 1);
-        place(NewOrder.of(2).side(Side.SELL).price(100).quantity(200));
-        place(limit(Side.BUY, 200, 99));
-        bars(new ClosedBar(100, 101, 70, 101, 1_000), new ClosedBar(100, 125, 100, 100, 1_000));
+    void extremesOfDifferentInstrumentsCoincideOnlyInTheWorstCase() {
+        for (long other : new long[] {-450, 450}) {
+            begin(leveraged(TERMS, 10), 1);
+            market.broker().target(1, 450);
+            market.broker().target(2, other);
+            ClosedBar wide = new ClosedBar(100, 110, 90, 100, 1_000);
+            bars(wide, wide);
 
-        assertThat(market.finish().measures().get(Measure.FINAL_EQUITY)).isEqualTo("-800.00");
+            Map<Measure, BigDecimal> measures = market.finish().measures();
+            assertThat(measures.get(Measure.MAX_DRAWDOWN)).isZero();
+            assertThat(measures.get(Measure.WORST_CASE_DRAWDOWN)).isEqualTo("0.947368");
+            assertThat(fills).extracting(Fill::kind).containsOnly(FillKind.TAKER);
+        }
+    }
+
+    @Test
+    void aWickThatNoOtherPositionCanOffsetRuinsTheAccountAndSellsNothingAtItsHigh() {
+        begin(leveraged(TERMS, 5), 1);
+        market.broker().target(1, 400);
+        market.broker().target(2, 50);
+        bars(new ClosedBar(100, 100, 70, 100, 1_000), new ClosedBar(100, 110, 90, 101, 1_000));
+
+        assertThat(events).endsWith("3: -400 at 70", "4: -50 at 101");
+    }
+
+    @Test
+    void valuingAPositionAtItsHighNeitherTrailsNorTriggersItsStops() {
+        begin(leveraged(TERMS, 10), 1);
+        market.broker().target(1, 300);
+        market.broker().target(2, 300);
+        bar(100, 100, 100, 100);
+        place(NewOrder.of(2).side(Side.SELL).type(OrderType.STOP).quantity(300).set(OrderField.TRAILING_DISTANCE, 10));
+        place(NewOrder.of(2).type(OrderType.STOP_LIMIT).quantity(1).price(130).set(OrderField.STOP_PRICE, 115));
+        place(stop(Side.SELL, 300, 95));
+        ClosedBar wide = new ClosedBar(100, 120, 85, 100, 1_000);
+        bars(wide, wide);
+
+        assertThat(events).endsWith("5: -300 at 95", "3: -300 at 90", "4: 1 at 115");
     }
 
     @Test

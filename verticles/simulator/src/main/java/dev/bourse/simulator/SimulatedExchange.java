@@ -251,6 +251,11 @@ public final class SimulatedExchange implements FlowCommands {
         now = Math.max(now, time);
     }
 
+    /** Schedules no further days. The market keeps its last phase, and the caller ends the days that matter. */
+    public void stopPlanning() {
+        nextPlan = Long.MAX_VALUE;
+    }
+
     private void keepSchedule() {
         if (nextPlan <= now) {
             plan();

@@ -6,6 +6,7 @@ import java.time.Instant;
 import java.time.LocalDate;
 import java.time.LocalTime;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
 import java.time.zone.ZoneOffsetTransition;
 import java.time.zone.ZoneRules;
@@ -33,6 +34,7 @@ public final class TradingCalendar {
     private final String name;
     private final String definition;
     private final ZoneId zone;
+    private final ZoneId normalizedZone;
     private final Set<DayOfWeek> days;
     private final TradingHours hours;
     private final boolean nyseHolidays;
@@ -49,6 +51,7 @@ public final class TradingCalendar {
         this.name = name;
         this.definition = definition;
         this.zone = zone;
+        this.normalizedZone = zone.normalized();
         this.days = Set.copyOf(days);
         this.hours = hours;
         this.nyseHolidays = nyseHolidays;
@@ -90,7 +93,7 @@ public final class TradingCalendar {
 
     /** The date to which a moment belongs. */
     public LocalDate dateOf(Instant time) {
-        LocalDate date = time.atZone(zone).toLocalDate();
+        LocalDate date = LocalDate.ofInstant(time, zone);
         return time.isBefore(end(date)) ? date : date.plusDays(1);
     }
 
@@ -203,6 +206,10 @@ public final class TradingCalendar {
     }
 
     private Instant at(LocalDate date, int minute) {
+        if (normalizedZone instanceof ZoneOffset fixed) {
+            return Instant.ofEpochSecond(
+                    60 * (date.toEpochDay() * TradingHours.DAY + minute) - fixed.getTotalSeconds());
+        }
         LocalDate day = date.plusDays(Math.floorDiv(minute, TradingHours.DAY));
         LocalTime time = LocalTime.ofSecondOfDay(60L * Math.floorMod(minute, TradingHours.DAY));
         return day.atTime(time).atZone(zone).toInstant();

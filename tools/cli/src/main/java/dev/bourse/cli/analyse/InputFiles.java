@@ -107,7 +107,8 @@ public final class InputFiles {
         return ReplayFiles.open(recordings, Set.copyOf(symbols), options(Map.of()));
     }
 
-    private FileOptions options(Map<String, String> settings) {
+    /** How the files are read, given the other settings of the command. */
+    public FileOptions options(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
         all.keySet().retainAll(Set.of("calendar"));
         put(all, "columns", columns);

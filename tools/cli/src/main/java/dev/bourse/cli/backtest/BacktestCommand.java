@@ -77,6 +77,15 @@ public final class BacktestCommand implements Callable<Integer> {
             description = "Formats of the tables: csv, parquet, arrow (default: csv,parquet).")
     private Set<TableFormat> formats = EnumSet.of(TableFormat.CSV, TableFormat.PARQUET);
 
+    @Option(
+            names = {BacktestWorker.OPTION, BacktestWorker.SMALL_OPTION},
+            hidden = true,
+            description = "Runs the commands of the Python client.")
+    private boolean worker;
+
+    @Option(names = "--tables-only", hidden = true, description = "Writes neither report.html nor the summary.")
+    private boolean tablesOnly;
+
     @Mixin
     private final TradingOptions trading = new TradingOptions();
 
@@ -95,6 +104,16 @@ public final class BacktestCommand implements Callable<Integer> {
     @Mixin
     private final SweepOptions sweep = new SweepOptions();
 
+    private final @Nullable BarCache cache;
+
+    public BacktestCommand() {
+        this(null);
+    }
+
+    BacktestCommand(@Nullable BarCache cache) {
+        this.cache = cache;
+    }
+
     /** Files are optional here, unlike in other commands, because a backtest can also run against other markets. */
     static final class OptionalFiles implements IModelTransformer {
         @Override
@@ -108,6 +127,10 @@ public final class BacktestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        if (worker) {
+            BacktestWorker.serve(spec().root().commandLine().getParseResult().originalArgs());
+            return 0;
+        }
         refuseOptionsOfOthers();
         input.checkOutput(directory);
         try (NamedEngines followed = isPython() ? NamedEngines.none() : NamedEngines.load(engines, analysis)) {
@@ -198,6 +221,7 @@ public final class BacktestCommand implements Callable<Integer> {
                     results,
                     directory,
                     formats,
+                    tablesOnly,
                     terms,
                     spec().commandLine().getOut());
             var python = new PythonBacktest(report, analysis, engines, crowd.symbols());
@@ -217,7 +241,7 @@ public final class BacktestCommand implements Callable<Integer> {
             return FlowVenue.of(crowd, analysis);
         }
         return recordings.isEmpty()
-                ? new RecordedFiles(input, analysis, folder, spec().commandLine())
+                ? new RecordedFiles(input, analysis, folder, spec().commandLine(), cache)
                 : FlowVenue.of(input.replay(recordings, crowd.symbols()), recordings, analysis);
     }
 

@@ -26,6 +26,7 @@ record BacktestReport(
         ResultFolder results,
         Path directory,
         Set<TableFormat> formats,
+        boolean tablesOnly,
         Map<String, String> terms,
         PrintWriter out) {
     private static final String PAGE = "report.html";
@@ -55,6 +56,10 @@ record BacktestReport(
             files.write(result);
         }
         setup.market().conclude();
+        if (tablesOnly) {
+            results.publish();
+            return true;
+        }
         Map<String, String> described = new LinkedHashMap<>(trader.get());
         described.putAll(terms);
         described.putAll(setup.market().describe(seed));

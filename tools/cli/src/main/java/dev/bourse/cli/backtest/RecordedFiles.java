@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -23,18 +24,36 @@ final class RecordedFiles implements BacktestMarket {
     private final Recording recording;
     private final RecordingSurvey survey;
     private final AtomicBoolean unreported = new AtomicBoolean(true);
+    private final List<String> doubts;
+    private final @Nullable BarCache cache;
+    private final Optional<BarCache.Key> key;
     private @Nullable Integer code;
 
+    /** @param doubts warnings about the columns */
+    record Parsed(Recording recording, RecordingSurvey survey, List<String> doubts) {}
+
     /** Reads the files, and writes their rejected rows into a folder. */
-    RecordedFiles(InputFiles input, AnalysisOptions analysis, Path folder, CommandLine command) throws IOException {
+    RecordedFiles(
+            InputFiles input, AnalysisOptions analysis, Path folder, CommandLine command, @Nullable BarCache cache)
+            throws IOException {
         this.input = input;
         this.analysis = analysis;
+        this.cache = cache;
+        this.key =
+                cache == null ? Optional.empty() : BarCache.Key.of(input.paths(), input.options(analysis.settings()));
+        Optional<Parsed> cached = cache == null || key.isEmpty() ? Optional.empty() : cache.take(key.get());
         this.report = new InputReport(folder, command);
+        Parsed parsed = cached.isPresent() ? cached.get() : parse();
+        this.recording = parsed.recording();
+        this.survey = parsed.survey();
+        this.doubts = parsed.doubts();
+    }
+
+    private Parsed parse() throws IOException {
         Recording read = null;
         try {
             read = input.read(analysis.settings(), report);
-            this.survey = RecordingSurvey.of(read, analysis.rules().calendar());
-            this.recording = read;
+            return new Parsed(read, RecordingSurvey.of(read, analysis.rules().calendar()), report.doubts());
         } catch (IOException | RuntimeException failed) {
             try (report;
                     Recording _ = read) {
@@ -54,7 +73,8 @@ final class RecordedFiles implements BacktestMarket {
     public void play(BacktestRun run) throws IOException {
         FileMarket market = new FileMarket(survey.instruments(), run.terms(), run);
         run.join(market.broker(), market::finish);
-        new SignalReplay(recording, analysis, market, run).run(unreported.getAndSet(false));
+        boolean needsStates = !run.engines().isEmpty() || !survey.hasOnlyPlainBars();
+        new SignalReplay(recording, analysis, market, run, needsStates).run(unreported.getAndSet(false));
     }
 
     @Override
@@ -68,8 +88,7 @@ final class RecordedFiles implements BacktestMarket {
 
     @Override
     public List<String> warnings() {
-        return Stream.concat(report.doubts().stream(), survey.warnings().stream())
-                .toList();
+        return Stream.concat(doubts.stream(), survey.warnings().stream()).toList();
     }
 
     @Override
@@ -83,7 +102,15 @@ final class RecordedFiles implements BacktestMarket {
     @Override
     public void close() throws IOException {
         try (report) {
-            recording.close();
+            // Rejected rows are reported while reading, and files of ticks can depend on their neighbours.
+            if (cache != null
+                    && key.isPresent()
+                    && survey.hasOnlyPlainBars()
+                    && recording.report().rejections() == 0) {
+                cache.put(key.get(), new Parsed(recording, survey, doubts));
+            } else {
+                recording.close();
+            }
         }
     }
 }

@@ -39,6 +39,7 @@ final class RecordingSurvey {
     private final List<@Nullable Seen> byId = new ArrayList<>();
     private final Map<Anomaly, Found> anomalies = new EnumMap<>(Anomaly.class);
     private long end;
+    private boolean plainBars = true;
 
     private enum Anomaly {
         JUMP("Jumps of the price by a factor of 1.45 or more, as from a missing split or a wrong price"),
@@ -72,6 +73,7 @@ final class RecordingSurvey {
         private double last;
         private long lastTime;
         private long barLength;
+        private long lastClose = -1;
         private boolean hasTrades;
         private boolean hasSizes;
         private boolean hasVolume;
@@ -126,6 +128,11 @@ final class RecordingSurvey {
                 .toList();
     }
 
+    /** Whether there are only bars, and no two of one instrument close together. */
+    boolean hasOnlyPlainBars() {
+        return plainBars;
+    }
+
     /** A sentence for each kind of doubtful data. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
@@ -170,6 +177,9 @@ final class RecordingSurvey {
         }
         end = tick.millis();
         int flags = tick.flags;
+        plainBars &= (TickFlags.opensBar(flags) || (TickFlags.isTrade(flags) && TickFlags.isOfBar(flags)))
+                && end > seen.lastClose;
+        seen.lastClose = TickFlags.closesBar(flags) ? end : seen.lastClose;
         if (TickFlags.isQuote(flags)) {
             addQuote(seen, tick);
         }

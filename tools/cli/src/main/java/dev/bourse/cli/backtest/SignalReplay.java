@@ -43,6 +43,7 @@ final class SignalReplay implements StateReplay.Listener {
     private final BacktestTrader trader;
     private final BacktestRun.Period period;
     private final StateReplay states;
+    private final boolean needsStates;
     private final ReplayedEngines engines;
     private final List<Runnable> waiting = new ArrayList<>();
     private final Deque<Signal> signals = new ArrayDeque<>();
@@ -88,7 +89,10 @@ final class SignalReplay implements StateReplay.Listener {
         }
     }
 
-    SignalReplay(Recording recording, AnalysisOptions options, FileMarket market, BacktestRun run) {
+    /** @param needsStates false if no engine reads the states, and no tick depends on them for its validity or price */
+    SignalReplay(
+            Recording recording, AnalysisOptions options, FileMarket market, BacktestRun run, boolean needsStates) {
+        this.needsStates = needsStates;
         this.market = market;
         this.recording = recording;
         this.run = run;
@@ -124,7 +128,7 @@ final class SignalReplay implements StateReplay.Listener {
             return;
         }
         last = null;
-        if (reports ? states.apply(tick, recording) : states.apply(tick)) {
+        if (!needsStates || (reports ? states.apply(tick, recording) : states.apply(tick))) {
             add(recording.universe().byId(tick.instrument).orElseThrow(), tick);
         }
         if (waiting.size() >= MAX_WAITING) {

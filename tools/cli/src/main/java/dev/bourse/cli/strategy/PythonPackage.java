@@ -14,16 +14,17 @@ import org.agrona.IoUtil;
 /** The Python client of this build in a private folder, so that a strategy runs without an installation. */
 public final class PythonPackage implements AutoCloseable {
     private static final String NAME = "bourse_client";
-    private static final List<String> MODULES =
-            List.of("__init__", "__main__", "client", "live", "own_orders", "sandbox", "simulation", "strategy");
+    private static final List<String> MODULES = List.of(
+            "__init__", "__main__", "client", "live", "own_orders", "sandbox", "simulation", "strategy", "worker");
 
     private final String interpreter;
     private final Path folder = Files.createTempDirectory("bourse-strategy");
+    private final Thread cleanup = new Thread(this::delete);
 
     /** @param interpreter the command of Python */
     public PythonPackage(String interpreter) throws IOException {
         this.interpreter = interpreter;
-        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+        Runtime.getRuntime().addShutdownHook(cleanup);
         Files.createDirectory(folder.resolve(NAME));
         for (String module : MODULES) {
             String file = NAME + "/" + module + ".py";
@@ -62,6 +63,15 @@ public final class PythonPackage implements AutoCloseable {
 
     @Override
     public void close() {
+        delete();
+        try {
+            Runtime.getRuntime().removeShutdownHook(cleanup);
+        } catch (IllegalStateException _) {
+            // The process is already exiting.
+        }
+    }
+
+    private void delete() {
         IoUtil.delete(folder.toFile(), true);
     }
 }

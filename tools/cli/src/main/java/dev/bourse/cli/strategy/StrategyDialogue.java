@@ -253,9 +253,8 @@ public final class StrategyDialogue implements BacktestTrader {
     private void execute(JsonArray command) {
         switch (command.getString(0)) {
             case "wake" -> wake = command.getLong(1);
-            case "place", "target" ->
-                orders.place(
-                        command.getJsonObject(1).getMap(), command.getString(0).equals("target"));
+            case "place" -> orders.place(command.getJsonObject(1).getMap(), null);
+            case "target" -> orders.place(command.getJsonObject(1).getMap(), new BigDecimal(command.getString(2)));
             case "replace" ->
                 orders.replace(command.getString(1), command.getJsonObject(2).getMap());
             case "cancel" -> orders.cancel(command.getString(1));

@@ -81,8 +81,8 @@ final class StrategyOrders {
                 .filter(text -> unreadable > 0);
     }
 
-    /** @param isTarget whether the order takes as much as the account can afford */
-    void place(Map<String, @Nullable Object> body, boolean isTarget) {
+    /** @param target the position that the order is to reach, or null for a plain order */
+    void place(Map<String, @Nullable Object> body, @Nullable BigDecimal target) {
         String name = String.valueOf(body.get("clientOrderId"));
         Steps instrument = steps(broker.instrumentId(String.valueOf(body.get("symbol"))));
         try {
@@ -97,7 +97,8 @@ final class StrategyOrders {
                                 .multiply(step));
             }
             NewOrder order = OrderReader.read(new Fields(body), instrument, 0);
-            note(new Own(name, broker.place(order, isTarget), instrument));
+            long number = target == null ? broker.place(order) : broker.placeTarget(order, target);
+            note(new Own(name, number, instrument));
         } catch (Problem problem) {
             refuse(name, instrument.listed().symbol(), "rejected", problem);
         }
