@@ -548,15 +548,16 @@ class _Backoff:
 class _Stream:
     """A WebSocket (RFC 6455) whose messages are JSON objects. Iterate over it to receive them."""
 
-    def __init__(self, url: urllib.parse.SplitResult, path: str) -> None:
+    def __init__(self, url: urllib.parse.SplitResult, path: str, headers: Mapping[str, str] | None = None) -> None:
         port = url.port or (443 if url.scheme == "https" else 80)
         raw = socket.create_connection((url.hostname, port), timeout=_HEARTBEAT_SECONDS)
         if url.scheme == "https":
             raw = ssl.create_default_context().wrap_socket(raw, server_hostname=url.hostname)
         self._socket, self._pinged = raw, False
         key = base64.b64encode(os.urandom(16)).decode()
+        extra = "".join(f"{name}: {value}\r\n" for name, value in (headers or {}).items())
         raw.sendall((f"GET {path} HTTP/1.1\r\nHost: {url.netloc}\r\nUpgrade: websocket\r\nConnection: Upgrade\r\n"
-                     f"Sec-WebSocket-Key: {key}\r\nSec-WebSocket-Version: 13\r\n\r\n").encode())
+                     f"{extra}Sec-WebSocket-Key: {key}\r\nSec-WebSocket-Version: 13\r\n\r\n").encode())
         head = b""
         while not head.endswith(b"\r\n\r\n"):
             head += self._bytes(1)

@@ -13,9 +13,9 @@ from collections.abc import Iterable, Iterator
 from decimal import Decimal
 from typing import Any
 
-from .client import Bourse, Json, Problem, _Backoff, _problem, _Stream
+from .client import Bourse, Json, Problem, _Backoff, _given, _problem, _Stream
 from .own_orders import OwnOrders
-from .strategy import BAR_SECONDS, Event, Strategy, StrategyRuntime, _some, subscription
+from .strategy import BAR_SECONDS, NEVER, Event, Strategy, StrategyRuntime, _some, subscription
 
 _WAITING_EVENTS = 10_000
 # Seconds to wait for all bars that close at the same time, so that the strategy gets them together.
@@ -27,10 +27,16 @@ _ENDED = "unknown-order"
 # The errors for an order that is too large for the account. A target then gets smaller, to within one part in so many.
 _UNAFFORDABLE = ("insufficient-funds", "insufficient-margin", "credit-limit", "nothing-to-borrow")
 _TARGET_PRECISION = 2_000
+_SANDBOX_CLOCK = "/v1/sandbox/clock"
+# Seconds between two readings of a sandbox's clock outside a step.
+_CLOCK_POLL = 0.02
 
 
 def trade(strategy: Strategy, bourse: Bourse) -> None:
-    """Trades with the account of `bourse` until the strategy stops, fails or is interrupted. Open orders stay."""
+    """Trades with the account of `bourse` until the strategy stops, fails or is interrupted. Open orders stay.
+
+    In a sandbox, the strategy has the market's clock, and from `on_start` on each step waits for it.
+    """
     _LiveMarket(strategy, bourse).run()
 
 
@@ -51,6 +57,11 @@ class _LiveMarket:
         self._shown: dict[str, list[Any]] = {}
         self._money: tuple[float, tuple[float, float]] | None = None
         self._ended = False
+        self._targets: set[str] = set()
+        self._clock: _Stream | None = None
+        self._stepping = self._has_sent = False
+        self._sequence = self._started = 0
+        self._latest: dict[tuple[str, str], int] = {}
         self._runtime = StrategyRuntime(strategy, self, _now(), self._instruments.values(), secrets.token_hex(6) + "-")
 
     def run(self) -> None:
@@ -67,16 +78,62 @@ class _LiveMarket:
         for kind in ["order", *self._wanted["events"]]:
             threading.Thread(target=self._pump, args=[streams[kind]], daemon=True).start()
         try:
+            self._sequence = account["sequence"]
+            self._join_sandbox()
             runtime.start(self._wanted["symbols"])
             try:
                 while not runtime.stopped:
-                    events = self._next()
-                    runtime.deliver(max(runtime.time, _now()), events)
+                    if self._clock:
+                        self._sandbox_turn(self._clock)
+                    else:
+                        events = self._next(min(1.0, (runtime.wake - _now()) / 1e6))
+                        runtime.deliver(max(runtime.time, _now()), events)
             except KeyboardInterrupt:
                 pass
             runtime.strategy.on_stop()
         finally:
             self._ended = True
+            if self._clock:
+                self._clock.close()
+
+    def _join_sandbox(self) -> None:
+        headers, events = self._bourse._authorisation("GET", _SANDBOX_CLOCK, b""), self._wanted["events"]
+        try:
+            self._clock = _Stream(self._bourse._url, _SANDBOX_CLOCK, headers)
+        except (Problem, ConnectionError):
+            return  # Only a sandbox has this endpoint.
+        bars = (self._wanted["bars"] or "1m") if "bar" in events else None
+        turn = self._ask(self._clock, symbols=self._wanted["symbols"] or None, bars=bars, trades="trade" in events)
+        self._runtime.time = self._started = turn["time"]
+
+    def _ask(self, clock: _Stream, **request: Any) -> Json:
+        try:
+            clock.send(_given(after=self._sequence, **request))
+            turn = next(iter(clock))
+        except OSError as broken:
+            raise Problem(0, "connection-lost", "The sandbox has stopped") from broken
+        if "error" in turn:
+            raise Problem(503, "unavailable", turn["error"])
+        self._stepping = turn["stepping"]
+        return turn
+
+    def _sandbox_turn(self, clock: _Stream) -> None:
+        """Delivers one moment. A step stands still from the response until the next request."""
+        runtime = self._runtime
+        events = [] if self._stepping else self._next(_CLOCK_POLL)
+        wake = runtime.time if self._has_sent else runtime.wake
+        if {"book", "signal", "news"}.intersection(self._wanted["events"]):
+            wake = min(wake, runtime.time + 1_000_000)  # These events do not stop a step.
+        self._has_sent = False
+        turn = self._ask(clock, wake=None if wake == NEVER else wake)
+        if self._stepping:
+            self._money = None
+            bars = sorted(turn["bars"], key=lambda bar: (bar["start"], bar["symbol"]))
+            trades = sorted(turn["trades"], key=lambda each: int(each["id"]))
+            for event in [*map(self._account_event, turn["events"]), *map(_bar, bars), *map(_trade, trades)]:
+                events += self._accept(event)
+            events += self._next(0)
+        runtime.deliver(turn["time"], events)
 
     def _pump(self, stream: Iterator[Event]) -> None:
         """Copies a stream into the queue. A full queue blocks the stream, so the server skips updates where it can."""
@@ -93,9 +150,9 @@ class _LiveMarket:
         except Exception as failure:
             self._events.put(failure)
 
-    def _next(self) -> list[Event]:
+    def _next(self, seconds: float) -> list[Event]:
         events, self._refusals = self._refusals, []
-        end = time.monotonic() + (0 if events else min(1.0, (self._runtime.wake - _now()) / 1e6))
+        end = time.monotonic() + (0 if events else seconds)
         closing = False
         while len(events) < _WAITING_EVENTS:
             try:
@@ -104,22 +161,39 @@ class _LiveMarket:
                 break
             if isinstance(event, BaseException):
                 raise event
-            if event[0] == "account":
-                events += event[1]
-                self._money = None
-                if "orderId" in event[2] and "book" in self._wanted["events"]:
-                    self._own.note(_name(event[2], event[2]["orderId"]), event[2])
-                    self._unchecked.update(self._public_books.keys() & {event[2]["symbol"]})
-            elif event[0] == "book":
-                with self._books_lock:
-                    self._public_books[event[1]] = self._books.pop(event[1])
-                self._unchecked.add(event[1])
-            else:
-                events.append(event)
+            accepted = self._accept(event)
+            events += accepted
             if not closing:
-                closing = event[0] == "bar"
+                closing = event[0] == "bar" and bool(accepted)
                 end = time.monotonic() + (_BARS_TOGETHER if closing else 0)
         return events + self._books_of_others()
+
+    def _accept(self, event: Event) -> list[Event]:
+        """Returns the events for the strategy. Drops duplicates, since a sandbox's turns overlap with the streams."""
+        kind = event[0]
+        if kind == "account":
+            if event[2]["sequence"] <= self._sequence:
+                return []
+            self._sequence, self._money = event[2]["sequence"], None
+            if "orderId" in event[2] and "book" in self._wanted["events"]:
+                self._own.note(_name(event[2], event[2]["orderId"]), event[2])
+                self._unchecked.update(self._public_books.keys() & {event[2]["symbol"]})
+            return list(event[1])
+        if kind == "book":
+            with self._books_lock:
+                self._public_books[event[1]] = self._books.pop(event[1])
+            self._unchecked.add(event[1])
+            return []
+        if kind in ("bar", "trade"):
+            position = event[2] if kind == "bar" else event.pop()
+            if position <= self._latest.get((kind, event[1]), -1) or (kind == "bar" and event[3] <= self._started):
+                return []
+            if kind == "bar" or self._clock:  # A restored exchange reuses trade ids.
+                self._latest[kind, event[1]] = position
+        return [event]
+
+    def _time(self) -> int:
+        return self._runtime.time if self._clock else _now()
 
     def _books_of_others(self) -> list[Event]:
         """The books in which the orders of the others have changed."""
@@ -138,9 +212,13 @@ class _LiveMarket:
     def send(self, command: list[Any]) -> None:
         kind, subject = command[0], command[1]
         places = kind in ("place", "target")
+        self._has_sent = True
         try:
-            if places:
-                (self._place if kind == "place" else self._place_affordable)(self._short_if_needed(subject))
+            if kind == "place":
+                self._place(self._short_if_needed(subject))
+            elif kind == "target":
+                if not self._target(subject, Decimal(command[2])):
+                    return
             elif kind == "cancel-all":
                 self._bourse.cancel_all(subject)
             elif kind == "cancel":
@@ -156,7 +234,7 @@ class _LiveMarket:
             if places or problem.code != _ENDED:
                 order = self._runtime.orders[subject["clientOrderId"] if places else subject]
                 event = "rejected" if places else "change-rejected"
-                self._refusals.append(["order", order.id, order.symbol, _now(), event, str(problem)])
+                self._refusals.append(["order", order.id, order.symbol, self._time(), event, str(problem)])
 
     def _expect(self, kind: str, subject: Any) -> None:
         if kind == "cancel-all":
@@ -167,6 +245,34 @@ class _LiveMarket:
             self._own.expect(subject, "cancelled" if kind == "cancel" else "replaced")
         else:
             self._own.expect(subject["clientOrderId"], "accepted")
+
+    def _target(self, order: Json, position: Decimal) -> bool:
+        """Replaces the earlier targets in the order's symbol. Returns False if there is nothing left to trade."""
+        name, symbol = order["clientOrderId"], order["symbol"]
+        earlier = [each.id for each in self._runtime.market_orders(symbol) if each.id != name]
+        self._targets = self._targets.intersection(self._runtime.orders) | {name}
+        for each in earlier:
+            if each in self._targets:
+                self._runtime.change("cancel", each, None)
+        order = self._resized(order, position) if earlier else self._short_if_needed(order)
+        if not Decimal(order["quantity"]):
+            self._refusals.append(["order", name, symbol, self._time(), "cancelled", "target-reached"])
+            return False
+        self._place_affordable(order)
+        return True
+
+    def _resized(self, order: Json, position: Decimal) -> Json:
+        """Asks the exchange what is missing, because the events of earlier market orders have not all arrived."""
+        base = self._instruments[order["symbol"]]["base"]
+        waiting = self._bourse._all("/v1/orders", "orders", symbol=order["symbol"])
+        balances = [each for each in self._bourse.call("GET", "/v1/account")["balances"] if each["asset"] == base]
+        missing = position - sum(map(_total, balances)) - sum(
+            Decimal(each["remainingQuantity"]) * (1 if each["side"] == "buy" else -1)
+            for each in waiting if each["orderType"] == "market")
+        lot = self._runtime.steps(order["symbol"])[1]
+        is_short = missing < 0 and -missing > sum(Decimal(each["available"]) for each in balances)
+        return _given(**{**order, "side": "buy" if missing > 0 else "sell", "sellShort": is_short or None,
+                         "quantity": format(abs(missing) // lot * lot, "f")})
 
     def _place_affordable(self, order: Json) -> None:
         """If the account cannot afford an order, dry runs find the most that it can."""
@@ -186,13 +292,8 @@ class _LiveMarket:
         self._place({**order, "quantity": format(accepted * lot, "f")})
 
     def _affords(self, order: Json) -> bool:
-        try:
-            self._bourse.call("POST", "/v1/orders/preview", order, repeatable=True)
-            return True
-        except Problem as problem:
-            if problem.code not in _UNAFFORDABLE:
-                raise
-            return False
+        preview = self._bourse.call("POST", "/v1/orders/preview", order, repeatable=True)
+        return bool(preview["accepted"]) or preview["problem"]["code"] not in _UNAFFORDABLE
 
     def _place(self, order: Json) -> None:
         try:
@@ -238,24 +339,24 @@ class _LiveMarket:
                 if each["base"] in totals]
 
     def _order_events(self, sequence: int) -> Iterator[Event]:
-        for message in self._bourse.events(after=sequence, balances=True):
-            events, kind = self._positions(message.get("balances", [])), message["event"]
-            name = _name(message, message.get("orderId", ""))
-            if kind == "executed":
-                numbers = [float(message[field]) for field in ("price", "quantity", "fee", "remainingQuantity")]
-                numbers[2] += float(message.get("baseFee", 0)) * numbers[0]  # A strategy counts its fees in money.
-                events.append(["fill", name, message["symbol"], message["time"], message["side"], *numbers,
-                               message["liquidity"] == "maker"])
-            elif kind in ("accepted", "replaced"):
-                events.append(_terms(name, message["time"], kind, message))
-            elif kind in ("triggered", "cancelled"):
-                events.append(["order", name, message["symbol"], message["time"], kind, message.get("reason", "")])
-            yield ["account", events, message]
+        return map(self._account_event, self._bourse.events(after=sequence, balances=True))
+
+    def _account_event(self, message: Json) -> Event:
+        events, kind = self._positions(message.get("balances", [])), message["event"]
+        name = _name(message, message.get("orderId", ""))
+        if kind == "executed":
+            numbers = [float(message[field]) for field in ("price", "quantity", "fee", "remainingQuantity")]
+            numbers[2] += float(message.get("baseFee", 0)) * numbers[0]  # A strategy counts its fees in money.
+            events.append(["fill", name, message["symbol"], message["time"], message["side"], *numbers,
+                           message["liquidity"] == "maker"])
+        elif kind in ("accepted", "replaced"):
+            events.append(_terms(name, message["time"], kind, message))
+        elif kind in ("triggered", "cancelled"):
+            events.append(["order", name, message["symbol"], message["time"], kind, message.get("reason", "")])
+        return ["account", events, message]
 
     def _trades(self, patterns: list[str]) -> Iterator[Event]:
-        for each in self._bourse.subscribe("trades", *patterns, missed=lambda: _warn("trades")):
-            yield ["trade", each["symbol"], each["time"], float(each["price"]), float(each["quantity"]),
-                   each["aggressor"]]
+        return map(_trade, self._bourse.subscribe("trades", *patterns, missed=lambda: _warn("trades")))
 
     def _signals(self, patterns: list[str]) -> Iterator[Event]:
         for each in self._bourse.subscribe("signals", *patterns, missed=lambda: _warn("signals")):
@@ -288,18 +389,14 @@ class _LiveMarket:
 
     def _bars(self, patterns: list[str]) -> Iterator[Event]:
         seconds = BAR_SECONDS[self._wanted["bars"] or "1m"]
-        last: dict[str, int] = {}
         for message in self._market_data(patterns, channel="candles", resolution=seconds):
             if message["type"] == "reconnected":
                 _warn("bars")
             elif message["type"] == "candle" and message["complete"] and message["trades"]:
-                symbol, start = message["symbol"], message["start"]
-                if start > last.get(symbol, -1):
-                    last[symbol] = start
-                    prices = [float(message[field]) for field in ("open", "high", "low", "close", "volume")]
-                    # Daily and longer bars end by the market's calendar, so the current time is used as their end.
-                    end = start + seconds * 1_000_000 if seconds < BAR_SECONDS["1d"] else _now() // 10**6 * 10**6
-                    yield ["bar", symbol, start, end, *prices]
+                # Daily and longer bars end by the market's calendar, so the current time is used as their end.
+                is_intraday = seconds < BAR_SECONDS["1d"]
+                end = message["start"] + seconds * 1_000_000 if is_intraday else self._time() // 10**6 * 10**6
+                yield _bar({**message, "end": end})
 
     def _market_data(self, patterns: list[str], **channel: Any) -> Iterator[Json]:
         wait, interrupted = _Backoff(), False
@@ -322,6 +419,17 @@ class _LiveMarket:
             except (OSError, http.client.HTTPException):
                 interrupted = True
                 wait.sleep()
+
+
+def _bar(candle: Json) -> Event:
+    prices = [float(candle[field]) for field in ("open", "high", "low", "close", "volume")]
+    return ["bar", candle["symbol"], candle["start"], candle["end"], *prices]
+
+
+def _trade(message: Json) -> Event:
+    """The last item is the trade's id, which the strategy does not get."""
+    return ["trade", message["symbol"], message["time"], float(message["price"]), float(message["quantity"]),
+            message["aggressor"], int(message["id"])]
 
 
 def _terms(name: str, moment: int, event: str, order: Json) -> Event:

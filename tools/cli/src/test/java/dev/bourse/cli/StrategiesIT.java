@@ -29,8 +29,9 @@ class StrategiesIT {
         assumeTrue(System.getenv("PANDAS_PYTHON") != null, "PANDAS_PYTHON is not set; ./bourse test sets it");
         Path script = Files.writeString(
                 folder.resolve("bourse"),
-                "#!/bin/sh\nshift\nexec '" + String.join("' '", JavaCommand.of(Bourse.class, JavaCommand.quick()))
-                        + "' backtest $SHORTER \"$@\"\n");
+                "#!/bin/sh\ncommand=$1\nshift\nexec '"
+                        + String.join("' '", JavaCommand.of(Bourse.class, JavaCommand.quick()))
+                        + "' $command $SHORTER \"$@\"\n");
         Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
         Files.copy(
                 Command.ROOT.resolve("docs/examples/dip.py"),
