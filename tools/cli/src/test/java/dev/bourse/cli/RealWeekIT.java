@@ -179,9 +179,9 @@ class RealWeekIT {
                 .filter(row -> Long.parseLong(row.substring(0, row.indexOf(','))) > from)
                 .toList();
         send(CHECK, "2014");
-        String recorded =
-                "SELECT epoch_ms(time), symbol, sequence, engine, class, strength FROM signals WHERE engine = 'scan' AND epoch_ms(time) > "
-                        + from;
+        String recorded = "SELECT epoch_ms(time), symbol, sequence, engine, class, strength FROM signals"
+                + " WHERE engine = 'scan' AND epoch_ms(time) > "
+                + from;
         await().pollInterval(Polling.SLOW)
                 .untilAsserted(() -> assertThat(query(recorded))
                         .hasSizeGreaterThan(100)

@@ -29,6 +29,7 @@ public record IndicatorValues(double progress, int[] instruments, double[] value
         return out.array();
     }
 
+    /** Reads the result of {@link #encode}. */
     public static IndicatorValues decode(byte[] bytes) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
         double progress = in.getDouble();

@@ -19,8 +19,9 @@ public final class SecretMask {
             Pattern.compile("(?<![^,;\\s])(?!(?:[\\w.-]+=)?" + INDICATOR + ")[^\\s,;:/@]+:[^\\s,;/@]+@(?=[\\w\\[])");
 
     /** A name that starts with {@code ^} is a derived topic, as in {@code ^SIGNAL=KO-PEP}. */
-    private static final Pattern NAMED = Pattern.compile(
-            "(?i)(?<![\\w.~^-])([\\w.~-]*(?:key|token|secret|passw|pwd|pass|auth|signature|sig|credential|session|appid)[\\w.~-]*=)"
+    private static final Pattern NAMED =
+            Pattern.compile("(?i)(?<![\\w.~^-])([\\w.~-]*(?:key|token|secret|passw|pwd|pass|auth|signature|sig|"
+                    + "credential|session|appid)[\\w.~-]*=)"
                     + "[^&;,#\\s'\")]+");
     /** A mix of letters and digits that is longer than a word. */
     private static final Pattern RANDOM =
