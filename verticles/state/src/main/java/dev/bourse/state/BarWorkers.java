@@ -9,7 +9,9 @@ import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.state.bar.BarSnapshot;
 import dev.bourse.state.bar.DetachedSeries;
+import io.vertx.core.Context;
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
 import io.vertx.core.Vertx;
 import io.vertx.core.eventbus.DeliveryOptions;
 import io.vertx.core.eventbus.ReplyException;
@@ -39,6 +41,10 @@ final class BarWorkers {
     private static final long HISTORY_TIMEOUT_MILLIS = 120_000;
 
     private final Vertx vertx;
+
+    /** Outlives the partitions. A request of an undeployed verticle might never complete, and would block its lane. */
+    private final Context context;
+
     private final Map<Lane, FairPool> lanes = new EnumMap<>(Lane.class);
 
     /** Slow work has its own lanes, so that it cannot delay indicators that are already loaded. */
@@ -53,6 +59,7 @@ final class BarWorkers {
 
     BarWorkers(Vertx vertx) {
         this.vertx = vertx;
+        this.context = vertx.getOrCreateContext();
         for (Lane lane : Lane.values()) {
             lanes.put(
                     lane,
@@ -67,11 +74,16 @@ final class BarWorkers {
     Future<?> run(Lane lane, Party user, Supplier<List<Task>> tasks) {
         return PoolPermits.during(Objects.requireNonNull(lanes.get(lane)), user, () -> {
             long started = Clock.SYSTEM.monotonicMillis();
-            return work(lane, tasks.get()).compose(done -> rest(Clock.SYSTEM.monotonicMillis() - started));
+            Context caller = vertx.getOrCreateContext();
+            List<Task> taken = tasks.get();
+            Promise<Void> finished = Promise.promise();
+            context.runOnContext(own -> work(lane, taken)
+                    .compose(done -> rest(Clock.SYSTEM.monotonicMillis() - started))
+                    .onComplete(result -> caller.runOnContext(back -> finished.handle(result))));
+            return finished.future();
         });
     }
 
-    /** Undeploying a partition cancels its timers, which fails the future and releases the lane. */
     private Future<Void> rest(long millis) {
         return millis < 2 ? Future.succeededFuture() : vertx.timer(millis / 2, TimeUnit.MILLISECONDS);
     }

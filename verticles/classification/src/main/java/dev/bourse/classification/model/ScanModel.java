@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** A scan as an engine. An instrument is in the class {@code MATCH} while the scanner would list it. */
@@ -116,6 +117,13 @@ public final class ScanModel implements Model {
 
     @Override
     public void classify(ModelRows rows, int[] classes, long[] strengths) {
+        try {
+            // 'engine put' cannot check sectors, so a misspelled one must show in the engine's status.
+            expression.requireSectors(companies.get());
+        } catch (FormulaException unknown) {
+            IntStream.range(0, rows.size()).forEach(row -> rows.fail(row, String.valueOf(unknown.getMessage())));
+            return;
+        }
         double[][] columns = new double[inputs.size()][rows.size()];
         for (int row = 0; row < rows.size(); row++) {
             for (int input = 0; input < columns.length; input++) {
