@@ -1,8 +1,15 @@
 package dev.bourse.sandbox.market;
 
 import dev.bourse.exchange.protocol.ExecutedDecoder;
+import dev.bourse.exchange.protocol.OrderAcceptedDecoder;
+import dev.bourse.exchange.protocol.OrderAdjustedDecoder;
 import dev.bourse.exchange.protocol.OrderCancelledDecoder;
+import dev.bourse.exchange.protocol.OrderListener;
+import dev.bourse.exchange.protocol.OrderOptionsSetDecoder;
+import dev.bourse.exchange.protocol.OrderReplacedDecoder;
+import dev.bourse.exchange.protocol.OrderTermsChangedDecoder;
 import dev.bourse.exchange.protocol.OrderTriggeredDecoder;
+import dev.bourse.exchange.protocol.TicksSetDecoder;
 import dev.bourse.exchange.state.OutputDecoder;
 import dev.bourse.gateway.inprocess.OutputStore;
 import dev.bourse.market.bar.Period;
@@ -22,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * each moment that concerns a follower, and moves only while all of them wait. Times are microseconds since 1970. Used
  * by the market's thread.
  */
-public final class Lockstep extends OutputObserver {
+public final class Lockstep extends OutputObserver implements OrderListener {
     private static final int MAX_FOLLOWERS_PER_ACCOUNT = 16;
     private static final long NEVER = Long.MAX_VALUE;
     private static final long IMMEDIATELY = 0;
@@ -165,6 +172,36 @@ public final class Lockstep extends OutputObserver {
 
     @Override
     public void onOrderTriggered(OrderTriggeredDecoder event) {
+        wake(event.accountId());
+    }
+
+    @Override
+    public void onTicksSet(TicksSetDecoder event) {
+        // Not an event that a strategy receives.
+    }
+
+    @Override
+    public void onOrderAccepted(OrderAcceptedDecoder event) {
+        wake(event.accountId());
+    }
+
+    @Override
+    public void onOrderReplaced(OrderReplacedDecoder event) {
+        wake(event.accountId());
+    }
+
+    @Override
+    public void onOrderOptionsSet(OrderOptionsSetDecoder event) {
+        // Not an event that a strategy receives.
+    }
+
+    @Override
+    public void onOrderTermsChanged(OrderTermsChangedDecoder event) {
+        // Not an event that a strategy receives.
+    }
+
+    @Override
+    public void onOrderAdjusted(OrderAdjustedDecoder event) {
         wake(event.accountId());
     }
 
