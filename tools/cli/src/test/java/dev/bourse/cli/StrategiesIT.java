@@ -46,6 +46,13 @@ class StrategiesIT {
     }
 
     @Test
+    void targetsTheWarmProcessAndASteppedSandboxWorkFromPython() throws Exception {
+        Command.Result result = shell("\"$PANDAS_PYTHON\" -B -m unittest test_research_loop");
+
+        assertThat(result.code()).as("%s", result).isZero();
+    }
+
+    @Test
     @Tag("long")
     void theExamplesOfTheGuideRun() throws Exception {
         Files.writeString(folder.resolve("guide.py"), String.join("", DocumentExamples.of(GUIDE, "python")));
