@@ -42,7 +42,7 @@ export const inBrowser: AlertCalls = {
     const [now] = await check([present(terms)]);
     const others = keptAlerts.read().filter((each) => each.id !== id);
     if (now === undefined || now.status === 'unavailable') {
-      throw new Problem(503, 'unavailable', 'Alerts need the analysis, which does not answer');
+      throw new Problem(503, 'unavailable', now?.detail ?? 'Alerts need the analysis, which does not answer');
     } else if (now.status === 'unknown' || (terms.price !== undefined && now.price === undefined)) {
       throw new Problem(400, 'invalid-field', now.detail ?? `${terms.symbol} has no price yet`);
     } else if (others.length >= MAX_ALERTS) {

@@ -1,5 +1,6 @@
 /* Changes the user's scans and their alerts. */
 import { html, nothing } from 'lit';
+import { Problem } from '../../../clients/typescript/src/bourse.ts';
 import { messageOf } from '../account/problem-text.ts';
 import { trading } from '../account/trading.ts';
 import { alertList, changeAlerts, keeper, removeAlert } from '../alerts/service.ts';
@@ -21,6 +22,10 @@ const EXAMPLE = 'change >= 2% and relative_volume >= 300% order by change desc';
 /** The server gets the text when the user has stopped typing for this long. */
 const TYPED_AFTER = 300;
 const PREVIEW_ROWS = 5;
+const ALERT_RETRY = 2_000;
+
+/** The timers of alerts that wait for their scan's indicators, by scan. */
+const alertRetries = new Map<string, ReturnType<typeof setTimeout>>();
 
 /** Opens the editor for a scan of the user, for a copy of a ready-made one, or for a new one. */
 export async function editScan(from: NamedScan | undefined, saved: (id: string) => void, panel: Panel): Promise<void> {
@@ -211,18 +216,31 @@ function hasAlert(scan: NamedScan): boolean {
   return alertList.value?.alerts?.some(({ id }) => id === alertIdOf(scan)) === true;
 }
 
-export async function switchAlert(named: NamedScan, isOn: boolean): Promise<void> {
-  const { name, scan } = named;
+export async function switchAlert(named: NamedScan, isOn: boolean, isRetry = false): Promise<void> {
+  const { id, name, scan } = named;
+  clearTimeout(alertRetries.get(id));
   if (!isOn) {
     return removeAlert({ id: alertIdOf(named) });
   }
-  void globalThis.Notification?.requestPermission();
+  if (!isRetry) {
+    void globalThis.Notification?.requestPermission();
+  }
   try {
     await changeAlerts(
       (await keeper()).alerts.set(alertIdOf(named), { type: 'scan', name, scan: scan.replace(/\s/g, ' ') }),
     );
     toast(`Alert is set. It fires when an instrument enters ${name}.`);
   } catch (refusal) {
-    toast(`The alert was not set. ${messageOf(refusal)}`, 'error');
+    if (refusal instanceof Problem && refusal.message.startsWith('Loading ')) {
+      alertRetries.set(
+        id,
+        setTimeout(() => switchAlert(named, true, true), ALERT_RETRY),
+      );
+      if (!isRetry) {
+        toast(`Keep this page open. The alert is set once ${name} has loaded.`);
+      }
+    } else {
+      toast(`The alert was not set. ${messageOf(refusal)}`, 'error');
+    }
   }
 }

@@ -70,6 +70,18 @@ describe('the scanner', () => {
     await expect(page.getByTestId('verdict')).toContainText('have too few bars for rsi_7_1d');
   });
 
+  it('sets an alert once the indicator of its scan has loaded', async () => {
+    const { page } = await open({ path: '?panels=scanner' });
+    const json = { results: [{ status: 'unavailable', detail: 'Loading rsi_14_1d: 50 %' }] };
+    await page.route('**/v1/analysis/checks', (route) => route.fulfill({ json }), { times: 1 });
+    const bell = page.getByRole('button', { name: 'Alert when an instrument enters' });
+
+    await bell.click();
+
+    await expect(page.getByText('Keep this page open')).toBeVisible();
+    await expect(bell).toHaveAttribute('aria-pressed', 'true');
+  });
+
   it('tells a visitor when an instrument enters a scan', () => enterScan());
 
   it('tells a user when an instrument enters a scan', async () => enterScan(await newTrader()));

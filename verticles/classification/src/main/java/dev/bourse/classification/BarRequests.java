@@ -11,7 +11,6 @@ import io.vertx.core.eventbus.EventBus;
 import io.vertx.core.eventbus.ReplyException;
 import io.vertx.core.json.JsonArray;
 import io.vertx.core.json.JsonObject;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import org.slf4j.Logger;
@@ -29,6 +28,7 @@ final class BarRequests {
     private final int partition;
     private List<BarInput> present = List.of();
 
+    private Set<BarInput> wanted = Set.of();
     private boolean hasStates;
     private String refusal = "";
 
@@ -55,8 +55,8 @@ final class BarRequests {
                 .filter(EngineOffer::ready)
                 .map(EngineOffer::version)
                 .toList();
-        Set<BarInput> wanted = new LinkedHashSet<>(known.containsAll(running.versions()) ? List.of() : present);
-        offers.forEach(offer -> wanted.addAll(offer.barInputs()));
+        wanted = EngineOffer.admit(
+                offers, running.versions(), known.containsAll(running.versions()) ? List.of() : present);
         if (hasStates && (!wanted.isEmpty() || !present.isEmpty())) {
             JsonArray names =
                     new JsonArray(wanted.stream().map(BarInput::name).sorted().toList());
@@ -77,8 +77,10 @@ final class BarRequests {
                         .filter(input -> hasStates && !present.contains(input))
                         .map(BarInput::name)
                         .toList();
-                String reason =
-                        refusal.isEmpty() ? "loading " + String.join(", ", lacking) : "cannot get its " + refusal;
+                String reason = wanted.containsAll(offer.barInputs())
+                        ? "loading " + String.join(", ", lacking)
+                        : "cannot start until another engine is removed, because all engines together can use only "
+                                + BarInput.MAX_REQUESTED + " indicators";
                 calls.reportPending(offer.version(), partition, lacking.isEmpty() ? "" : reason);
             }
         }

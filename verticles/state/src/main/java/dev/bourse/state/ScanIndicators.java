@@ -80,7 +80,7 @@ final class ScanIndicators {
     private Future<?> update(BarIndicator indicator, Polled entry) {
         List<InstrumentState> states = partition.select(state -> state.hasTicks() && !state.isDerived());
         return entry.input.update(states).andThen(updated -> {
-            if (updated.failed()) {
+            if (updated.failed() && polled.containsValue(entry)) {
                 LOG.warn("state: {} was not updated for scans", indicator, updated.cause());
             }
             entry.values = updated.succeeded() ? values(indicator, entry.input, states) : null;
@@ -126,6 +126,7 @@ final class ScanIndicators {
 
     void close() {
         polled.values().forEach(entry -> entry.input.close());
+        polled.clear();
     }
 
     private long idleMillis(Polled entry) {

@@ -270,7 +270,8 @@ final class ExpressionParser extends FormulaParser<ExpressionParser.Term> {
         for (IndicatorKind kind : IndicatorKind.values()) {
             if (word.matches(kind.wireName() + "([^a-z].*)?")) {
                 return "an indicator with all parameters (up to 1000) and a bar size, such as "
-                        + new BarIndicator(Indicator.parse(kind.wireName()), BarSize.DAY).name();
+                        + new BarIndicator(Indicator.parse(kind.wireName()), BarSize.DAY).name()
+                        + " (write 2.5 as 2p5, and 60m as 1h)";
             }
         }
         String similar = columns.keySet().stream()

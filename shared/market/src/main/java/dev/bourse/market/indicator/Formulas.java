@@ -17,14 +17,15 @@ final class Formulas {
     private final double typical;
     private final double volume;
 
-    Formulas(FormulaMemory memory, Bar.Prices prices, Bar.Totals totals) {
+    /** @param shares the number of current shares in one share of the memory */
+    Formulas(FormulaMemory memory, Bar.Prices prices, Bar.Totals totals, double shares) {
         this.memory = memory;
-        this.high = prices.high().doubleValue();
-        this.low = prices.low().doubleValue();
-        this.close = prices.close().doubleValue();
+        this.high = prices.high().doubleValue() * shares;
+        this.low = prices.low().doubleValue() * shares;
+        this.close = prices.close().doubleValue() * shares;
         // The sum is exact, so that equal typical prices compare as equal.
-        this.typical = prices.high().add(prices.low()).add(prices.close()).doubleValue() / 3;
-        this.volume = totals.volume().doubleValue();
+        this.typical = prices.high().add(prices.low()).add(prices.close()).doubleValue() * shares / 3;
+        this.volume = totals.volume().doubleValue() / shares;
     }
 
     /** The values of an indicator, in the order of its lines. */

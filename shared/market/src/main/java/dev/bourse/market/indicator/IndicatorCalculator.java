@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.DoubleStream;
+import java.util.stream.LongStream;
 
 /**
  * Computes indicators over one series of bars. It uses only the basic operations of IEEE 754, so the same bars give the
@@ -19,10 +20,16 @@ public final class IndicatorCalculator {
     /** A double has almost 16 digits. The last ones contain rounding errors. */
     private static final MathContext SIGNIFICANT = new MathContext(13, RoundingMode.HALF_EVEN);
 
+    /** Starts a snapshot whose second number is {@link #shares}. No double has these canonical bits. */
+    private static final long SPLIT_MARK = -1;
+
     private final List<Indicator> indicators;
     private final List<Line> lines;
     private final double[] values;
     private final FormulaMemory memory;
+
+    /** The product of all splits. The memory stays in the original shares, so bars and results are converted. */
+    private double shares = 1;
 
     private record Line(String column, IndicatorKind.Unit unit) {}
 
@@ -38,7 +45,8 @@ public final class IndicatorCalculator {
         Arrays.fill(values, Double.NaN);
     }
 
-    private IndicatorCalculator(IndicatorCalculator model, double[] values, double[] cells) {
+    private IndicatorCalculator(IndicatorCalculator model, double[] values, double[] cells, double shares) {
+        this.shares = shares;
         this.indicators = model.indicators;
         this.lines = model.lines;
         this.values = values;
@@ -79,7 +87,7 @@ public final class IndicatorCalculator {
             return;
         }
         memory.rewind();
-        Formulas formulas = new Formulas(memory, bar.prices().get(), bar.totals());
+        Formulas formulas = new Formulas(memory, bar.prices().get(), bar.totals(), shares);
         int line = 0;
         for (Indicator indicator : indicators) {
             for (double value : formulas.evaluate(indicator)) {
@@ -107,29 +115,48 @@ public final class IndicatorCalculator {
     /** The value of a line at the newest bar, with the decimals of its unit. Empty if there are too few bars. */
     public Optional<BigDecimal> value(int line, int averageDecimals, int sizeDecimals) {
         int decimals = lines.get(line).unit().decimals(averageDecimals, sizeDecimals);
-        return Double.isFinite(values[line])
-                ? Optional.of(
-                        BigDecimal.valueOf(values[line]).round(SIGNIFICANT).setScale(decimals, RoundingMode.HALF_EVEN))
+        double value = switch (lines.get(line).unit()) {
+            case PRICE, DISTANCE -> values[line] / shares;
+            case VOLUME -> values[line] * shares;
+            case PERCENT -> values[line];
+        };
+        return Double.isFinite(value)
+                ? Optional.of(BigDecimal.valueOf(value).round(SIGNIFICANT).setScale(decimals, RoundingMode.HALF_EVEN))
                 : Optional.empty();
+    }
+
+    /** Adjusts the bars so far for a split that turns each share into {@code ratio} shares. */
+    public void split(double ratio) {
+        if (memory.cells().length > 0) {
+            shares *= ratio;
+        }
     }
 
     /** An independent calculator that has seen the same bars. */
     public IndicatorCalculator copy() {
-        return new IndicatorCalculator(this, values.clone(), memory.cells().clone());
+        return new IndicatorCalculator(this, values.clone(), memory.cells().clone(), shares);
     }
 
     /** The whole state, for {@link #restored}. */
     public long[] snapshot() {
-        return DoubleStream.concat(Arrays.stream(values), Arrays.stream(memory.cells()))
-                .mapToLong(Double::doubleToLongBits)
+        LongStream split =
+                shares == 1 ? LongStream.empty() : LongStream.of(SPLIT_MARK, Double.doubleToLongBits(shares));
+        DoubleStream state = DoubleStream.concat(Arrays.stream(values), Arrays.stream(memory.cells()));
+        return LongStream.concat(split, state.mapToLong(Double::doubleToLongBits))
                 .toArray();
     }
 
     /** A calculator of the same indicators that continues from a {@link #snapshot}. */
     public IndicatorCalculator restored(long[] snapshot) {
-        double[] all =
-                Arrays.stream(snapshot).mapToDouble(Double::longBitsToDouble).toArray();
+        boolean split = snapshot.length > 0 && snapshot[0] == SPLIT_MARK;
+        double[] all = Arrays.stream(snapshot)
+                .skip(split ? 2 : 0)
+                .mapToDouble(Double::longBitsToDouble)
+                .toArray();
         return new IndicatorCalculator(
-                this, Arrays.copyOf(all, values.length), Arrays.copyOfRange(all, values.length, all.length));
+                this,
+                Arrays.copyOf(all, values.length),
+                Arrays.copyOfRange(all, values.length, all.length),
+                split ? Double.longBitsToDouble(snapshot[1]) : 1);
     }
 }

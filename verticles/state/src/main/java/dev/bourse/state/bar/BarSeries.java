@@ -1,5 +1,6 @@
 package dev.bourse.state.bar;
 
+import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.indicator.IndicatorCalculator;
@@ -268,6 +269,16 @@ abstract sealed class BarSeries permits TimeBars, ActivityBars {
         keptFrom = base.keptFrom;
         indicators = base.indicators;
         replace(List.of(), scale);
+    }
+
+    /** Adjusts what the indicators remember of the evicted bars, as of the next {@link #replace}. */
+    final void splitEvicted(Ratio shares) {
+        if (indicators != null) {
+            indicators
+                    .evicted()
+                    .split(shares.numerator().doubleValue()
+                            / shares.denominator().doubleValue());
+        }
     }
 
     /** Makes the indicators start with the oldest kept bar at the next {@link #replace}. */

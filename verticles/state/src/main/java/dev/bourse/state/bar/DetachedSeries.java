@@ -108,11 +108,20 @@ public final class DetachedSeries {
         retained = new ClosedBars();
         retainedFrom = Long.MIN_VALUE;
         until = kept.keptFrom();
-        Optional<List<Bar>> connected = history.filter(older -> !older.isEmpty()
-                && older.getLast().start() == kept.bars().getFirst().start());
+        Optional<List<Bar>> connected = history.filter(older ->
+                !older.isEmpty() && isSameBar(older.getLast(), kept.bars().getFirst()));
         connected.ifPresent(older -> older.subList(0, older.size() - 1).forEach(bar -> add(bar, snapshot.scale())));
         lacksHistory = history.isPresent() && connected.isEmpty();
         follow(snapshot, kept);
+    }
+
+    /** The prices differ by more than rounding if the history has not recorded the latest split yet. */
+    private static boolean isSameBar(Bar stored, Bar kept) {
+        return stored.start() == kept.start() && Math.abs(open(stored) - open(kept)) <= 0.01 * Math.abs(open(kept));
+    }
+
+    private static double open(Bar bar) {
+        return bar.prices().map(prices -> prices.open().doubleValue()).orElse(0.0);
     }
 
     /** Adds the new bars. If some were rewritten or already evicted, the series becomes cold instead. */

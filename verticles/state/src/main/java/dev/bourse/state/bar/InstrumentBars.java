@@ -324,17 +324,22 @@ public final class InstrumentBars {
     /**
      * Multiplies the prices and sizes of all kept bars. Further ticks have the new scale.
      *
-     * @param split whether the values change. Indicators then start again with the oldest kept bar.
+     * @param split whether the values change. Otherwise only their decimals do
      */
     public void adjust(Ratio prices, Ratio sizes, Scale scale, boolean split) {
         for (BarSeries series : all()) {
             if (split) {
-                series.forgetEvicted();
+                series.splitEvicted(sizes);
             }
             List<MutableBar> bars = series.unpack();
             bars.forEach(bar -> bar.adjust(prices, sizes));
             series.replace(bars, scale);
         }
+    }
+
+    /** Makes the next {@link #adjust} restart all indicators at the oldest kept bar, as a split does in version 3. */
+    public void forgetEvicted() {
+        Arrays.stream(all()).forEach(BarSeries::forgetEvicted);
     }
 
     /** The engine inputs that are being computed. */

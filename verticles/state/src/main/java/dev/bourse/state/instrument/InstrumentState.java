@@ -458,6 +458,9 @@ public final class InstrumentState {
 
     private void adjust(Ratio prices, Ratio sizes, boolean split) {
         trades.adjust(prices, sizes);
+        if (split && version < 4) {
+            bars.forgetEvicted();
+        }
         bars.adjust(prices, sizes, units.scale(), split);
         if (quotes != null) {
             quotes.adjust(prices, sizes);

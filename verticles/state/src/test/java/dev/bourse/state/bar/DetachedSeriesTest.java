@@ -1,6 +1,7 @@
 package dev.bourse.state.bar;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import dev.bourse.market.arithmetic.Ratio;
 import dev.bourse.market.bar.Bar;
@@ -8,15 +9,18 @@ import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.indicator.BarIndicator;
 import dev.bourse.market.indicator.BarInput;
+import dev.bourse.market.indicator.Indicator;
+import dev.bourse.market.indicator.IndicatorCalculator;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
-import java.math.BigInteger;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares late inputs with ones that saw every tick. There is one trade a minute. */
@@ -71,8 +75,34 @@ class DetachedSeriesTest {
         assertThat(series.isCold(late)).isTrue();
 
         assertThat(warmedUp(series, input).isCold(late)).isFalse();
-        late.adjust(new Ratio(BigInteger.ONE, BigInteger.TWO), new Ratio(BigInteger.TWO, BigInteger.ONE), SCALE, true);
+        late.adjust(Ratio.of(1, 2), Ratio.of(2, 1), SCALE, true);
         assertThat(series.isCold(late)).isTrue();
+        assertThat(warmedUp(series, input).lacksHistory())
+                .as("the history lacks the split")
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"sma_900_1m, 2", "ema_200_1m, 2", "atr_100_1m, 2", "rsi_100_1m, 1", "mfi_500_1m, 1", "obv_1m, 0.5"})
+    void aReverseSplitAlsoAdjustsWhatAnIndicatorRemembersOfEvictedBars(String name, double factor) {
+        allAlong.request(List.of(BarInput.named(name).orElseThrow()), SCALE);
+        trade(1_000);
+        long before = values(allAlong)[0];
+
+        allAlong.adjust(Ratio.of(2, 1), Ratio.of(1, 2), SCALE, true);
+
+        assertThat((double) values(allAlong)[0]).isCloseTo(before * factor, within(1.0));
+    }
+
+    @Test
+    void aSplitSurvivesASnapshot() {
+        trade(3);
+        IndicatorCalculator empty = new IndicatorCalculator(List.of(Indicator.parse("sma:1")));
+        IndicatorCalculator split = empty.copy();
+        late.newest(BarSize.MINUTE, 3).orElseThrow().forEach(split::add);
+        split.split(10);
+
+        assertThat(empty.restored(split.snapshot()).value(0, 3, 0)).contains(BigDecimal.valueOf(price, 3));
     }
 
     @Test

@@ -14,7 +14,6 @@ import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -71,12 +70,7 @@ public final class Scan {
         ScanResult next;
         try {
             Expression plan = table.parse(query.text());
-            List<BarIndicator> indicators = plan.inputs().stream()
-                    .flatMap(name -> table.onDemand(name).stream())
-                    .distinct()
-                    .toList();
-            Optional<String> loading = inputs.subscribe(this, indicators, plan.classes(), party);
-            next = loading.isPresent() ? new ScanResult.Loading(loading.get()) : matches(plan, table);
+            next = evaluate(plan, table, inputs, party);
             if (next instanceof ScanResult.Matches matches) {
                 steps += (long) table.size() * (plan.steps() + STEPS_OF_RANKING)
                         + (long) STEPS_OF_VALUE
@@ -91,6 +85,22 @@ public final class Scan {
             version++;
         }
         return steps;
+    }
+
+    private ScanResult evaluate(Expression plan, ScanTable table, ScanInputs inputs, Party party) {
+        List<BarIndicator> indicators = plan.inputs().stream()
+                .flatMap(name -> table.onDemand(name).stream())
+                .distinct()
+                .toList();
+        int slots = indicators.stream().mapToInt(BarIndicator::scanSlots).sum();
+        if (slots > ScanInputs.SLOTS_OF_PARTY) {
+            String reason = "expected fewer or shorter indicators, because these need " + slots
+                    + " slots, and the limit is " + ScanInputs.SLOTS_OF_PARTY;
+            return new ScanResult.Refused(reason, 0, query.text().length());
+        }
+        return inputs.subscribe(this, indicators, plan.classes(), party)
+                .<ScanResult>map(ScanResult.Loading::new)
+                .orElseGet(() -> matches(plan, table));
     }
 
     private ScanResult.Matches matches(Expression plan, ScanTable table) {

@@ -15,7 +15,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +23,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ScanInputs {
 
-    /** A party can hold a quarter of the slots. An indicator counts for the party that used it first. */
-    private final FairPool slots =
-            new FairPool("indicator slots", FairPool.Shares.inParts(BarIndicator.MAX_SCAN_SLOTS, 4));
+    /** The indicator slots of one party. An indicator counts for the party that used it first. */
+    static final int SLOTS_OF_PARTY = 24;
+
+    /** The remaining slots are reserved for the alerts of users. */
+    private static final int ANONYMOUS_SLOTS = 64;
+
+    private final FairPool slots = pool(BarIndicator.MAX_SCAN_SLOTS);
+    private final FairPool anonymousSlots = pool(ANONYMOUS_SLOTS);
 
     private final Map<BarIndicator, Subscription> indicators = new LinkedHashMap<>();
     private final Set<Scan> classReaders = new HashSet<>();
@@ -119,8 +123,7 @@ public final class ScanInputs {
                     .add(scan));
         } catch (Problem full) {
             release(scan);
-            return Optional.of("The scan needs "
-                    + needed.stream().mapToInt(BarIndicator::scanSlots).sum() + " indicator slots. " + full.detail());
+            return Optional.of("Waiting for other scans to close. " + full.detail());
         }
         if (!tests.isEmpty()) {
             classReaders.add(scan);
@@ -139,7 +142,12 @@ public final class ScanInputs {
     private Subscription open(BarIndicator indicator, Party party) {
         Subscription opened = new Subscription(indicator, party);
         try {
-            IntStream.range(0, indicator.scanSlots()).forEach(slot -> opened.places.add(slots.take(party)));
+            for (int left = indicator.scanSlots(); left > 0; left--) {
+                opened.places.add(slots.take(party));
+                if (party instanceof Party.Anonymous) {
+                    opened.places.add(anonymousSlots.take(party));
+                }
+            }
             return opened;
         } catch (Problem full) {
             opened.places.forEach(FairPool.Place::close);
@@ -177,5 +185,9 @@ public final class ScanInputs {
 
     private Subscription subscription(BarIndicator indicator) {
         return Objects.requireNonNull(indicators.get(indicator));
+    }
+
+    private static FairPool pool(int total) {
+        return new FairPool("indicator slots", new FairPool.Shares(total, SLOTS_OF_PARTY, SLOTS_OF_PARTY));
     }
 }

@@ -177,6 +177,8 @@ class ScanTest {
         assertThat(rerun(further, "ann").toString()).contains("A user can have 24 indicator slots");
         assertThat(start("rsi_2_1d < 30", "ben").result()).isEqualTo(new ScanResult.Loading("Loading rsi_2_1d: 0 %"));
 
+        assertThat(run("sma_1000_1m crosses above sma_999_1m", 1).toString()).contains("these need 32 slots");
+
         shared.release(large);
         assertThat(rerun(further, "ann")).isEqualTo(new ScanResult.Loading("Loading rsi_14_1d: 0 %"));
     }
