@@ -23,6 +23,7 @@ import io.vertx.core.json.JsonObject;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.math.BigDecimal;
+import java.time.Duration;
 import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -49,6 +50,9 @@ final class BarQueries {
 
     /** An instrument that needs more rows than this is read separately from its batch. */
     private static final int BATCH_MINUTES = 2_500;
+
+    private static final int RECENT_DAYS = 10;
+    private static final Duration BATCH_TIMEOUT = Duration.ofMinutes(1);
 
     private static final long MINUTE_MILLIS = 60_000;
     private static final long DAY_MILLIS = 1_440 * MINUTE_MILLIS;
@@ -104,10 +108,9 @@ final class BarQueries {
     /** Reads many instruments with few queries, since each query scans the files of all instruments. Blocks. */
     byte[] batch(List<BarRequest> requests) throws IOException {
         String symbols = requests.stream().map(BarQueries::symbolsOldestFirst).collect(Collectors.joining(", "));
-        List<List<Bar>> minutes = newestMinutes(requests, symbols);
+        List<List<Bar>> minutes = newestMinutes(requests);
         long oldest = LongStream.concat(
-                        requests.stream()
-                                .mapToLong(request -> request.before() == BarRequest.NOW ? 0 : request.before()),
+                        requests.stream().mapToLong(BarQueries::cutoff),
                         minutes.stream().flatMap(List::stream).mapToLong(bar -> bar.start() / 1_000))
                 .min()
                 .orElseThrow();
@@ -370,28 +373,53 @@ final class BarQueries {
         return minutes;
     }
 
-    private List<List<Bar>> newestMinutes(List<BarRequest> requests, String symbols) throws IOException {
-        List<List<Bar>> minutes = new ArrayList<>();
+    /** Only the instruments that have too few rows in the recent days need a scan of all earlier files. */
+    private List<List<Bar>> newestMinutes(List<BarRequest> requests) throws IOException {
+        List<List<Bar>> minutes = Stream.<List<Bar>>generate(ArrayList::new)
+                .limit(requests.size())
+                .toList();
+        long recent = requests.stream().mapToLong(BarQueries::cutoff).max().orElseThrow() - RECENT_DAYS * DAY_MILLIS;
+        addMinutes(requests, "day >= epoch_ms(" + recent + ")::DATE", minutes);
+        addMinutes(requests, "day < epoch_ms(" + recent + ")::DATE", minutes);
+        return minutes;
+    }
+
+    private static long cutoff(BarRequest request) {
+        return request.before() == BarRequest.NOW ? 0 : request.before();
+    }
+
+    private void addMinutes(List<BarRequest> requests, String days, List<List<Bar>> minutes) throws IOException {
         StringJoiner wanted = new StringJoiner(", ");
-        for (BarRequest request : requests) {
-            wanted.add("(%s, %s, %s)".formatted(minutes.size(), HistorySql.quoted(request.symbol()), request.before()));
-            minutes.add(new ArrayList<>());
+        List<String> symbols = new ArrayList<>();
+        for (int item = 0; item < requests.size(); item++) {
+            BarRequest request = requests.get(item);
+            if (minutes.get(item).size() < batchRows(request)) {
+                symbols.add(HistorySql.quoted(request.symbol()));
+                wanted.add("(%s, %s, %s)".formatted(item, symbols.getLast(), request.before()));
+            }
         }
-        // A constant limit lets DuckDB keep only the top rows of each instrument.
-        long most = requests.stream().mapToLong(BarQueries::asked).max().orElseThrow();
-        String sql = "SELECT item, " + COLUMNS + " FROM bars JOIN (VALUES " + wanted
-                + ") wanted(item, symbol, cutoff) USING (symbol) WHERE symbol IN (" + symbols
-                + ") AND epoch_ms(time) < cutoff"
-                + " QUALIFY row_number() OVER (PARTITION BY item ORDER BY time DESC) <= "
-                + Math.min(BATCH_MINUTES, most) + " ORDER BY time DESC";
-        database.scan(sql, limits, row -> {
+        if (symbols.isEmpty()) {
+            return;
+        }
+        // The constant limit lets DuckDB keep only the top rows of each instrument in memory.
+        long most = requests.stream().mapToLong(BarQueries::batchRows).max().orElseThrow();
+        String sql = """
+                SELECT item, %s FROM bars JOIN (VALUES %s) wanted(item, symbol, cutoff) USING (symbol)
+                WHERE symbol IN (%s) AND %s AND epoch_ms(time) < cutoff
+                QUALIFY row_number() OVER (PARTITION BY item ORDER BY time DESC) <= %s
+                ORDER BY time DESC
+                """.formatted(COLUMNS, wanted, String.join(", ", symbols), days, most);
+        database.scan(sql, new QueryLimits(BATCH_TIMEOUT, limits.megabytes(), limits.threads(), MAX_MINUTES), row -> {
             int item = (int) whole(row.getFirst());
-            if (minutes.get(item).size() < asked(requests.get(item))) {
+            if (minutes.get(item).size() < batchRows(requests.get(item))) {
                 minutes.get(item).add(minute(row.subList(1, row.size()), requests.get(item)));
             }
             return true;
         });
-        return minutes;
+    }
+
+    private static long batchRows(BarRequest request) {
+        return Math.min(BATCH_MINUTES, asked(request));
     }
 
     private static Bar minute(List<@Nullable Object> row, BarRequest request) {

@@ -3,6 +3,7 @@ package dev.bourse.state;
 import dev.bourse.market.instrument.Instrument;
 import dev.bourse.market.message.Scale;
 import dev.bourse.platform.bus.BarRequest;
+import dev.bourse.platform.flow.TokenBucket;
 import dev.bourse.platform.http.PoolPermits;
 import dev.bourse.platform.http.limit.FairPool;
 import dev.bourse.platform.http.limit.Party;
@@ -47,6 +48,9 @@ final class BarWorkers {
 
     private final Map<Lane, FairPool> lanes = new EnumMap<>(Lane.class);
 
+    /** In milliseconds of work. A typical scan fits into the burst, and a flood of them gets a fifth of a core. */
+    private final TokenBucket memoryWarmUps = new TokenBucket(200, 4_000, Clock.SYSTEM.monotonicNanos());
+
     /** Slow work has its own lanes, so that it cannot delay indicators that are already loaded. */
     enum Lane {
         UPDATE,
@@ -78,14 +82,19 @@ final class BarWorkers {
             List<Task> taken = tasks.get();
             Promise<Void> finished = Promise.promise();
             context.runOnContext(own -> work(lane, taken)
-                    .compose(done -> rest(Clock.SYSTEM.monotonicMillis() - started))
+                    .compose(done -> rest(lane, Clock.SYSTEM.monotonicMillis() - started))
                     .onComplete(result -> caller.runOnContext(back -> finished.handle(result))));
             return finished.future();
         });
     }
 
-    private Future<Void> rest(long millis) {
-        return millis < 2 ? Future.succeededFuture() : vertx.timer(millis / 2, TimeUnit.MILLISECONDS);
+    private Future<Void> rest(Lane lane, long workedMillis) {
+        long millis = workedMillis / 2;
+        if (lane == Lane.MEMORY_WARM_UP) {
+            memoryWarmUps.charge(workedMillis);
+            millis = Math.max(millis, TimeUnit.NANOSECONDS.toMillis(memoryWarmUps.take(Clock.SYSTEM.monotonicNanos())));
+        }
+        return millis == 0 ? Future.succeededFuture() : vertx.timer(millis, TimeUnit.MILLISECONDS);
     }
 
     private Future<?> work(Lane lane, List<Task> tasks) {
