@@ -9,7 +9,6 @@ import dev.bourse.state.instrument.InstrumentState;
 import io.vertx.core.Future;
 import java.util.IdentityHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -29,7 +28,7 @@ final class DetachedInput {
     private final Supplier<DetachedSeries> factory;
     private final Party user;
     private final Shared shared;
-    private final Map<InstrumentState, Entry> entries = new IdentityHashMap<>();
+    private final IdentityHashMap<InstrumentState, Entry> entries = new IdentityHashMap<>();
 
     private Future<?> update = Future.succeededFuture();
     private long retryAtMillis = Long.MAX_VALUE;
