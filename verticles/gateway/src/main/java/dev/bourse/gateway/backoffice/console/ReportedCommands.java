@@ -47,6 +47,7 @@ public final class ReportedCommands {
 
     private boolean moving;
     private boolean reported;
+    private boolean failedBefore;
 
     public ReportedCommands(RedisLink redis, AuditLog log) {
         this.redis = redis;
@@ -61,7 +62,13 @@ public final class ReportedCommands {
                 moveAll()
                         .onComplete(ended -> moving = false)
                         .onSuccess(moved -> reported = false)
-                        .onFailure(this::report);
+                        .onComplete(result -> {
+                            // A single failure is normal, because a shutdown closes the connection during a poll.
+                            if (result.failed() && failedBefore) {
+                                report(result.cause());
+                            }
+                            failedBefore = result.failed();
+                        });
             }
         });
     }
