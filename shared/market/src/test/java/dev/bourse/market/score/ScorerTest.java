@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -69,6 +70,7 @@ class ScorerTest {
 
     @ParameterizedTest
     @EnumSource
+    @Tag("long")
     void aboutFivePercentOfRandomEnginesAreSignificant(Firing firing) {
         for (int day = 0; day < 10; day++) {
             Scorer.DateInput date = begin(day);

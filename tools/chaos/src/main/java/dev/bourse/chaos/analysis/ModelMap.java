@@ -119,6 +119,10 @@ final class ModelMap {
         return entries().containsKey(key);
     }
 
+    int size() {
+        return entries().size();
+    }
+
     boolean isEmpty() {
         return entries().isEmpty();
     }

@@ -72,18 +72,15 @@ class AnalyseCommandTest {
                 2024-01-08,A,11,11,11,11,1,2
                 2024-01-08,B,51,51,51,51,1,0
                 """);
-        Path engine = Files.writeString(directory.resolve("dozen.py"), """
-                INPUTS, CLASSES, RESTING = ["last"], ["NO", "YES"], "NO"
-                def classify(state): return "YES" if state.last == 12 else "NO"
-                """);
+        Path engine = Files.writeString(directory.resolve("dozen.scan"), "last = 12\n");
 
         Run run = run(file.toString(), "--engines", engine.toString(), "--calendar", "us-equities");
 
         assertThat(run.code()).as(run.err()).isZero();
         assertThat(directory.resolve("out/scorecard.csv"))
                 .content()
-                .contains("YES,1,1m,0,,", "YES,1,1d,1,0.10000000,1,1,1.00000000,0.04000000,,,too-little-data")
-                .doesNotContain(",NO,");
+                .contains(",MATCH,1,1m,0,,", ",MATCH,1,1d,1,0.10000000,1,1,1.00000000,0.04000000,,,too-little-data")
+                .doesNotContain("NO_MATCH");
     }
 
     @Test
