@@ -174,7 +174,8 @@ class RealWeekIT {
         awaitMatches(api, "abs(sma_200_1d - 42.8834) < 0.0001 or abs(sma_200_1d - 160.145) < 0.0001", 2);
         awaitMatches(api, "sma_300_1d > 0 and sma_1000_1m > 0", 4);
         awaitMatches(api, "class(trend) = MIXED and last < sma_200_1d", 1);
-        long from = Instant.parse("2013-10-10T14:00:00Z").toEpochMilli();
+        // The first bar after the deployment gives each instrument its first classification.
+        long from = Instant.parse("2013-10-10T14:01:00Z").toEpochMilli() - 1;
         List<String> expected = analysedSignals(scan).stream()
                 .filter(row -> Long.parseLong(row.substring(0, row.indexOf(','))) > from)
                 .toList();
