@@ -118,7 +118,7 @@ class _LiveMarket:
         return turn
 
     def _sandbox_turn(self, clock: _Stream) -> None:
-        """Delivers one moment. A step stands still from the response until the next request."""
+        """Delivers one moment. A step is paused from the response until the next request."""
         runtime = self._runtime
         events = [] if self._stepping else self._next(_CLOCK_POLL)
         wake = runtime.time if self._has_sent else runtime.wake
