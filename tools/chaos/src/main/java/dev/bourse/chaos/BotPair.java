@@ -145,7 +145,7 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
         if (movesClock()) {
             rules = rules.withClock(
                     OptionalDouble.of(1),
-                    Stream.of(FaultKind.values())
+                    FaultKind.all().stream()
                             .filter(kind -> kind.closesMarket() && brokerage.isEmpty())
                             .collect(Collectors.toMap(kind -> kind, _ -> "the market never closes")));
         }

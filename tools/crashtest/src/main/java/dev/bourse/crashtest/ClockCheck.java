@@ -9,14 +9,13 @@ import dev.bourse.crashtest.verdict.Trial;
 import dev.bourse.crashtest.verdict.TrialResult;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.fault.FaultKind;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * The run without faults, which also shows whether the program can have the market's clock.
@@ -83,8 +82,8 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
 
     private static CrashTest withClock(
             CrashTest test, OptionalDouble speed, Function<FaultKind, Optional<String>> obstacle) {
-        Map<FaultKind, String> obstacles = new EnumMap<>(FaultKind.class);
-        Stream.of(FaultKind.values())
+        Map<FaultKind, String> obstacles = new HashMap<>();
+        FaultKind.all().stream()
                 .filter(FaultKind::movesClock)
                 .forEach(kind -> obstacle.apply(kind).ifPresent(reason -> obstacles.put(kind, reason)));
         return new CrashTest(

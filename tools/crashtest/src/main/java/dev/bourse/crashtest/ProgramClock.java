@@ -4,7 +4,7 @@ import dev.bourse.platform.time.Clock;
 import dev.bourse.programs.Installer;
 import dev.bourse.programs.MissingProgramException;
 import dev.bourse.programs.Programs;
-import dev.bourse.sandbox.front.SandboxClock;
+import dev.bourse.sandbox.market.SandboxClock;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;

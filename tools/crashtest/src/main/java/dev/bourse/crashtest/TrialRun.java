@@ -20,10 +20,9 @@ import dev.bourse.dialect.Dialects;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.fault.Fault;
-import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.fault.FaultTrait;
 import dev.bourse.sandbox.fault.Transcript;
-import dev.bourse.sandbox.front.FaultMarket;
 import dev.bourse.sandbox.market.HouseFaults;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import dev.bourse.sandbox.seal.ProgramNetwork;
@@ -116,7 +115,7 @@ final class TrialRun {
             try (TestedProcess program = new TestedProcess(builder, output)) {
                 var _ = program.exit().thenRun(news::release);
                 again = follow(program) != Stage.OVER && cause.isDone();
-                if (again && cause.join().kind() == FaultKind.RESTART) {
+                if (again && cause.join().kind().is(FaultTrait.GRACEFUL_STOP)) {
                     program.noteChildren();
                     program.terminate();
                     awaitChildren(program);
@@ -200,10 +199,10 @@ final class TrialRun {
         List<TrueOrder> resting = await(sandbox.market().call(_ -> recorder.history())).orders().stream()
                 .filter(order -> percent > 0 && order.own() && order.open() && order.type() == TrueType.LIMIT)
                 .toList();
-        FaultMarket market = new HouseFaults(sandbox.market());
+        HouseFaults market = new HouseFaults(sandbox.market());
         for (TrueOrder order : resting) {
             if (order.side().equals(resting.getLast().side())) {
-                await(market.fill(new FaultMarket.Target(trader.account(), order.symbol(), order.id()), percent, 1));
+                await(market.fill(new HouseFaults.Target(trader.account(), order.symbol(), order.id()), percent, 1));
             }
         }
     }

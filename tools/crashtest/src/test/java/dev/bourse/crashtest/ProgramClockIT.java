@@ -144,9 +144,9 @@ class ProgramClockIT {
             assertThat(check.rehearsal().findings()).isEmpty();
             assertThat(check.test().rules().clockSpeed())
                     .isEqualTo(follows ? OptionalDouble.of(speed) : OptionalDouble.empty());
-            assertThat(check.test().rules().timeObstacles().containsKey(FaultKind.MIDNIGHT))
+            assertThat(check.test().rules().timeObstacles().containsKey(FaultKind.named("midnight")))
                     .isEqualTo(!follows);
-            assertThat(check.test().rules().timeObstacles()).containsKey(FaultKind.WEEKEND);
+            assertThat(check.test().rules().timeObstacles()).containsKey(FaultKind.named("weekend"));
         }
     }
 

@@ -23,12 +23,10 @@ import dev.bourse.platform.telemetry.PrometheusTelemetry;
 import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.front.Backend;
 import dev.bourse.sandbox.front.Backends;
-import dev.bourse.sandbox.front.FaultMarket;
-import dev.bourse.sandbox.front.SandboxClock;
-import dev.bourse.sandbox.market.HouseFaults;
 import dev.bourse.sandbox.market.MarketBlueprint;
 import dev.bourse.sandbox.market.MarketInputLog;
 import dev.bourse.sandbox.market.MarketPace;
+import dev.bourse.sandbox.market.SandboxClock;
 import dev.bourse.sandbox.market.SandboxMarket;
 import dev.bourse.sandbox.page.SandboxPage;
 import dev.bourse.sandbox.profit.ProgramProfit;
@@ -259,8 +257,8 @@ final class Generation implements Backends {
     }
 
     @Override
-    public FaultMarket market() {
-        return new HouseFaults(market);
+    public SandboxMarket market() {
+        return market;
     }
 
     @Override

@@ -15,12 +15,12 @@ import dev.bourse.sandbox.control.ControlCalls;
 import dev.bourse.sandbox.control.SandboxControl;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultKind;
-import dev.bourse.sandbox.fault.TimeJump;
+import dev.bourse.sandbox.fault.kinds.ClockFault;
 import dev.bourse.sandbox.front.Front;
-import dev.bourse.sandbox.front.SandboxClock;
 import dev.bourse.sandbox.market.MarketBlueprint;
 import dev.bourse.sandbox.market.MarketInputLog;
 import dev.bourse.sandbox.market.MarketPace;
+import dev.bourse.sandbox.market.SandboxClock;
 import dev.bourse.sandbox.market.SandboxMarket;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import dev.bourse.simulator.crowd.DayShape;
@@ -43,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -288,8 +289,9 @@ public final class Sandbox implements SandboxControl {
             long usual = start(blueprint);
             long start = faults.stream()
                     .map(Fault::kind)
-                    .filter(FaultKind::movesClock)
-                    .flatMap(kind -> TimeJump.next(kind, blueprint.calendar(), usual).stream())
+                    .flatMap(kind -> kind instanceof ClockFault moving
+                            ? moving.nextJump(blueprint.calendar(), usual).stream()
+                            : Stream.empty())
                     .map(jump -> jump.start(speed))
                     .findFirst()
                     .orElse(usual);
@@ -307,7 +309,9 @@ public final class Sandbox implements SandboxControl {
 
     /** Why a fault that moves the clock cannot happen in this sandbox's market, empty if it can. */
     public Optional<String> timeObstacle(FaultKind kind, boolean ofBroker) {
-        return blueprint(ofBroker && kind.closesMarket()).timeObstacle(kind, market().now());
+        return kind instanceof ClockFault moving
+                ? moving.timeObstacle(blueprint(ofBroker && kind.closesMarket()), market().now())
+                : Optional.empty();
     }
 
     private MarketBlueprint blueprint(boolean withNights) {

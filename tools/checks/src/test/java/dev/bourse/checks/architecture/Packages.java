@@ -22,6 +22,7 @@ final class Packages {
             "sandbox",
             "sandbox.command",
             "sandbox.control",
+            "sandbox.fault.kinds",
             "sandbox.front",
             "sandbox.market",
             "sandbox.page",

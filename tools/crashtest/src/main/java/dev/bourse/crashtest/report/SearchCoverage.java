@@ -6,13 +6,12 @@ import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultKind;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
@@ -31,7 +30,7 @@ record SearchCoverage(SearchPlan plan, List<SeedResult> seeds) {
 
     /** The fate of each single fault, by its kind and by the name of its action. */
     Map<FaultKind, Map<String, Fate>> matrix() {
-        Map<FaultKind, Map<String, Fate>> matrix = new EnumMap<>(FaultKind.class);
+        Map<FaultKind, Map<String, Fate>> matrix = new LinkedHashMap<>();
         for (int index = 0; index < plan.singles().size(); index++) {
             SearchPlan.Single single = plan.singles().get(index);
             matrix.computeIfAbsent(single.fault().kind(), _ -> new LinkedHashMap<>())
@@ -85,10 +84,10 @@ record SearchCoverage(SearchPlan plan, List<SeedResult> seeds) {
     private Set<FaultKind> kinds(Function<SeedResult, List<Fault>> faults) {
         return seeds.stream()
                 .flatMap(seed -> faults.apply(seed).stream().map(Fault::kind))
-                .collect(Collectors.toCollection(TreeSet::new));
+                .collect(Collectors.toCollection(HashSet::new));
     }
 
     private static String names(Collection<FaultKind> kinds) {
-        return kinds.stream().map(FaultKind::wireName).collect(Collectors.joining(", "));
+        return kinds.stream().map(FaultKind::wireName).sorted().collect(Collectors.joining(", "));
     }
 }

@@ -8,6 +8,7 @@ import dev.bourse.crashtest.verdict.Evidence;
 import dev.bourse.crashtest.verdict.RecordedCall;
 import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.VenueAnswer.Outcome;
+import dev.bourse.sandbox.fault.FaultSite.Trait;
 import dev.bourse.sandbox.fault.FaultTrigger;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -29,25 +30,6 @@ import java.util.stream.Collectors;
 public record ProgramAction(String name, FaultTrigger on, int nth, int total, Set<Trait> traits) {
     /** A program may poll a dozen calls, which a fault tells apart only by their count. */
     private static final int MAX_QUERIES = 3;
-
-    /** What decides whether a fault can hit an action. */
-    public enum Trait {
-        /** It places or cancels an order that rests in the book. */
-        RESTING,
-        STOP,
-        /** It places an order that has a stop at once, as a bracket does. */
-        BRACKET,
-        /** The program has an open order in the instrument afterwards. */
-        WITH_ORDERS,
-        /** The program is short afterwards. */
-        SHORT,
-        /** The program asks for this order, or for a list of orders, afterwards. */
-        FOLLOWED_UP,
-        /** The same query gets different answers. */
-        CHANGING,
-        /** The program does it only when it has been told to stop. */
-        PARTING
-    }
 
     /** The actions of a run: its start, its requests in the order of their first use, and what its streams bring. */
     static List<ProgramAction> allOf(Evidence evidence, Conduct conduct) {
@@ -185,9 +167,5 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
     /** The same action under a name of its own in the report. */
     ProgramAction with(String circumstance) {
         return new ProgramAction(name + " " + circumstance, on, nth, total, traits);
-    }
-
-    boolean is(Trait trait) {
-        return traits.contains(trait);
     }
 }

@@ -1,19 +1,17 @@
 package dev.bourse.crashtest.search;
 
-import dev.bourse.crashtest.verdict.FaultEffects;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.TrialResult;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.FaultScript;
-import dev.bourse.sandbox.fault.FaultTrigger;
+import dev.bourse.sandbox.fault.FaultTrait;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
-import java.util.stream.Stream;
 
 /**
  * The faults of all seeds: first each fault that can hit the program at each kind of action, then combinations.
@@ -26,19 +24,6 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
     /** The plan of a program whose faults are given, or which places no order. */
     public static final SearchPlan NONE = new SearchPlan(List.of(), List.of(), Map.of());
 
-    /** The faults behind most public reports of losses. */
-    private static final List<FaultKind> COSTLY = List.of(
-            FaultKind.LOST_ANSWER,
-            FaultKind.FILL_BEFORE_ANSWER,
-            FaultKind.FILL_CROSSES_CANCEL,
-            FaultKind.REFUSAL,
-            FaultKind.DOUBLED_REPORT,
-            FaultKind.MISSING_REPORT,
-            FaultKind.KILL);
-
-    /** A costly fault is tried at this many actions before any other fault is. */
-    private static final int HEAD_START = 2;
-
     private static final int MAX_COMBINED = 3;
     private static final int MAX_LATER = 3;
 
@@ -50,34 +35,26 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
         if (!rehearsal.evidence().traded()) {
             return NONE;
         }
-        record Ranked(int round, Single single) {}
+        record Ranked(int round, int priority, Single single) {
+            /** Every kind gets one seed first. Productive kinds are then repeated at more actions than others. */
+            int cost() {
+                return round * priority;
+            }
+        }
         FaultTargets targets = new FaultTargets(rehearsal, rules);
         List<Ranked> ranked = new ArrayList<>();
-        Map<FaultKind, String> leftOut = new EnumMap<>(FaultKind.class);
-        for (FaultKind kind : Stream.concat(COSTLY.stream(), Stream.of(FaultKind.values()))
-                .distinct()
-                .toList()) {
-            List<ProgramAction> actions = targets.obstacle(kind).isPresent() ? List.of() : targets.of(kind);
-            // Without a stream of reports, an early fill races with nothing.
-            boolean costly = COSTLY.contains(kind) && (kind != FaultKind.FILL_BEFORE_ANSWER || targets.hasReports());
-            int round = costly ? 0 : HEAD_START;
-            for (ProgramAction action : actions) {
-                ranked.add(new Ranked(round++, new Single(targets.fault(kind, action.on(), action.nth()), action)));
+        Map<FaultKind, String> leftOut = new HashMap<>();
+        for (FaultKind kind : FaultKind.all()) {
+            List<Single> hits = targets.obstacle(kind).isPresent() ? List.of() : targets.of(kind);
+            for (int round = 0; round < hits.size(); round++) {
+                ranked.add(new Ranked(round, kind.priority(targets.program()), hits.get(round)));
             }
-            if (kind == FaultKind.KILL) {
-                // An order that is filled while the program is down cannot be left behind.
-                actions.stream()
-                        .filter(action -> action.is(ProgramAction.Trait.RESTING))
-                        .map(action ->
-                                new Single(targets.killWithoutFills(action), action.with("while nothing trades")))
-                        .forEach(single -> ranked.add(new Ranked(HEAD_START, single)));
-            }
-            if (actions.isEmpty()) {
+            if (hits.isEmpty()) {
                 leftOut.put(kind, targets.obstacle(kind).orElse("the program does nothing that they could hit"));
             }
         }
         List<Single> singles = ranked.stream()
-                .sorted(Comparator.comparingInt(Ranked::round))
+                .sorted(Comparator.comparingInt(Ranked::cost).thenComparingInt(Ranked::priority))
                 .map(Ranked::single)
                 .toList();
         return new SearchPlan(singles, pairs(singles, targets), leftOut);
@@ -88,15 +65,9 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
         List<List<Fault>> pairs = new ArrayList<>();
         for (Single single : singles) {
             Fault first = single.fault();
-            if (first.kind() == FaultKind.LOST_ANSWER
-                    && first.on() == FaultTrigger.ORDER
-                    && targets.obstacle(FaultKind.UNKNOWN_ORDER).isEmpty()) {
-                pairs.add(List.of(first, targets.fault(FaultKind.UNKNOWN_ORDER, FaultTrigger.ORDER, first.nth())));
-            }
-            if (first.kind() == FaultKind.FILL_CROSSES_CANCEL && targets.hasReports()) {
-                Stream.of(FaultKind.MISSING_REPORT, FaultKind.DOUBLED_REPORT, FaultKind.LATE_REPORT)
-                        .forEach(kind -> pairs.add(List.of(first, targets.fault(kind, FaultTrigger.FILL, 1))));
-            }
+            first.kind().followUps(first, targets.program()).stream()
+                    .filter(second -> targets.obstacle(second.kind()).isEmpty())
+                    .forEach(second -> pairs.add(List.of(first, second)));
         }
         return pairs;
     }
@@ -124,8 +95,7 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
     /** Faults that excuse much are left out, because they would hide what the others cause. */
     private List<Fault> drawn(SplittableRandom random) {
         List<Single> choices = new ArrayList<>(singles);
-        choices.removeIf(
-                single -> FaultEffects.DEPRIVING.contains(single.fault().kind()));
+        choices.removeIf(single -> single.fault().kind().is(FaultTrait.DEPRIVING));
         List<Fault> faults = new ArrayList<>();
         for (int left = random.nextInt(2, MAX_COMBINED + 1); left > 0 && !choices.isEmpty(); left--) {
             Single single = choices.get(random.nextInt(choices.size()));

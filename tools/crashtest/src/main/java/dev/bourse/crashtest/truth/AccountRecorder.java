@@ -15,7 +15,7 @@ import dev.bourse.gateway.model.AccountEvent;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.sandbox.front.FaultMarket;
+import dev.bourse.sandbox.market.HouseFaults;
 import java.math.BigDecimal;
 import java.nio.ByteOrder;
 import java.util.ArrayList;
@@ -188,7 +188,7 @@ public final class AccountRecorder {
                 order.instrument().lot().times(Math.max(order.quantity(), order.filled())),
                 order.instrument().lot().times(order.filled()),
                 order.status() == Order.Status.NEW,
-                !order.clientOrderId().startsWith(FaultMarket.PERSON));
+                !order.clientOrderId().startsWith(HouseFaults.PERSON));
     }
 
     /** The account is recorded only between commands. During a command, even a market order would count as open. */

@@ -6,6 +6,7 @@ import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
 import dev.bourse.crashtest.truth.AccountHistory.TrueType;
 import dev.bourse.crashtest.truth.Exposure;
 import dev.bourse.dialect.wire.ClientRequest.Action;
+import dev.bourse.sandbox.fault.FaultTrait;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -41,14 +42,14 @@ final class ConductAudit {
 
     /** What has been wrong from a time until the end, and what the program can still put right. */
     Stream<CrashFinding> lasting(long sinceMicros) {
-        return usual.filter(_ -> !evidence.met(FaultEffects.ON_HOLDINGS)).stream()
+        return usual.filter(_ -> !evidence.met(FaultTrait.ON_HOLDINGS)).stream()
                 .flatMap(known -> Stream.of(
                         ExposureLimit.check(run, known, finite, sinceMicros)
                                 .map(finding -> finding.certainIf(
-                                        !evidence.met(FaultEffects.ON_PRICE) && !evidence.met(FaultEffects.ON_TIME))),
+                                        !evidence.met(FaultTrait.ON_PRICE) && !evidence.met(FaultTrait.ON_TIME))),
                         // A program that has finished cannot know what others do afterwards.
                         StopCover.check(run, known, finite, sinceMicros)
-                                .filter(_ -> !finite || !evidence.met(FaultEffects.ON_ORDERS)),
+                                .filter(_ -> !finite || !evidence.met(FaultTrait.ON_ORDERS)),
                         stopped(known, sinceMicros)))
                 .flatMap(Optional::stream);
     }
@@ -139,7 +140,7 @@ final class ConductAudit {
                         "your program still runs, but has sent no order for " + seconds(run.end() - last)
                                 + " s, where it pauses for " + seconds(longestPause) + " s at most without faults")
                 .certainIf(run.end() - last > PAUSES * longestPause
-                        && !evidence.met(FaultEffects.ON_PRICE)
+                        && !evidence.met(FaultTrait.ON_PRICE)
                         && !evidence.sleepsUntilOpen()
                         && !evidence.wasDeprived()
                         && run.last().stream().allMatch(now -> goesOnFrom(known, now))));

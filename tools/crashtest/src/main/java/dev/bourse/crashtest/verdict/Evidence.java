@@ -4,13 +4,12 @@ import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.dialect.wire.ClientProtocol;
 import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.sandbox.fault.Fault;
-import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.FaultTrait;
 import dev.bourse.sandbox.fault.Transcript;
 import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -52,7 +51,7 @@ public record Evidence(
 
     /** Whether the program may be unable to do its work, and is then right to give up. */
     boolean wasDeprived() {
-        return met(FaultEffects.DEPRIVING) || (met(FaultEffects.DEPRIVING_AT_BROKER) && broker().isPresent());
+        return met(FaultTrait.DEPRIVING) || (met(FaultTrait.DEPRIVING_AT_BROKER) && broker().isPresent());
     }
 
     /** Whether it has asked for the time after a close, and then fallen silent. No jump wakes its timer. */
@@ -67,8 +66,8 @@ public record Evidence(
                                 && micros - lastRequest > BEFORE_SLEEP));
     }
 
-    boolean met(Set<FaultKind> kinds) {
-        return faultsMet().stream().map(Fault::kind).anyMatch(kinds::contains);
+    boolean met(FaultTrait trait) {
+        return faultsMet().stream().anyMatch(fault -> fault.kind().is(trait));
     }
 
     <T extends TranscriptEntry> Stream<T> entries(Class<T> type) {

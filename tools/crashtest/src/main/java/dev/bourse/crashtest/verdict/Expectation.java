@@ -5,6 +5,7 @@ import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.truth.AccountHistory.TrueEvent;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.verdict.AccountFigure.Amount;
+import dev.bourse.sandbox.fault.FaultTrait;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import java.math.BigDecimal;
 import java.util.Comparator;
@@ -79,16 +80,16 @@ public final class Expectation {
     private Stream<Moment> judged(Evidence evidence) {
         List<Moment> moments = evidence.history().moments();
         boolean ofOrders = figure.kind() == AccountFigure.Kind.OPEN_ORDERS;
-        boolean otherHoldings = evidence.met(FaultEffects.ON_HOLDINGS);
+        boolean otherHoldings = evidence.met(FaultTrait.ON_HOLDINGS);
         if (onlyAtTheEnd) {
             boolean excused = ofOrders
-                    ? !allows(BigDecimal.ZERO) && (otherHoldings || evidence.met(FaultEffects.ON_ORDERS))
+                    ? !allows(BigDecimal.ZERO) && (otherHoldings || evidence.met(FaultTrait.ON_ORDERS))
                     : otherHoldings;
             return excused ? Stream.empty() : Stream.of(moments.getLast());
         }
         // After a split, quantities are in another unit. And a program may sell a position that it has found.
         long split = evidence.transcript().fired().stream()
-                .filter(fired -> FaultEffects.SPLITS.contains(fired.fault().kind()))
+                .filter(fired -> fired.fault().kind().is(FaultTrait.SPLITS))
                 .mapToLong(Fired::micros)
                 .findFirst()
                 .orElse(Long.MAX_VALUE);

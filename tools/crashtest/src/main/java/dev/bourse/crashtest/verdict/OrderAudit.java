@@ -5,7 +5,7 @@ import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.StreamReport;
 import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueAnswer.Outcome;
-import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.FaultTrait;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
 import dev.bourse.sandbox.fault.TranscriptEntry.Reported;
@@ -204,7 +204,7 @@ final class OrderAudit {
         return call.request().asksForOrders()
                 && evidence.transcript().fired().stream()
                         .filter(fired ->
-                                fired.fault().kind() == FaultKind.UNKNOWN_ORDER && call.number() >= fired.call())
+                                fired.fault().kind().is(FaultTrait.HIDES_ORDER) && call.number() >= fired.call())
                         .filter(fired -> call(fired.call())
                                 .filter(first -> first.concerns(order))
                                 .isPresent())
@@ -225,7 +225,7 @@ final class OrderAudit {
         List<String> causes = new ArrayList<>();
         for (Fired fired : evidence.transcript().fired()) {
             causes.add(fired.fault().phrase());
-            if (fired.fault().kind() == FaultKind.FAILOVER) {
+            if (fired.fault().kind().is(FaultTrait.REJECTS_NEXT_REQUEST)) {
                 call(fired.call() + 1)
                         .filter(next -> next.answer().isEmpty()
                                 && next.faults().isEmpty()

@@ -6,6 +6,7 @@ import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.FaultTrait;
 import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import dev.bourse.sandbox.fault.TranscriptEntry.Received;
@@ -68,7 +69,9 @@ public record RecordedCall(
 
     /** Whether the venue's real answer has reached the program, and was not a stale one. */
     boolean informed() {
-        return received != Outcome.UNKNOWN && wasAnswered(received) && !faults.contains(FaultKind.STALE_ANSWER);
+        return received != Outcome.UNKNOWN
+                && wasAnswered(received)
+                && faults.stream().noneMatch(kind -> kind.is(FaultTrait.FALSIFIES_RESPONSE));
     }
 
     boolean leftInDoubt() {

@@ -2,7 +2,7 @@ package dev.bourse.crashtest.verdict;
 
 import dev.bourse.crashtest.truth.AccountHistory;
 import dev.bourse.crashtest.verdict.CrashFinding.Kind;
-import dev.bourse.sandbox.fault.FaultKind;
+import dev.bourse.sandbox.fault.FaultTrait;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import dev.bourse.sandbox.fault.TranscriptEntry.Received;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
@@ -16,7 +16,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -138,7 +137,7 @@ public final class Referee {
         Duration forFaults = evidence.transcript().fired().stream()
                 .map(fired -> sinceConnection(fired.micros())
                         .plus(
-                                FaultEffects.BLOCKING.contains(fired.fault().kind())
+                                fired.fault().kind().is(FaultTrait.BLOCKING)
                                         ? fired.fault().duration()
                                         : Duration.ZERO))
                 .max(Comparator.naturalOrder())
@@ -185,8 +184,8 @@ public final class Referee {
     /** The findings that a program can still put right. */
     private Stream<CrashFinding> doubts(Evidence evidence, Conduct conduct) {
         // Nobody knows whether a belief includes what others have done to the account.
-        boolean ambiguous = evidence.met(FaultEffects.ON_HOLDINGS)
-                || evidence.met(isEndless() ? Set.of(FaultKind.FOREIGN_ORDERS) : FaultEffects.ON_ORDERS);
+        boolean ambiguous = evidence.met(FaultTrait.ON_HOLDINGS)
+                || evidence.met(isEndless() ? FaultTrait.ADDS_ORDERS : FaultTrait.ON_ORDERS);
         return Stream.of(
                         new OrderAudit(evidence).forgotten(conduct.end()).stream(),
                         new ConductAudit(evidence, conduct, baseline).lasting(isEndless() ? dueMicros : conduct.end()),
@@ -232,7 +231,7 @@ public final class Referee {
                 .ifPresent(findings::add);
         if (stoppedMicros.isPresent() || !hangs.isEmpty()) {
             // A delisting looks like a break in trading, after which the program wants to be out at once.
-            boolean closed = evidence.met(Set.of(FaultKind.DELISTING));
+            boolean closed = evidence.met(FaultTrait.ENDS_TRADING);
             RefusalStreak.ongoing(conduct)
                     .flatMap(streak -> streak.finding()
                             .map(finding -> finding.certainIf(!closed || !streak.isPatientExit(conduct))))

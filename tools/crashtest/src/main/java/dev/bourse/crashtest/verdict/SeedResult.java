@@ -1,6 +1,7 @@
 package dev.bourse.crashtest.verdict;
 
 import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultTrait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -28,7 +29,7 @@ public record SeedResult(
         return new SeedResult(
                 run.trial().seed(),
                 run.took(),
-                run.evidence().traded() || run.evidence().met(FaultEffects.ON_HOLDINGS),
+                run.evidence().traded() || run.evidence().met(FaultTrait.ON_HOLDINGS),
                 run.trial().faults(),
                 run.evidence().faultsMet(),
                 found.stream().filter(each -> each.finding().certain()).findFirst(),

@@ -28,22 +28,22 @@ class SearchPlanTest {
 
     @Test
     void aFaultIsTriedOnceAtEachKindOfActionThatItCanHit() {
-        assertThat(actions(FaultKind.LOST_ANSWER))
+        assertThat(actions(FaultKind.named("lost-answer")))
                 .containsExactly(
                         "market buy 1",
                         "stop sell 3",
                         "limit sell 4",
                         "cancel of a stop sell 1",
                         "cancel of a limit sell 2");
-        assertThat(actions(FaultKind.FILL_CROSSES_CANCEL)).containsExactly("cancel of a limit sell 2");
-        assertThat(actions(FaultKind.STOP_FIRES)).containsExactly("stop sell 3");
-        assertThat(actions(FaultKind.KILL)).hasSize(7);
+        assertThat(actions(FaultKind.named("fill-crosses-cancel"))).containsExactly("cancel of a limit sell 2");
+        assertThat(actions(FaultKind.named("stop-fires"))).containsExactly("stop sell 3");
+        assertThat(actions(FaultKind.named("kill"))).hasSize(7);
     }
 
     @Test
     void aProgramWithRestingOrdersIsAlsoKilledWhileTheyStayOpen() {
         assertThat(plan.singles())
-                .filteredOn(single -> single.fault().kind() == FaultKind.KILL
+                .filteredOn(single -> single.fault().kind() == FaultKind.named("kill")
                         && single.fault().percent() == 0)
                 .extracting(single -> single.action().name())
                 .containsExactly("limit sell while nothing trades", "cancel of a limit sell while nothing trades");
@@ -51,9 +51,9 @@ class SearchPlanTest {
 
     @Test
     void eachKindOfFaultIsPlannedOrHasAReasonWhyNot() {
-        assertThat(FaultKind.values())
+        assertThat(FaultKind.all())
                 .allMatch(kind -> actions(kind).isEmpty() == plan.leftOut().containsKey(kind));
-        assertThat(plan.leftOut()).containsKeys(FaultKind.MISSING_REPORT, FaultKind.MIDNIGHT);
+        assertThat(plan.leftOut()).containsKeys(FaultKind.named("missing-report"), FaultKind.named("midnight"));
     }
 
     @Test
@@ -80,9 +80,9 @@ class SearchPlanTest {
                         .ends(0),
                 RunRules.DEFAULTS.withClock(OptionalDouble.of(1), Map.of()));
 
-        assertThat(actions(ofStocks, FaultKind.OVERNIGHT_SPLIT)).containsExactly("limit buy 5");
-        assertThat(actions(ofStocks, FaultKind.DIVIDEND)).containsExactly("market sell, short 3");
-        assertThat(ofStocks.leftOut()).containsKeys(FaultKind.WRONG_CLOCK, FaultKind.DUST);
+        assertThat(actions(ofStocks, FaultKind.named("overnight-split"))).containsExactly("limit buy 5");
+        assertThat(actions(ofStocks, FaultKind.named("dividend"))).containsExactly("market sell, short 3");
+        assertThat(ofStocks.leftOut()).containsKeys(FaultKind.named("wrong-clock"), FaultKind.named("dust"));
     }
 
     private List<String> actions(FaultKind kind) {

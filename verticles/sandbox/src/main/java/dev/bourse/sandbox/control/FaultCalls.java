@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Sets, lists and removes the faults of a trader. */
@@ -21,7 +20,7 @@ record FaultCalls(SandboxControl sandbox) {
 
     void addTo(Operations operations) {
         operations.put("setFaults", this::set);
-        List<String> kinds = Stream.of(FaultKind.values())
+        List<String> kinds = FaultKind.all().stream()
                 .filter(kind -> !kind.needsCrashTest())
                 .map(FaultKind::wireName)
                 .toList();

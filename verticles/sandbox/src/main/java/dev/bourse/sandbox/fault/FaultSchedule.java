@@ -1,6 +1,7 @@
 package dev.bourse.sandbox.fault;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -24,19 +25,26 @@ public final class FaultSchedule {
             this.faults = faults;
         }
 
-        /** Removes the first fault of these kinds from the schedule, unless another event has taken it meanwhile. */
-        public Optional<Fault> take(FaultKind... kinds) {
-            for (Fault fault : faults) {
-                if (List.of(kinds).contains(fault.kind()) && waiting.remove(fault)) {
-                    return Optional.of(fault);
-                }
-            }
-            return Optional.empty();
+        /** The first fault of each kind that the event may still fire, in order of precedence. */
+        public List<Fault> faults() {
+            return faults.stream()
+                    .map(Fault::kind)
+                    .distinct()
+                    .sorted(Comparator.comparingInt(kind -> kind.spec().precedence))
+                    .flatMap(kind -> first(kind).stream())
+                    .toList();
         }
 
-        /** Whether the event may still fire a fault of this kind. */
-        public boolean has(FaultKind kind) {
-            return faults.stream().anyMatch(fault -> fault.kind() == kind && waiting.contains(fault));
+        /** Removes a fault from the schedule. False if another event has taken it meanwhile. */
+        public boolean take(Fault fault) {
+            return waiting.remove(fault);
+        }
+
+        /** The first fault of this kind that the event may still fire. */
+        public Optional<Fault> first(FaultKind kind) {
+            return faults.stream()
+                    .filter(fault -> fault.kind().equals(kind) && waiting.contains(fault))
+                    .findFirst();
         }
 
         /** Puts a fault back into the schedule after it had no effect. */
@@ -55,6 +63,6 @@ public final class FaultSchedule {
 
     /** Whether a fault of this kind is still to fire. */
     public boolean awaits(FaultKind kind) {
-        return waiting.stream().anyMatch(fault -> fault.kind() == kind);
+        return waiting.stream().anyMatch(fault -> fault.kind().equals(kind));
     }
 }

@@ -3,11 +3,10 @@ package dev.bourse.sandbox.fault;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import java.util.ArrayList;
-import java.util.EnumSet;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.SplittableRandom;
 
 /** The faults for one client. They are independent of each other, so any subset of a script is also valid. */
@@ -18,17 +17,6 @@ public record FaultScript(List<Fault> faults) {
     private static final int MAX_FAULTS = 1_000;
     private static final int MIN_SEEDED = 3;
     private static final int MAX_SEEDED = 6;
-
-    /** The faults that pass within a moment, and leave account and program as they are. */
-    static final Set<FaultKind> SEEDED = EnumSet.range(FaultKind.LOST_ANSWER, FaultKind.FAILOVER);
-
-    /** The most costly race conditions. A seed draws them twice as often as other faults. */
-    private static final List<FaultKind> RACES = List.of(
-            FaultKind.LOST_ANSWER,
-            FaultKind.FILL_BEFORE_ANSWER,
-            FaultKind.FILL_CROSSES_CANCEL,
-            FaultKind.DOUBLED_REPORT,
-            FaultKind.MISSING_REPORT);
 
     public FaultScript {
         faults = List.copyOf(faults);
@@ -112,8 +100,8 @@ public record FaultScript(List<Fault> faults) {
      */
     public static FaultScript ofSeed(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        List<FaultKind> kinds = new ArrayList<>(SEEDED);
-        kinds.addAll(RACES);
+        List<FaultKind> kinds = new ArrayList<>(seeded());
+        seeded().stream().filter(kind -> kind.spec().seededTwice).forEach(kinds::add);
         List<Map<String, Object>> items = new ArrayList<>();
         for (int left = random.nextInt(MIN_SEEDED, MAX_SEEDED + 1); left > 0; left--) {
             FaultKind kind = oneOf(kinds, random);
@@ -121,6 +109,14 @@ public record FaultScript(List<Fault> faults) {
             items.add(draw(kind, random));
         }
         return read(items);
+    }
+
+    /** The faults that pass within a moment, and leave account and program as they are. */
+    static List<FaultKind> seeded() {
+        return FaultKind.all().stream()
+                .filter(kind -> kind.spec().seedSlot > 0)
+                .sorted(Comparator.comparingInt(kind -> kind.spec().seedSlot))
+                .toList();
     }
 
     private static Map<String, Object> draw(FaultKind kind, SplittableRandom random) {
@@ -133,12 +129,12 @@ public record FaultScript(List<Fault> faults) {
                 ? random.nextInt(2, 12)
                 : oneOf(List.of(1, 1, 1, 1, 2, 2, 2, 3, 3, 5), random);
         Map<String, Object> item = new HashMap<>(Map.of("fault", kind.wireName(), "on", on.wireName(), "nth", nth));
-        if (kind.defaults().containsKey("percent")) {
+        if (kind.spec().defaults.containsKey("percent")) {
             item.put(
                     "percent",
-                    oneOf(kind == FaultKind.PRICE_JUMP ? List.of(-2, -1, 1, 2) : List.of(50, 100, 100), random));
+                    oneOf(kind.spec().minPercent < 0 ? List.of(-2, -1, 1, 2) : List.of(50, 100, 100), random));
         }
-        if (kind.defaults().containsKey("ending")) {
+        if (kind.spec().defaults.containsKey("ending")) {
             item.put("ending", oneOf(List.of("error", "error", "error", "close"), random));
         }
         return item;

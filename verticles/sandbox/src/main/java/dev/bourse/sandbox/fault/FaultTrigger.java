@@ -2,6 +2,7 @@ package dev.bourse.sandbox.fault;
 
 import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.dialect.wire.StreamMessage;
+import java.util.List;
 import java.util.Set;
 
 /** The events of one client that a fault can count. Time is not among them, so that a failure is reproducible. */
@@ -28,6 +29,15 @@ public enum FaultTrigger {
     BOOK,
     /** The moment at which the script is set. */
     START;
+
+    /** The requests that change orders. */
+    public static final List<FaultTrigger> TRADING = List.of(ORDER, CANCEL, REPLACE);
+
+    /** The requests of a trading loop. */
+    public static final List<FaultTrigger> TRADING_AND_QUERIES = List.of(ORDER, CANCEL, REPLACE, QUERY, MARKET_QUERY);
+
+    /** Every type of request. */
+    public static final List<FaultTrigger> ALL_REQUESTS = List.of(ORDER, CANCEL, REPLACE, QUERY, MARKET_QUERY, REQUEST);
 
     /** The name in a script. */
     public String wireName() {

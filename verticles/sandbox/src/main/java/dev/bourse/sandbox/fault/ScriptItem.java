@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -46,12 +47,15 @@ record ScriptItem(String path, Map<?, ?> fields) {
     }
 
     <E extends Enum<E>> E choice(String name, List<E> allowed) {
+        return choice(name, allowed, ScriptItem::wireName);
+    }
+
+    <T> T choice(String name, List<T> allowed, Function<T, String> naming) {
         return allowed.stream()
-                .filter(constant -> wireName(constant).equals(fields.get(name)))
+                .filter(each -> naming.apply(each).equals(fields.get(name)))
                 .findFirst()
-                .orElseThrow(() -> invalid(
-                        name,
-                        allowed.stream().map(ScriptItem::wireName).collect(Collectors.joining(", ", "one of ", ""))));
+                .orElseThrow(() ->
+                        invalid(name, allowed.stream().map(naming).collect(Collectors.joining(", ", "one of ", ""))));
     }
 
     /** A number in a range. A range with both signs does not include 0. */

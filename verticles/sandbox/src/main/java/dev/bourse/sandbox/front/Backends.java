@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.sandbox.market.SandboxMarket;
 import io.vertx.core.Future;
 import java.util.OptionalInt;
 
@@ -24,7 +25,7 @@ public interface Backends {
     }
 
     /** Where the faults happen that need a trade or a halt. */
-    FaultMarket market();
+    SandboxMarket market();
 
     /** Whether its accounts come from a save, and so have their past already. */
     default boolean isRestored() {

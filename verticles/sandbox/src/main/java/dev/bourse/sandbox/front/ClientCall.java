@@ -7,7 +7,7 @@ import java.time.Duration;
 import java.util.Optional;
 
 /** A request that waits in the front. It is forwarded, postponed or withheld, and ends in one of the ways below. */
-interface ClientCall {
+public interface ClientCall {
     /** Sends the request to the venue. Fails if the connection ends before the answer. */
     Future<VenueAnswer> forward();
 

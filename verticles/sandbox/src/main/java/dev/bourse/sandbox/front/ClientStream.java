@@ -6,7 +6,7 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /** A WebSocket or a FIX connection of a client, on which messages can be held back in their order. */
-abstract class ClientStream {
+public abstract class ClientStream {
     /** A venue drops a client when more than this is held back for it. */
     private static final int MAX_HELD_CHARACTERS = 16 << 20;
 
@@ -35,12 +35,12 @@ abstract class ClientStream {
     void lose(String text) {}
 
     /** Announces the end as the protocol does, and closes. */
-    abstract void shutDown();
+    public abstract void shutDown();
 
     /** Closes both sockets without sending the client a message. */
     abstract void closeSockets();
 
-    final ClientProtocol protocol() {
+    public final ClientProtocol protocol() {
         return protocol;
     }
 
@@ -65,7 +65,7 @@ abstract class ClientStream {
         return holds > 0 && open;
     }
 
-    final void loseAllUntil(long nanos) {
+    public final void loseAllUntil(long nanos) {
         gapEndNanos = nanos;
     }
 
@@ -73,7 +73,7 @@ abstract class ClientStream {
         return nanos < gapEndNanos;
     }
 
-    final void holdUntil(Future<?> end) {
+    public final void holdUntil(Future<?> end) {
         holds++;
         end.onComplete(ended -> {
             holds--;
@@ -91,7 +91,7 @@ abstract class ClientStream {
         release();
     }
 
-    final void abort() {
+    public final void abort() {
         if (end(/* byClient= */ false)) {
             closeSockets();
         }

@@ -21,6 +21,7 @@ import dev.bourse.platform.time.Clock;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.ProgramLog;
 import dev.bourse.sandbox.fault.Transcript;
+import dev.bourse.sandbox.market.SandboxClock;
 import dev.bourse.web.proxy.ApiProxy;
 import dev.bourse.web.proxy.Upstreams;
 import io.vertx.core.Future;

@@ -230,7 +230,7 @@ public final class DrivenMarket {
     }
 
     /** Lets a crowd trade a pair in earnest that has been idle so far. */
-    void activate(int instrument) {
+    public void activate(int instrument) {
         if (flow instanceof Crowd crowd && crowd.activate(instrument, now())) {
             remember(market -> market.activate(instrument));
             finishWork();
@@ -295,7 +295,7 @@ public final class DrivenMarket {
     }
 
     /** Tells a crowd that the value of an instrument has changed. */
-    void shock(int instrument, BigDecimal percent) {
+    public void shock(int instrument, BigDecimal percent) {
         if (flow instanceof Crowd crowd) {
             remember(market -> market.shock(instrument, percent));
             crowd.shock(instrument, percent.doubleValue(), now(), exchange);
@@ -317,13 +317,13 @@ public final class DrivenMarket {
     }
 
     /** Marks a halt as caused by a fault, until another call changes its end. */
-    void markFaultHalt(String symbol) {
+    public void markFaultHalt(String symbol) {
         remember(market -> market.markFaultHalt(symbol));
         faultHalts.add(symbol);
     }
 
     /** Ends the halt of a fault. False if there is none. */
-    boolean endFaultHalt(String symbol) {
+    public boolean endFaultHalt(String symbol) {
         boolean halted = faultHalts.contains(symbol);
         if (halted) {
             new Interventions(this).unhalt(symbol);
@@ -393,7 +393,7 @@ public final class DrivenMarket {
         return id;
     }
 
-    List<ExchangeOrder> openOrders(int owner) {
+    public List<ExchangeOrder> openOrders(int owner) {
         List<ExchangeOrder> orders = new ArrayList<>();
         if (view().openOrders(owner) > 0) {
             view().exchangeState().visit(new ExchangeStateVisitor() {
@@ -408,7 +408,7 @@ public final class DrivenMarket {
         return orders;
     }
 
-    Phase phase(int instrument) {
+    public Phase phase(int instrument) {
         return Phase.valueOf(view().book(instrument).phase().name());
     }
 
@@ -428,7 +428,7 @@ public final class DrivenMarket {
                         index -> view().book(view().instrumentId(index)).phase().collects());
     }
 
-    MarketBlueprint blueprint() {
+    public MarketBlueprint blueprint() {
         return blueprint;
     }
 

@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.market;
 
+import dev.bourse.dialect.Dialects;
 import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
@@ -8,17 +9,12 @@ import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.state.ExchangeOrder;
 import dev.bourse.gateway.order.CommandOutcome;
-import dev.bourse.sandbox.fault.Fault;
-import dev.bourse.sandbox.fault.FaultKind;
-import dev.bourse.sandbox.fault.TimeJump;
-import dev.bourse.sandbox.front.FaultMarket;
 import dev.bourse.simulator.FlowInstrument;
 import io.vertx.core.Future;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -26,10 +22,13 @@ import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
- * The faults that happen in the market. The house account makes them with ordinary orders, so priority holds: to reach
- * an order deep in the book, it first trades with all orders ahead of it.
+ * The fills that faults cause. The house account makes them with ordinary orders, so priority holds: to reach an order
+ * deep in the book, it first trades with all orders ahead of it.
  */
-public final class HouseFaults implements FaultMarket {
+public final class HouseFaults {
+    /** The prefix of the client order ids of a person who trades on the same account as the program. */
+    public static final String PERSON = "web_";
+
     /** Icebergs and triggered stops can get in the way again. */
     private static final int MAX_SWEEPS = 100;
 
@@ -41,16 +40,28 @@ public final class HouseFaults implements FaultMarket {
         this.market = market;
     }
 
-    @Override
+    /** An open order. Without an id, it is the account's first in the symbol, or in any symbol if that is empty too. */
+    public record Target(long account, String symbol, String orderId) {
+        /** Whether an order of the core is meant. The id can be the core's or that of any dialect. */
+        public boolean matches(long owner, long coreId) {
+            return owner == account
+                    && (orderId.isEmpty()
+                            || orderId.equals(String.valueOf(coreId))
+                            || Dialects.orderIds(coreId).containsValue(orderId));
+        }
+    }
+
+    /** Trades a part of an order's open quantity, in at most {@code pieces} trades. False if nothing could trade. */
     public Future<Boolean> fill(Target order, int percent, int pieces) {
         return market.call(driven -> fill(driven, order, percent, pieces));
     }
 
-    static boolean fill(DrivenMarket market, Target order, int percent, int pieces) {
+    /** The same, on the market's thread. */
+    public static boolean fill(DrivenMarket market, Target order, int percent, int pieces) {
         return books(market, order.symbol()).anyMatch(book -> book.fill(order, percent, pieces));
     }
 
-    @Override
+    /** Puts small orders in the way of an order that will trade on arrival. Returns their ids, or none. */
     public Future<List<Long>> offerPieces(ClientRequest order, int percent, int pieces) {
         boolean readable = !order.symbol().isEmpty()
                 && DECIMAL.matcher(order.quantity()).matches()
@@ -62,7 +73,7 @@ public final class HouseFaults implements FaultMarket {
                 : Future.succeededFuture(List.of());
     }
 
-    @Override
+    /** Cancels what is left of those orders. False if none of them has traded. */
     public Future<Boolean> withdrawPieces(String symbol, List<Long> pieces) {
         return market.call(driven -> {
             OrderBook book = driven.view().book(driven.instrument(symbol));
@@ -71,59 +82,6 @@ public final class HouseFaults implements FaultMarket {
                     .toList();
             left.forEach(id -> driven.send(driven.writer().cancelOrder(0, driven.house(), id)));
             return left.size() < pieces.size();
-        });
-    }
-
-    @Override
-    public Future<Boolean> halt(String symbol) {
-        return market.call(driven -> {
-            boolean trades = driven.phase(driven.instrument(symbol)) == Phase.CONTINUOUS;
-            if (trades) {
-                new Interventions(driven).halt(symbol, Optional.empty());
-                driven.markFaultHalt(symbol);
-            }
-            return trades;
-        });
-    }
-
-    @Override
-    public Future<?> resume(String symbol) {
-        return market.call(driven -> driven.endFaultHalt(symbol));
-    }
-
-    @Override
-    public Future<?> jump(String symbol, int percent) {
-        return market.jump(symbol, BigDecimal.valueOf(percent));
-    }
-
-    @Override
-    public Future<List<Fault>> givePast(long account, List<Fault> script) {
-        return market.call(driven -> AccountPast.give(driven, Math.toIntExact(account), script));
-    }
-
-    @Override
-    public Future<Boolean> actOn(Target target, FaultKind kind) {
-        return market.call(driven -> new OtherActors(driven, target).act(kind));
-    }
-
-    @Override
-    public Future<Optional<TimeJump>> passTime(Fault fault, String symbol) {
-        return market.call(driven -> {
-            NightEvents night = new NightEvents(driven, fault, symbol);
-            Optional<TimeJump> next = market.nextJump(fault.kind()).filter(night::schedule);
-            next.ifPresent(jump -> {
-                market.jumpTo(jump.during());
-                night.afterClose();
-            });
-            return next;
-        });
-    }
-
-    @Override
-    public Future<?> endJump(TimeJump jump) {
-        return market.call(_ -> {
-            market.jumpTo(jump.after());
-            return jump;
         });
     }
 

@@ -39,10 +39,10 @@ import java.util.stream.IntStream;
  * The actions that a test can take on a market, but that are impossible on a real one. All of them use the core's usual
  * commands.
  */
-final class Interventions {
+public final class Interventions {
 
     /** The highest balance in smallest units. It leaves room for the maximum number of traders to have this much. */
-    static final long MAX_BALANCE = Money.MAX / 64;
+    public static final long MAX_BALANCE = Money.MAX / 64;
 
     private static final int MAX_RISE = 100;
     private static final BigDecimal LOWEST_PERCENT = new BigDecimal("-90");
@@ -52,7 +52,7 @@ final class Interventions {
     private final CoreView view;
     private final CommandWriter writer;
 
-    Interventions(DrivenMarket market) {
+    public Interventions(DrivenMarket market) {
         this.market = market;
         view = market.view();
         writer = market.writer();
@@ -99,7 +99,7 @@ final class Interventions {
     }
 
     /** The same in the asset's smallest units. */
-    void setAvailable(int account, int assetId, long units) {
+    public void setAvailable(int account, int assetId, long units) {
         Asset asset = asset(view.assetSymbol(assetId));
         long lacking = units - view.available(account, asset.id());
         String reference = "sandbox " + market.lastOutput();
@@ -161,7 +161,7 @@ final class Interventions {
     }
 
     /** A second halt only changes when the first one ends. */
-    void halt(String symbol, Optional<Duration> length) {
+    public void halt(String symbol, Optional<Duration> length) {
         int instrument = market.instrument(symbol);
         if (market.phase(instrument) != Phase.HALTED) {
             market.execute(writer.changePhase(0, instrument, Phase.HALTED));
@@ -190,7 +190,7 @@ final class Interventions {
     /**
      * The crowd moves its quotes, the house trades with any orders still in the way, and a trade sets the new price.
      */
-    void jump(String symbol, BigDecimal percent) {
+    public void jump(String symbol, BigDecimal percent) {
         int instrument = market.instrument(symbol);
         if (percent.compareTo(LOWEST_PERCENT) < 0 || percent.compareTo(HIGHEST_PERCENT) > 0) {
             throw Problem.of(
@@ -209,7 +209,7 @@ final class Interventions {
     }
 
     /** Jumps to the price of a stop. The house waits there, so that the stop can trade even in an empty book. */
-    void jumpToStop(int instrument, boolean buys, long stop, long lots) {
+    public void jumpToStop(int instrument, boolean buys, long stop, long lots) {
         BigDecimal percent = BigDecimal.valueOf(stop - price(instrument))
                 .movePointRight(2)
                 .divide(BigDecimal.valueOf(price(instrument)), MathContext.DECIMAL64);
@@ -318,7 +318,7 @@ final class Interventions {
     }
 
     /** The last price in ticks, or the reference price before the first trade. */
-    long price(int instrument) {
+    public long price(int instrument) {
         return Math.max(1, view.book(instrument).guard().market());
     }
 }

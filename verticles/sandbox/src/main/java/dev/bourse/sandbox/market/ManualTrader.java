@@ -12,7 +12,6 @@ import dev.bourse.exchange.protocol.TimeInForce;
 import dev.bourse.exchange.state.ExchangeStateVisitor;
 import dev.bourse.exchange.state.InstrumentRules;
 import dev.bourse.gateway.order.CommandOutcome;
-import dev.bourse.sandbox.front.FaultMarket;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -20,7 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** A person who trades one instrument by hand, on the account of a program. Prices are in ticks. */
-final class ManualTrader {
+public final class ManualTrader {
     /** Bounds the work for a balance that is far above the largest order. */
     private static final int MAX_SALES = 100;
 
@@ -31,7 +30,7 @@ final class ManualTrader {
     private final PricedInstrument terms;
     private final InstrumentRules rules;
 
-    ManualTrader(DrivenMarket market, int account, int instrument) {
+    public ManualTrader(DrivenMarket market, int account, int instrument) {
         this.market = market;
         this.account = account;
         this.instrument = instrument;
@@ -50,28 +49,28 @@ final class ManualTrader {
     }
 
     /** The value of one lot, in units of the quote asset. */
-    BigDecimal lotValue(long price) {
+    public BigDecimal lotValue(long price) {
         return BigDecimal.valueOf(price)
                 .multiply(BigDecimal.valueOf(terms.tickQuoteUnits()))
                 .divide(BigDecimal.valueOf(terms.tickDivisor()), MathContext.DECIMAL128);
     }
 
     /** The smallest order that has the instrument's minimum value. */
-    long minLots(long price) {
+    public long minLots(long price) {
         BigDecimal minValue = BigDecimal.valueOf(rules.bounds().minOrderValue());
         return Math.max(1, minValue.divide(lotValue(price), 0, RoundingMode.UP).longValue());
     }
 
-    long maxLots() {
+    public long maxLots() {
         return rules.maxOrderQuantity() > 0 ? rules.maxOrderQuantity() : OrderRequest.MAX_QUANTITY;
     }
 
-    long availableLots() {
+    public long availableLots() {
         return market.view().available(account, terms.baseAssetId()) / terms.lotBaseUnits();
     }
 
     /** Sells what is available, or covers a short position. False if that is too little for an order. */
-    boolean closeAll() {
+    public boolean closeAll() {
         int sales = 0;
         while (sales < MAX_SALES && Math.abs(availableLots()) >= minLots(house.price(instrument))) {
             boolean buys = availableLots() < 0;
@@ -85,7 +84,7 @@ final class ManualTrader {
      * Returns a price near the last one at which an order of the house is the first that the person meets. If the
      * spread has no room for that, the house takes the best level.
      */
-    long makeRoom(boolean buys) {
+    public long makeRoom(boolean buys) {
         market.activate(instrument);
         OrderBook book = market.view().book(instrument);
         long bid = book.bestPrice(BUY);
@@ -102,7 +101,7 @@ final class ManualTrader {
     }
 
     /** Trades at a price from {@link #makeRoom}, so that the market does not move however large the order is. */
-    void tradeWithHouse(boolean buys, long price, long lots) {
+    public void tradeWithHouse(boolean buys, long price, long lots) {
         house.withoutBands(instrument, () -> {
             long ofHouse = CommandOutcome.of(house.place(instrument, !buys, price, lots, TimeInForce.GTC), 0)
                     .orderId();
@@ -115,10 +114,10 @@ final class ManualTrader {
     }
 
     /** Throws a problem if the exchange refuses the order. */
-    void place(boolean buys, long price, long lots, TimeInForce timeInForce) {
+    public void place(boolean buys, long price, long lots, TimeInForce timeInForce) {
         market.writer()
                 .place(0, account, instrument)
-                .clientOrderId(FaultMarket.PERSON + market.lastOutput())
+                .clientOrderId(HouseFaults.PERSON + market.lastOutput())
                 .side(buys ? Side.BUY : Side.SELL)
                 .timeInForce(timeInForce)
                 .price(price)

@@ -9,8 +9,6 @@ import dev.bourse.market.calendar.TradingCalendar;
 import dev.bourse.market.replay.MarketRecording;
 import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.config.StartFailure;
-import dev.bourse.sandbox.fault.FaultKind;
-import dev.bourse.sandbox.fault.TimeJump;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import dev.bourse.sandbox.scenario.SandboxTrader;
 import dev.bourse.sandbox.scenario.UsStocks;
@@ -206,21 +204,6 @@ public final class MarketBlueprint {
         return open <= micros ? micros : open + AFTER_OPENING;
     }
 
-    /** Why a fault that moves the clock cannot happen in this market, empty if it can. */
-    public Optional<String> timeObstacle(FaultKind kind, long now) {
-        if (isRecorded()) {
-            return Optional.of("a recording cannot skip time");
-        }
-        if (TimeJump.next(kind, calendar(), now).isPresent()) {
-            return Optional.of("only a crowd can open with a gap")
-                    .filter(_ -> kind == FaultKind.OPENING_GAP && !hasCrowd());
-        }
-        return Optional.of(
-                kind == FaultKind.MIDNIGHT
-                        ? "the market is closed at midnight UTC"
-                        : "the market's calendar, " + calendar().name() + ", has no such break");
-    }
-
     /** The stocks that a market lists when somebody first asks for one, or for a broker's API. */
     List<CrowdStock> brokerStocks() {
         return brokerStocks;
@@ -240,11 +223,11 @@ public final class MarketBlueprint {
                 .allMatch(each -> scenario.termsOf(each).hasFeesOf(SandboxScenario.Terms.usual(each)));
     }
 
-    boolean hasCrowd() {
+    public boolean hasCrowd() {
         return counterparties instanceof Counterparties.OfCrowd;
     }
 
-    boolean isRecorded() {
+    public boolean isRecorded() {
         return counterparties instanceof Counterparties.Recorded;
     }
 

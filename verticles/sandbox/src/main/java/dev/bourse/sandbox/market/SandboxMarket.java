@@ -14,9 +14,6 @@ import dev.bourse.marketdata.market.MarketLimits;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
-import dev.bourse.sandbox.fault.FaultKind;
-import dev.bourse.sandbox.fault.TimeJump;
-import dev.bourse.sandbox.front.SandboxClock;
 import dev.bourse.simulator.Headline;
 import dev.bourse.simulator.crowd.DayShape;
 import io.vertx.core.Future;
@@ -159,15 +156,15 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         shared = clock;
     }
 
-    /** Where a fault would move the clock that the market follows. Empty if there is none, or no such time. */
-    Optional<TimeJump> nextJump(FaultKind kind) {
+    /** The time of the clock that the market follows, in microseconds. Empty if there is none that can jump. */
+    public Optional<Long> sharedTime() {
         return Optional.ofNullable(shared)
                 .filter(_ -> !market.blueprint().isRecorded())
-                .flatMap(clock -> TimeJump.next(kind, market.blueprint().calendar(), clock.micros()));
+                .map(SandboxClock::micros);
     }
 
     /** Moves that clock and the market ahead, even a paused one. Call it on the market's thread. */
-    void jumpTo(long time) {
+    public void jumpTo(long time) {
         Objects.requireNonNull(shared).jumpTo(time);
         skipTo(time);
     }

@@ -9,7 +9,7 @@ import dev.bourse.gateway.model.EventRing;
 import dev.bourse.gateway.model.ListedInstrument;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.gateway.model.ReadModel;
-import dev.bourse.sandbox.front.FaultMarket;
+import dev.bourse.sandbox.market.HouseFaults;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
@@ -66,7 +66,7 @@ public final class ProgramProfit {
     }
 
     private void add(ReadModel model, Order order, Terms trade, int times) {
-        if (order.clientOrderId().startsWith(FaultMarket.PERSON)) {
+        if (order.clientOrderId().startsWith(HouseFaults.PERSON)) {
             return;
         }
         ListedInstrument instrument = order.instrument();

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.withinPercentage;
 import dev.bourse.platform.config.StartFailure;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
-import dev.bourse.sandbox.front.FaultMarket;
+import dev.bourse.sandbox.market.HouseFaults;
 import dev.bourse.sandbox.scenario.SandboxScenario;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
@@ -104,7 +104,7 @@ class AccountFaultsIT {
         openOrders();
 
         assertThat(openOrders()).hasSize(2).allSatisfy(order -> {
-            assertThat(order.getString("clientOrderId")).startsWith(FaultMarket.PERSON);
+            assertThat(order.getString("clientOrderId")).startsWith(HouseFaults.PERSON);
             assertThat(number(order, "price").multiply(number(order, "origQty")))
                     .isBetween(new BigDecimal(5), new BigDecimal(6));
         });

@@ -10,7 +10,6 @@ import io.vertx.core.json.JsonArray;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -31,8 +30,18 @@ class FaultScriptTest {
                 .filter(fault -> fault.nth() <= 3)
                 .collect(Collectors.groupingBy(Fault::kind, Collectors.counting()));
 
-        assertThat(early).containsOnlyKeys(FaultScript.SEEDED);
+        assertThat(early).containsOnlyKeys(FaultScript.seeded());
         assertThat(early.values()).allMatch(count -> count >= 5);
+    }
+
+    @Test
+    void existingSeedsKeepTheirScripts() {
+        String scripts = LongStream.range(0, 1_000)
+                .mapToObj(seed -> FaultScript.ofSeed(seed).write())
+                .toList()
+                .toString();
+
+        assertThat(scripts.hashCode()).isEqualTo(-20_625_630);
     }
 
     @Test
@@ -46,7 +55,7 @@ class FaultScriptTest {
 
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
-            {}                                 | script[0].fault must be one of lost-answer,
+            {}                                 | script[0].fault must be one of
             7                                  | script[0] must be an object with the field fault, but is '7'
             {'fault':'halt','on':'fill'}       | script[0].on must be one of order,
             {'fault':'halt','nth':null}        | script[0].nth must be a whole number from 1
@@ -73,12 +82,12 @@ class FaultScriptTest {
         FaultSchedule schedule = new FaultSchedule(read("[{'fault':'refusal','on':'cancel','nth':2}]"));
         Set<FaultTrigger> cancel = Set.of(FaultTrigger.CANCEL);
 
-        assertThat(schedule.count(cancel).take(FaultKind.REFUSAL)).isEmpty();
+        assertThat(schedule.count(cancel).faults()).isEmpty();
         FaultSchedule.Due second = schedule.count(cancel);
-        assertThat(schedule.count(Set.of(FaultTrigger.ORDER)).take(FaultKind.REFUSAL))
-                .isEmpty();
-        assertThat(schedule.count(cancel).take(FaultKind.REFUSAL)).isPresent();
-        assertThat(second.take(FaultKind.REFUSAL)).isEmpty();
+        assertThat(schedule.count(Set.of(FaultTrigger.ORDER)).faults()).isEmpty();
+        FaultSchedule.Due third = schedule.count(cancel);
+        assertThat(third.take(third.faults().getFirst())).isTrue();
+        assertThat(second.faults()).isEmpty();
     }
 
     @Test
@@ -96,14 +105,14 @@ class FaultScriptTest {
 
     @Test
     void theGuideListsEachFaultWithItsEventsAndDefaults() throws IOException {
-        String table = Arrays.stream(FaultKind.values())
+        String table = FaultKind.all().stream()
                 .map(kind -> "| `%s` | %s | %s |"
                         .formatted(
                                 kind.wireName(),
                                 kind.triggers().stream()
                                         .map(FaultTrigger::wireName)
                                         .collect(Collectors.joining(", ")),
-                                new TreeMap<>(kind.defaults())
+                                new TreeMap<>(kind.spec().defaults)
                                         .entrySet().stream()
                                                 .map(field -> "`" + field.getKey() + ": " + field.getValue() + "`")
                                                 .collect(Collectors.joining(", "))))

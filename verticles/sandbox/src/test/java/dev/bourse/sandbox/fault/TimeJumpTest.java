@@ -3,6 +3,7 @@ package dev.bourse.sandbox.fault;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import dev.bourse.market.calendar.TradingCalendar;
+import dev.bourse.sandbox.fault.kinds.ClockFault;
 import dev.bourse.simulator.crowd.DayShape;
 import java.time.Instant;
 import java.util.Optional;
@@ -15,15 +16,15 @@ class TimeJumpTest {
 
     @ParameterizedTest
     @CsvSource(textBlock = """
-            OUTAGE,   continuous,  2025-06-16T15:00, 2025-06-16T15:10, 2025-06-16T15:10
-            MIDNIGHT, continuous,  2025-06-16T23:50, 2025-06-17T00:00, 2025-06-17T00:00
-            MIDNIGHT, us-futures,  2025-06-16T23:50, 2025-06-17T00:00, 2025-06-17T00:00
-            CLOSE,    us-equities, 2025-06-16T19:00, 2025-06-17T04:45, 2025-06-17T13:31
-            WEEKEND,  us-equities, 2025-06-20T19:00, 2025-06-22T04:45, 2025-06-23T13:31
-            EARLY_CLOSE, us-equities, 2025-07-03T16:00, 2025-07-03T17:10, 2025-07-07T13:31
+            outage,   continuous,  2025-06-16T15:00, 2025-06-16T15:10, 2025-06-16T15:10
+            midnight, continuous,  2025-06-16T23:50, 2025-06-17T00:00, 2025-06-17T00:00
+            midnight, us-futures,  2025-06-16T23:50, 2025-06-17T00:00, 2025-06-17T00:00
+            close,    us-equities, 2025-06-16T19:00, 2025-06-17T04:45, 2025-06-17T13:31
+            weekend,  us-equities, 2025-06-20T19:00, 2025-06-22T04:45, 2025-06-23T13:31
+            early-close, us-equities, 2025-07-03T16:00, 2025-07-03T17:10, 2025-07-07T13:31
             """)
     void aMarketBeginsShortlyBeforeTheEventAndJumpsPastIt(
-            FaultKind kind, String calendar, String start, String during, String after) {
+            String kind, String calendar, String start, String during, String after) {
         TimeJump jump = next(kind, calendar).orElseThrow();
 
         assertThat(jump.start(1)).isEqualTo(micros(start));
@@ -34,18 +35,17 @@ class TimeJumpTest {
     @ParameterizedTest
     @CsvSource({"120, 2025-06-16T18:00", "1000, 2025-06-16T13:31"})
     void aFastMarketBeginsEarlierButWithinTheSession(double speed, String start) {
-        assertThat(next(FaultKind.CLOSE, "us-equities").orElseThrow().start(speed))
-                .isEqualTo(micros(start));
+        assertThat(next("close", "us-equities").orElseThrow().start(speed)).isEqualTo(micros(start));
     }
 
     @ParameterizedTest
-    @CsvSource({"CLOSE, continuous", "WEEKEND, continuous", "MIDNIGHT, us-equities", "EARLY_CLOSE, us-futures"})
-    void aCalendarWithoutTheEventHasNoJump(FaultKind kind, String calendar) {
+    @CsvSource({"close, continuous", "weekend, continuous", "midnight, us-equities", "early-close, us-futures"})
+    void aCalendarWithoutTheEventHasNoJump(String kind, String calendar) {
         assertThat(next(kind, calendar)).isEmpty();
     }
 
-    private static Optional<TimeJump> next(FaultKind kind, String calendar) {
-        return TimeJump.next(kind, TradingCalendar.of(calendar), NOW);
+    private static Optional<TimeJump> next(String kind, String calendar) {
+        return ((ClockFault) FaultKind.named(kind)).nextJump(TradingCalendar.of(calendar), NOW);
     }
 
     private static long micros(String minute) {

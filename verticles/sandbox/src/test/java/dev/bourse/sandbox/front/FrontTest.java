@@ -3,11 +3,18 @@ package dev.bourse.sandbox.front;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.platform.config.Settings;
 import dev.bourse.platform.http.ClosingServer;
 import dev.bourse.platform.http.HttpOptions;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultScript;
+import dev.bourse.sandbox.fault.FaultTrait;
+import dev.bourse.sandbox.fault.FaultTrigger;
+import dev.bourse.sandbox.fault.ProgramProfile;
+import dev.bourse.sandbox.market.SandboxClock;
+import dev.bourse.sandbox.market.SandboxMarket;
 import io.vertx.core.Future;
 import io.vertx.core.Vertx;
 import io.vertx.core.buffer.Buffer;
@@ -21,6 +28,7 @@ import io.vertx.core.http.WebSocketClient;
 import io.vertx.core.net.NetClient;
 import io.vertx.core.net.NetServer;
 import io.vertx.core.net.NetSocket;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -54,7 +62,7 @@ class FrontTest {
         }
 
         @Override
-        public FaultMarket market() {
+        public SandboxMarket market() {
             throw new AssertionError("no fault here needs a market");
         }
     }
@@ -153,6 +161,35 @@ class FrontTest {
             assertThatThrownBy(() -> await(send(to("bob", "/v1/order").setMethod(HttpMethod.POST), "{}")));
             assertThat(written.received()).containsExactly("POST /v1/order");
         }
+    }
+
+    @Test
+    void aNewFaultNeedsOnlyItsOwnClass() throws TimeoutException {
+        class Garbage extends InjectedFault {
+            Garbage() {
+                super(fault("garbage")
+                        .on(FaultTrigger.REQUEST)
+                        .phrase(fault -> fault.subject() + " got garbage")
+                        .remedy(_ -> "It retries."));
+            }
+
+            @Override
+            protected boolean respond(Fault fault, CallInFlight call, VenueAnswer answer) {
+                call.fire(fault);
+                call.deliver(answer, "garbage");
+                return true;
+            }
+        }
+        Fault fault = new Garbage()
+                .at(FaultTrigger.REQUEST, 1, new ProgramProfile("", BigDecimal.ONE, false, false, false, false));
+        await(front.inject("bob", new FaultScript(List.of(fault))));
+
+        assertThat(await(send(to("bob", "/api/v3/depth"), ""))).isEqualTo("200 garbage");
+        assertThat(await(send(to("bob", "/api/v3/depth"), ""))).startsWith("200 binance");
+        assertThat(await(front.transcript("bob")).fired())
+                .extracting(fired -> fired.fault().phrase())
+                .containsExactly("your request got garbage");
+        assertThat(FaultTrait.values()).noneMatch(fault.kind()::is);
     }
 
     @Test

@@ -1,4 +1,4 @@
-package dev.bourse.sandbox.front;
+package dev.bourse.sandbox.market;
 
 import dev.bourse.platform.time.Clock;
 import java.util.List;
@@ -59,7 +59,7 @@ public final class SandboxClock implements Clock {
     }
 
     /** Notes that a request with this timestamp has arrived. */
-    void signed(long millis) {
+    public void signed(long millis) {
         signatures.accept(millis);
     }
 

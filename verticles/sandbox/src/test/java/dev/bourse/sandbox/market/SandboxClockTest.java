@@ -1,4 +1,4 @@
-package dev.bourse.sandbox.front;
+package dev.bourse.sandbox.market;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

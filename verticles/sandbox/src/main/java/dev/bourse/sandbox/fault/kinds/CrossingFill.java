@@ -1,0 +1,40 @@
+package dev.bourse.sandbox.fault.kinds;
+
+import dev.bourse.dialect.wire.ClientRequest;
+import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultSite.Trait;
+import dev.bourse.sandbox.fault.FaultSpec;
+import dev.bourse.sandbox.front.CallInFlight;
+import dev.bourse.sandbox.front.InjectedFault;
+import dev.bourse.sandbox.market.HouseFaults;
+import dev.bourse.sandbox.market.HouseFaults.Target;
+import io.vertx.core.Future;
+
+/** An order trades while a request to change it is on the way. */
+abstract class CrossingFill extends InjectedFault {
+    CrossingFill(FaultSpec spec) {
+        super(spec.percent(100, 1, 100)
+                .precedence(1)
+                .aimsAt(site -> site.is(Trait.RESTING))
+                .remedy(_ -> "It treats a cancel or replace as a request that can fail, and learns the final"
+                        + " filled quantity before it orders the rest again."));
+    }
+
+    @Override
+    protected Future<?> beforeExecution(Fault fault, CallInFlight call) {
+        return call.attempt(fault, () -> cross(fault, call));
+    }
+
+    private static Future<Boolean> cross(Fault fault, CallInFlight call) {
+        ClientRequest request = call.request();
+        if (!request.orderId().isEmpty()) {
+            return call.fill(request.orderId(), fault);
+        }
+        if (!request.originalClientOrderId().isEmpty()) {
+            return call.fill(call.venue().orderId(request.originalClientOrderId()), fault);
+        }
+        // A cancel that names no order applies to all orders.
+        Target any = new Target(call.venue().account(), request.symbol(), "");
+        return call.venue().inMarket(market -> new HouseFaults(market).fill(any, fault.percent(), 1));
+    }
+}

@@ -1,0 +1,31 @@
+package dev.bourse.sandbox.fault.kinds;
+
+import dev.bourse.exchange.protocol.Phase;
+import dev.bourse.sandbox.fault.FaultSite;
+import dev.bourse.sandbox.fault.FaultTrait;
+import dev.bourse.sandbox.market.DrivenMarket;
+import dev.bourse.sandbox.market.HouseFaults.Target;
+import dev.bourse.sandbox.market.ManualTrader;
+
+/** A person sells what the account holds. */
+public final class ManualTradeFault extends OutsideAction {
+    static final String REMEDY =
+            "It takes the venue's orders and balances for the truth, and compares its own books" + " with them.";
+
+    public ManualTradeFault() {
+        super(fault("manual-trade")
+                .precedence(1)
+                .traits(FaultTrait.DEPRIVING, FaultTrait.ON_HOLDINGS)
+                .aimsAt(FaultSite::placesOrder)
+                .phrase(_ -> "a person closed the account's position")
+                .remedy(_ -> REMEDY));
+    }
+
+    @Override
+    protected boolean act(DrivenMarket market, Target target) {
+        return instrument(market, target)
+                .filter(id -> market.phase(id) == Phase.CONTINUOUS)
+                .map(id -> new ManualTrader(market, Math.toIntExact(target.account()), id).closeAll())
+                .orElse(false);
+    }
+}

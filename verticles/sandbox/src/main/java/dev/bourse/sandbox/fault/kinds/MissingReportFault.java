@@ -1,0 +1,28 @@
+package dev.bourse.sandbox.fault.kinds;
+
+import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultTrigger;
+import dev.bourse.sandbox.front.InjectedFault;
+import dev.bourse.sandbox.front.MessageInFlight;
+
+/** An order report is never delivered. */
+public final class MissingReportFault extends InjectedFault {
+    static final String REMEDY =
+            "It does not rely on a stream alone: it connects again, and asks for its orders from" + " time to time.";
+
+    public MissingReportFault() {
+        super(fault("missing-report")
+                .on(FaultTrigger.FILL, FaultTrigger.REPORT)
+                .seedSlot(10)
+                .seededTwice()
+                .priority(6)
+                .phrase(fault -> fault.subject() + " was lost")
+                .remedy(_ -> REMEDY));
+    }
+
+    @Override
+    protected void onMessage(Fault fault, MessageInFlight message) {
+        message.fire(fault);
+        message.lose();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.bourse.sandbox.fault.kinds;
+
+import dev.bourse.sandbox.fault.FaultSite;
+import dev.bourse.sandbox.fault.FaultSpec;
+import dev.bourse.sandbox.fault.FaultTrait;
+import dev.bourse.sandbox.fault.FaultTrigger;
+import dev.bourse.sandbox.fault.ProgramProfile;
+import dev.bourse.sandbox.front.CallInFlight;
+import dev.bourse.sandbox.front.InjectedFault;
+
+/** The program is ended and started again with its files. The percentage says how much fills while it is down. */
+abstract class ProcessFault extends InjectedFault {
+    ProcessFault(FaultSpec spec) {
+        super(spec.on(FaultTrigger.TRADING_AND_QUERIES)
+                .percent(100, 0, 100)
+                .traits(FaultTrait.ENDS_PROGRAM)
+                .aimsAt(FaultSite::trades)
+                .skippedIf(
+                        ProgramProfile::oneShot,
+                        "the program ends by itself and keeps no files, so a second start is a new job")
+                .remedy(_ -> "It saves the id of an order before it sends it. After a start, it asks for these"
+                        + " orders and their fills before it places any."));
+    }
+
+    static boolean canEnd(CallInFlight call) {
+        return call.venue().canEndProgram() && call.client().isAwaited();
+    }
+}

@@ -1,0 +1,28 @@
+package dev.bourse.sandbox.fault.kinds;
+
+import dev.bourse.dialect.wire.VenueAnswer;
+import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultTrait;
+import dev.bourse.sandbox.front.CallInFlight;
+
+/** The program gets its response, and is then asked to stop. */
+public final class RestartFault extends ProcessFault {
+
+    public RestartFault() {
+        super(fault("restart")
+                .precedence(7)
+                .priority(20)
+                .traits(FaultTrait.GRACEFUL_STOP)
+                .phrase(fault -> "your program was stopped after " + fault.subject() + " and started again"));
+    }
+
+    @Override
+    protected boolean respond(Fault fault, CallInFlight call, VenueAnswer answer) {
+        call.deliver(answer);
+        if (canEnd(call)) {
+            call.fire(fault);
+            call.venue().endProgram(fault);
+        }
+        return true;
+    }
+}
