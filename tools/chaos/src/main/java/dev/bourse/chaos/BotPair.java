@@ -188,7 +188,6 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
                 .filter(chosen);
         return new CrashReport(
                 program,
-                SearchPlan.NONE,
                 test.search(trials, plan, rehearsal.baseline(), 1, _ -> {}),
                 trial -> "./bourse crashtest --watch --seed=" + trial.seed() + " --faults '"
                         + Json.encode(new FaultScript(trial.faults()).write()) + "' -- " + program);

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.MatchResult;
@@ -135,7 +136,9 @@ final class RealBotRun {
             test.logged().join();
             if (printed.stream().noneMatch(PLACED_ORDERS.asPredicate())) {
                 faults.add("it placed no order in the crash test");
-            } else if (code != 0 && !(code == CrashReport.FAILED && Files.exists(logs.resolve("junit.xml")))) {
+            } else if (code != 0
+                    && !(Set.of(CrashReport.FAILED, CrashReport.INCOMPLETE).contains(code)
+                            && Files.exists(logs.resolve("junit.xml")))) {
                 faults.add("the crash test gave no verdict, and has the exit code " + code);
             }
         } finally {

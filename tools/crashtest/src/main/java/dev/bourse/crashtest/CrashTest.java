@@ -23,8 +23,10 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -60,20 +62,49 @@ public record CrashTest(
     }
 
     /**
-     * Runs trials and shrinks their failures, until {@code maxFailures} have failed.
+     * Runs trials and shrinks their failures, until {@code maxFailures} have failed or the pool is cancelled.
      *
      * @param progress gets a line for each seed, in the order of the trials
      */
     public List<SeedResult> search(
             Stream<Trial> trials, SearchPlan plan, Baseline baseline, int maxFailures, Consumer<String> progress) {
+        return search(trials, plan, baseline, maxFailures, progress, () -> {});
+    }
+
+    /** The same search, which also calls {@code onSeed} after each seed. */
+    public List<SeedResult> search(
+            Stream<Trial> trials,
+            SearchPlan plan,
+            Baseline baseline,
+            int maxFailures,
+            Consumer<String> progress,
+            Runnable onSeed) {
         AtomicInteger failures = new AtomicInteger();
         Search search = new Search(plan, baseline, progress);
-        Gatherer<TrialResult, ?, SeedResult> untilEnough = Gatherer.ofSequential((_, run, results) -> {
-            SeedResult result = search.conclude(run);
+        List<SeedResult> results = new ArrayList<>();
+        // Complete runs that wait for a slower one before them, or for their confirmation.
+        Queue<TrialResult> finished = new ConcurrentLinkedQueue<>();
+        Consumer<SeedResult> keep = result -> {
+            results.add(result);
+            onSeed.run();
             progress.accept(CrashReport.line(result));
-            return results.push(result) && (result.failure().isEmpty() || failures.incrementAndGet() < maxFailures);
+        };
+        Gatherer<Trial, ?, TrialResult> running = Gatherers.mapConcurrent(jobs, trial -> {
+            TrialResult run = run(trial, baseline);
+            finished.add(run);
+            return run;
         });
-        return runAll(trials, baseline).gather(untilEnough).toList();
+        Gatherer<TrialResult, ?, SeedResult> untilEnough = Gatherer.ofSequential((_, run, next) -> {
+            SeedResult result = search.conclude(run);
+            finished.remove(run);
+            return next.push(result) && (result.failure().isEmpty() || failures.incrementAndGet() < maxFailures);
+        });
+        try {
+            trials.gather(running).gather(untilEnough).forEachOrdered(keep);
+        } catch (CancellationException stopped) {
+            finished.stream().map(SeedResult::withoutConfirmation).forEach(keep);
+        }
+        return results;
     }
 
     /** Remembers what the seeds so far have shown, so that no run is spent on showing it again. */
@@ -175,10 +206,14 @@ public record CrashTest(
         try (ProgramClock clock =
                 lead.isEmpty() ? null : new ProgramClock(member.sandbox().clock(), lead.get())) {
             List<String> launcher = clock == null ? List.of() : clock.launcher(trial.movesClock());
-            return new TrialRun(member.sandbox(), rules, baseline, trial)
+            TrialResult result = new TrialRun(member.sandbox(), rules, baseline, trial)
                     .run(
                             member.network(),
                             Stream.concat(launcher.stream(), command.stream()).toList());
+            if (result.failed()) {
+                sandboxes.awaitPendingSignal();
+            }
+            return result;
         } catch (IOException unstartable) {
             throw new UncheckedIOException(unstartable);
         } catch (InterruptedException interrupted) {

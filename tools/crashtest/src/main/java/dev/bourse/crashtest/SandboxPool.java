@@ -7,10 +7,15 @@ import dev.bourse.sandbox.seal.ProgramNetwork;
 import io.vertx.core.Future;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
@@ -18,12 +23,16 @@ import java.util.function.Function;
  * than starting one. Safe for all threads.
  */
 public final class SandboxPool implements AutoCloseable {
+    private static final long SIGNAL_DELAY_MILLIS = 200;
+
     private final SandboxOptions options;
     private final ProgramNetwork.Opener networks;
     private final Queue<Sandbox> all = new ConcurrentLinkedQueue<>();
     private final Queue<ProgramNetwork> opened = new ConcurrentLinkedQueue<>();
     private final Queue<Member> idleMoving = new ConcurrentLinkedQueue<>();
     private final Queue<Member> idlePaused = new ConcurrentLinkedQueue<>();
+    private final Set<Thread> borrowers = new HashSet<>();
+    private final CountDownLatch cancelled = new CountDownLatch(1);
 
     /** A sandbox, and the network in which a program reaches it. */
     public record Member(Sandbox sandbox, ProgramNetwork network) {}
@@ -48,8 +57,48 @@ public final class SandboxPool implements AutoCloseable {
         }
     }
 
+    /** Interrupts all runs and prevents new ones. Each throws {@link CancellationException} instead of a result. */
+    public synchronized void cancel() {
+        if (cancelled.getCount() > 0) {
+            cancelled.countDown();
+            borrowers.forEach(Thread::interrupt);
+        }
+    }
+
+    /** Waits briefly, because a signal to the process group can kill a program just before it cancels the pool. */
+    void awaitPendingSignal() throws InterruptedException {
+        var _ = cancelled.await(SIGNAL_DELAY_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
     /** Blocks while the work uses a sandbox, which it must reset for a run. */
     <T> T lend(Trial trial, Function<Member, T> work) {
+        enter();
+        try {
+            return withMember(trial, work);
+        } finally {
+            leave();
+        }
+    }
+
+    private synchronized void enter() {
+        requireActive();
+        borrowers.add(Thread.currentThread());
+    }
+
+    private synchronized void leave() {
+        borrowers.remove(Thread.currentThread());
+        requireActive();
+    }
+
+    private void requireActive() {
+        if (cancelled.getCount() == 0) {
+            // The thread may still have to write the report.
+            var _ = Thread.interrupted();
+            throw new CancellationException("the crash test was stopped");
+        }
+    }
+
+    private <T> T withMember(Trial trial, Function<Member, T> work) {
         Queue<Member> idle = trial.paused() ? idlePaused : idleMoving;
         Member member = Objects.requireNonNullElseGet(idle.poll(), () -> start(trial, /* page= */ false));
         try {

@@ -235,6 +235,8 @@ final class Packages {
         "dev.bourse.crashtest.TrialRun",
         "dev.bourse.crashtest.RunFolder",
         "dev.bourse.crashtest.command.WatchedRun",
+        // The shutdown hook of a crash test, while the report is written.
+        "dev.bourse.crashtest.command.SearchTimer",
         // The thread that reads a file, which cannot continue without the instrument.
         "dev.bourse.data.feed.RegistryInstruments",
         // The main thread of a command, while the previous states are classified.

@@ -66,6 +66,21 @@ class CrashTestCommandIT {
         assertThat(output.toString()).contains("Seed 1: your order timed out but was executed", "0.01 BTCUSDT twice");
         assertThat(folder.resolve("report.html")).content().contains("bought 0.01 at");
         assertThat(code).isEqualTo(1);
+
+        options.addAll(0, List.of("--resume", "--seeds=1"));
+        assertThat(crashtest(options.toArray(String[]::new))).isEqualTo(1);
+        assertThat(folder.resolve("junit.xml")).content().contains("failures=\"1\"", "0.01 BTCUSDT twice");
+    }
+
+    @Test
+    void aBudgetThatEndsDuringTheBaselineGivesAnIncompleteReport() {
+        assertThat(crashtest("--budget=1s", "--startup=1h", "--", "sleep", "3600"))
+                .isEqualTo(3);
+        assertThat(output.toString()).contains("time budget ran out", "crashtest --resume --budget=2s");
+        assertThat(folder.resolve("junit.xml")).content().contains("<error type=\"incomplete\"");
+
+        assertThat(crashtest("--resume", "--", "true")).isEqualTo(2);
+        assertThat(output.toString()).contains("is from a different command");
     }
 
     @Test
@@ -75,7 +90,17 @@ class CrashTestCommandIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"--seeds=0", "--jobs=99", "--grace=0s", "--duration=5", "--faults={", "--faults=[1]"})
+    @ValueSource(
+            strings = {
+                "--seeds=0",
+                "--budget=0s",
+                "--resume=true",
+                "--jobs=99",
+                "--grace=0s",
+                "--duration=5",
+                "--faults={",
+                "--faults=[1]"
+            })
     void aWrongOptionIsNamed(String option) {
         assertThat(crashtest(option, "--", "true")).isEqualTo(2);
         assertThat(output.toString()).contains(option.substring(0, option.indexOf('=')), "must be");

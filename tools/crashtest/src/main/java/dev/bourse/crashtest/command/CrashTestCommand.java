@@ -5,6 +5,9 @@ import dev.bourse.crashtest.CrashTest;
 import dev.bourse.crashtest.ProgramClock;
 import dev.bourse.crashtest.SandboxPool;
 import dev.bourse.crashtest.report.CrashReport;
+import dev.bourse.crashtest.report.SearchEnd;
+import dev.bourse.crashtest.search.SearchAgenda;
+import dev.bourse.crashtest.search.SearchCheckpoint;
 import dev.bourse.crashtest.search.SearchPlan;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.Expectation;
@@ -34,15 +37,15 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -62,7 +65,8 @@ import picocli.CommandLine.Spec;
             "It runs the program without faults, and then with each fault that can hit it. Each run has its own"
                     + " files, and a sealed network in which Binance's and Alpaca's addresses lead to a sandbox and"
                     + " nothing else answers.",
-            "The exit code is 1 if the program has failed, and 2 if it could not be tested."
+            "The exit code is 1 if the program has failed, 2 if it could not be tested, and 3 if the search is"
+                    + " incomplete."
         })
 public final class CrashTestCommand implements Callable<Integer> {
     private static final int USUAL_COMBINATIONS = 20;
@@ -70,10 +74,15 @@ public final class CrashTestCommand implements Callable<Integer> {
     private static final int MAX_USUAL_JOBS = 8;
     private static final int MAX_JOBS = 32;
     private static final int MAX_FAILURES = 100;
+    private static final Duration DEFAULT_BUDGET = Duration.ofMinutes(10);
+
+    /** The options that may change when a search is resumed. */
+    private static final Set<String> OF_ONE_SESSION =
+            Set.of("--resume", "--budget", "--seeds", "--jobs", "--max-failures", "--report");
 
     /** The options that are left out of the command that repeats a single trial. */
-    private static final Set<String> OF_THE_SEARCH =
-            Set.of("--seeds", "--seed", "--faults", "--paused", "--jobs", "--max-failures", "--watch");
+    private static final Set<String> OF_THE_SEARCH = Set.of(
+            "--seeds", "--seed", "--faults", "--paused", "--jobs", "--max-failures", "--watch", "--budget", "--resume");
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -93,6 +102,15 @@ public final class CrashTestCommand implements Callable<Integer> {
             description =
                     "How many seeds (default: all single faults and 20 combinations, or 1 with --faults or --watch).")
     private @Nullable Integer seeds;
+
+    @Option(
+            names = "--budget",
+            paramLabel = "TIME",
+            description = "Time limit for the whole test (default: 10m, or none with --seeds).")
+    private @Nullable String budget;
+
+    @Option(names = "--resume", description = "Continues the search whose checkpoint is in the report folder.")
+    private boolean resume;
 
     @Option(names = "--seed", paramLabel = "N", description = "The first seed (default: 1).")
     private @Nullable Long seed;
@@ -147,6 +165,22 @@ public final class CrashTestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        try (SearchTimer timer = new SearchTimer(budget(), this::print)) {
+            return timer.exitWith(run(timer));
+        } catch (IOException
+                | UncheckedIOException
+                | IllegalArgumentException
+                | StartFailure
+                | CompletionException failure) {
+            // The usual exit code would suggest that the tested program has failed.
+            Throwable cause =
+                    failure instanceof CompletionException ? Objects.requireNonNull(failure.getCause()) : failure;
+            Objects.requireNonNull(spec).commandLine().getErr().println("bourse: " + FileFailures.message(cause));
+            return CrashReport.UNTESTED;
+        }
+    }
+
+    private int run(SearchTimer timer) throws IOException {
         try (market) {
             RunRules rules = rules();
             Optional<FaultScript> script = Optional.ofNullable(faults).map(CrashTestCommand::script);
@@ -158,26 +192,29 @@ public final class CrashTestCommand implements Callable<Integer> {
                 print(ProgramNetwork.ONLY_A_COPY);
             }
             SandboxOptions options = market.read();
+            SearchCheckpoint earlier = resume ? checkpointFile().read() : SearchCheckpoint.START;
             // If this test aborts, an earlier report must not be mistaken for its result.
             Files.deleteIfExists(Files.createDirectories(folder).resolve("report.html"));
             Files.deleteIfExists(folder.resolve("junit.xml"));
+            if (!resume && !watch) {
+                Files.deleteIfExists(checkpointFile().file());
+            }
             // The market is faster only in runs whose program has its clock.
             BigDecimal speed = options.pace().speed();
             try (SandboxPool sandboxes = new SandboxPool(options.withSpeed(speed.min(BigDecimal.ONE)), networks)) {
-                ClockCheck check =
-                        rehearse(new CrashTest(sandboxes, program, rules, jobs(speed)), speed.doubleValue(), script);
-                return report(test(check.test(), check.rehearsal(), script), sandboxes);
+                if (!watch) {
+                    timer.start(sandboxes::cancel);
+                }
+                Searched searched;
+                try {
+                    ClockCheck check = rehearse(
+                            new CrashTest(sandboxes, program, rules, jobs(speed)), speed.doubleValue(), script);
+                    searched = test(check.test(), check.rehearsal(), script, earlier, timer);
+                } catch (CancellationException stopped) {
+                    searched = new Searched(SearchAgenda.blocked(earlier), List.of());
+                }
+                return report(searched, timer.finish(), sandboxes);
             }
-        } catch (IOException
-                | UncheckedIOException
-                | IllegalArgumentException
-                | StartFailure
-                | CompletionException failure) {
-            // The usual exit code would suggest that the tested program has failed.
-            Throwable cause =
-                    failure instanceof CompletionException ? Objects.requireNonNull(failure.getCause()) : failure;
-            Objects.requireNonNull(spec).commandLine().getErr().println("bourse: " + FileFailures.message(cause));
-            return CrashReport.UNTESTED;
         }
     }
 
@@ -209,40 +246,108 @@ public final class CrashTestCommand implements Callable<Integer> {
         return check;
     }
 
-    private CrashReport test(CrashTest test, TrialResult rehearsal, Optional<FaultScript> script) throws IOException {
+    private record Searched(SearchAgenda agenda, List<SeedResult> results) {}
+
+    private Searched test(
+            CrashTest test,
+            TrialResult rehearsal,
+            Optional<FaultScript> script,
+            SearchCheckpoint earlier,
+            SearchTimer timer)
+            throws IOException {
         long first = rehearsal.trial().seed();
         print(CrashReport.baseline(rehearsal));
         Baseline baseline = rehearsal.failed() ? Baseline.unknown(Optional.ofNullable(lifetime)) : rehearsal.baseline();
         SearchPlan plan =
                 script.isPresent() || rehearsal.failed() ? SearchPlan.NONE : SearchPlan.of(rehearsal, test.rules());
-        IntFunction<Trial> trials = index -> new Trial(
-                first + index,
-                script.map(FaultScript::faults).orElseGet(() -> plan.faults(index, first + index)),
-                paused);
-        List<SeedResult> results;
+        SearchAgenda agenda = script.map(given -> SearchAgenda.repeating(given.faults(), earlier, first, seeds(plan)))
+                .orElseGet(() -> SearchAgenda.of(plan, test.rules(), earlier, first, seeds(plan)));
+        List<Trial> trials = agenda.steps().stream()
+                .limit(
+                        seeds == null
+                                ? MAX_SEEDS
+                                : Math.max(0, seeds - earlier.done().size()))
+                .map(step -> new Trial(step.seed(), step.faults(), paused))
+                .toList();
+        SeedResult only;
         if (!rehearsal.evidence().connected()) {
-            results = List.of(SeedResult.of(rehearsal, List.of()));
+            only = SeedResult.of(rehearsal, List.of());
         } else if (watch) {
-            results = List.of(WatchedRun.run(test, trials.apply(0), baseline, this::print));
+            only = WatchedRun.run(test, trials.getFirst(), baseline, this::print);
         } else if (rehearsal.failed()) {
-            results = List.of(SeedResult.of(rehearsal, test.confirm(rehearsal, baseline, _ -> true)));
+            only = confirm(test, rehearsal, baseline);
         } else {
-            results = test.search(
-                    IntStream.range(0, seeds(plan)).mapToObj(trials), plan, baseline, maxFailures, this::print);
+            timer.beginSearch(trials.size());
+            return new Searched(
+                    agenda, test.search(trials.stream(), plan, baseline, maxFailures, this::print, timer::seedDone));
         }
-        String command = forShell(program.stream().map(test.sandboxes()::mask).toList());
-        return new CrashReport(command, plan, results, trial -> repeatOptions(trial) + " -- " + command);
+        return new Searched(SearchAgenda.blocked(earlier), List.of(only));
     }
 
-    private int report(CrashReport report, SandboxPool sandboxes) throws IOException {
+    private static SeedResult confirm(CrashTest test, TrialResult rehearsal, Baseline baseline) {
+        try {
+            SeedResult result = SeedResult.of(rehearsal, test.confirm(rehearsal, baseline, _ -> true));
+            // No fault has been tried, so this must not count as a pass.
+            return result.passed() ? SeedResult.withoutConfirmation(rehearsal) : result;
+        } catch (CancellationException stopped) {
+            return SeedResult.withoutConfirmation(rehearsal);
+        }
+    }
+
+    private int report(Searched searched, SearchEnd end, SandboxPool sandboxes) throws IOException {
+        String command = forShell(program.stream().map(sandboxes::mask).toList());
+        CrashReport report = new CrashReport(
+                command,
+                searched.agenda(),
+                searched.results(),
+                trial -> repeatOptions(trial) + " -- " + command,
+                end,
+                resumeOptions(searched, end) + " -- " + command);
+        if (!watch) {
+            checkpointFile().write(report.checkpoint(), sandboxes::mask);
+        }
         print("");
+        searched.agenda().earlier().findings().forEach(text -> print("Found before resuming. " + text));
         report.findings().forEach(finding -> print(report.text(finding)));
         print(report.summary());
         report.coverageLines().forEach(this::print);
         sandboxes.unsupportedCalls().forEach(call -> print("Not supported: " + call));
         print("Reports: " + Files.writeString(folder.resolve("report.html"), sandboxes.mask(report.html())) + " and "
                 + Files.writeString(folder.resolve("junit.xml"), sandboxes.mask(report.junitXml())));
+        report.continuation().ifPresent(next -> print("To continue the search:\n    " + next));
         return report.exitCode();
+    }
+
+    private Optional<Duration> budget() {
+        if (watch && (budget != null || resume)) {
+            throw new IllegalArgumentException(
+                    "--budget and --resume must be absent with --watch, which runs one seed");
+        }
+        return Optional.of(time("--budget", budget, DEFAULT_BUDGET)).filter(_ -> budget != null || seeds == null);
+    }
+
+    private CheckpointFile checkpointFile() {
+        List<String> options = optionsExcept(OF_ONE_SESSION).stream().sorted().toList();
+        return new CheckpointFile(folder.resolve("checkpoint.json"), Objects.hash(program, options));
+    }
+
+    /** The command that continues a search, without the program. It lifts a limit that would prevent any progress. */
+    private String resumeOptions(Searched searched, SearchEnd end) {
+        List<String> words = new ArrayList<>(List.of(launcher(), "crashtest", "--resume"));
+        Set<String> replaced = new HashSet<>(Set.of("--resume"));
+        if (end == SearchEnd.FINISHED) {
+            replaced.add("--seeds");
+        }
+        if (end == SearchEnd.OUT_OF_TIME
+                && searched.results().stream()
+                        .findFirst()
+                        .map(SeedResult::unconfirmed)
+                        .orElse(true)) {
+            replaced.add("--budget");
+            words.add("--budget=" + Durations.format(budget().orElseThrow().multipliedBy(2)));
+        }
+        words.addAll(optionsExcept(replaced));
+        return forShell(words);
     }
 
     private RunRules rules() {
@@ -302,16 +407,22 @@ public final class CrashTestCommand implements Callable<Integer> {
         if (trial.paused()) {
             words.add("--paused");
         }
+        words.addAll(optionsExcept(OF_THE_SEARCH));
+        return forShell(words);
+    }
+
+    private List<String> optionsExcept(Set<String> omitted) {
+        List<String> words = new ArrayList<>();
         for (OptionSpec option :
                 Objects.requireNonNull(spec).commandLine().getParseResult().matchedOptionsSet()) {
             String name = option.longestName();
-            if (!OF_THE_SEARCH.contains(name)) {
+            if (!omitted.contains(name)) {
                 option.originalStringValues()
                         .forEach(value ->
                                 words.addAll(option.typeInfo().isBoolean() ? List.of(name) : List.of(name, value)));
             }
         }
-        return forShell(words);
+        return words;
     }
 
     /** The script of the source tree or of the release, as it can be called from here. */

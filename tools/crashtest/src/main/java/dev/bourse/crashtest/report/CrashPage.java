@@ -82,6 +82,10 @@ final class CrashPage {
         report.findings()
                 .forEach(finding -> page.addFinding(
                         finding, report.repeat().apply(finding.run().trial())));
+        report.agenda()
+                .earlier()
+                .findings()
+                .forEach(text -> page.add("<p><b>Found before resuming</b></p><pre>{}</pre>", text));
         page.addCoverage(report);
         return page.html.append("</html>\n").toString();
     }
@@ -89,6 +93,7 @@ final class CrashPage {
     private void addCoverage(CrashReport report) {
         add("<p><b>{}</b></p>", report.failures().isEmpty() ? "What was tested" : report.summary());
         report.coverageLines().forEach(line -> add("<p>{}</p>", line));
+        report.continuation().ifPresent(command -> add("<p>To continue the search:</p><pre>{}</pre>", command));
         add("<details class=\"fold\"><summary>Each seed, and each fault at each action</summary><ul>");
         for (SeedResult seed : report.seeds()) {
             String fate = seed.failure().isPresent() ? "failed" : "";
@@ -99,7 +104,7 @@ final class CrashPage {
                     seed.seed());
         }
         add("</ul><table class=\"cover\">");
-        new SearchCoverage(report.plan(), report.seeds()).matrix().forEach((kind, fates) -> {
+        report.coverage().matrix().forEach((kind, fates) -> {
             add("<tr><td>{}<td><ul>", kind.wireName());
             fates.forEach(
                     (action, fate) -> add("<li class=\"{}\" title=\"{}\">{}</li>", name(fate), name(fate), action));

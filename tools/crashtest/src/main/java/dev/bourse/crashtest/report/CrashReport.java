@@ -1,6 +1,8 @@
 package dev.bourse.crashtest.report;
 
-import dev.bourse.crashtest.search.SearchPlan;
+import dev.bourse.crashtest.search.SearchAgenda;
+import dev.bourse.crashtest.search.SearchCheckpoint;
+import dev.bourse.crashtest.search.SearchCheckpoint.Fate;
 import dev.bourse.crashtest.verdict.CrashFinding;
 import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.ProgramOutput;
@@ -14,6 +16,7 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -23,17 +26,41 @@ import java.util.stream.Stream;
  * The result of a crash test.
  *
  * @param program the command that was tested
- * @param seeds in the order of the plan
+ * @param seeds the results since the agenda's checkpoint
  * @param repeat gives the command that repeats a trial
+ * @param resume the command that continues the search
  */
-public record CrashReport(String program, SearchPlan plan, List<SeedResult> seeds, Function<Trial, String> repeat) {
+public record CrashReport(
+        String program,
+        SearchAgenda agenda,
+        List<SeedResult> seeds,
+        Function<Trial, String> repeat,
+        SearchEnd end,
+        String resume) {
     /** The exit code if the program has failed. */
     public static final int FAILED = 1;
 
     /** The exit code if nothing is known, because the program could not be tested. */
     public static final int UNTESTED = 2;
 
+    /** The exit code if nothing has failed, but the search has not gone far enough for a pass. */
+    public static final int INCOMPLETE = 3;
+
     private static final int LAST_LINES = 20;
+
+    /** The report of seeds that belong to no search. */
+    public CrashReport(String program, List<SeedResult> seeds, Function<Trial, String> repeat) {
+        this(program, SearchAgenda.NONE, seeds, repeat, SearchEnd.FINISHED, "");
+    }
+
+    /** The state from which the search can be resumed. */
+    public SearchCheckpoint checkpoint() {
+        return agenda.after(seeds, findings().stream().map(this::text).toList());
+    }
+
+    SearchCoverage coverage() {
+        return new SearchCoverage(agenda, checkpoint(), seeds);
+    }
 
     public List<ShrunkFailure> failures() {
         return seeds.stream().flatMap(seed -> seed.failure().stream()).toList();
@@ -54,10 +81,27 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
 
     /** The exit code, which is 0 only if the program has really been tested. */
     public int exitCode() {
-        if (!failures().isEmpty()) {
+        if (!failures().isEmpty() || agenda.earlier().count(Fate.FAILED) > 0) {
             return FAILED;
         }
-        return passed() > 0 ? 0 : UNTESTED;
+        boolean idle = !seeds.isEmpty() && seeds.stream().noneMatch(SeedResult::traded);
+        if (idle || passed() + agenda.earlier().count(Fate.PASSED) == 0) {
+            return end == SearchEnd.FINISHED ? UNTESTED : INCOMPLETE;
+        }
+        return hasGaps() ? INCOMPLETE : 0;
+    }
+
+    /** A planned search may run out of time once it has tried each fault. An interrupted search never passes. */
+    private boolean hasGaps() {
+        return end == SearchEnd.INTERRUPTED
+                || (end == SearchEnd.OUT_OF_TIME && agenda.plan().size() == 0)
+                || seeds.stream().anyMatch(SeedResult::unconfirmed)
+                || !checkpoint().untried().isEmpty();
+    }
+
+    /** The command that continues the search, if it was cut short. */
+    public Optional<String> continuation() {
+        return Optional.of(resume).filter(_ -> end != SearchEnd.FINISHED || exitCode() == INCOMPLETE);
     }
 
     long passed() {
@@ -74,14 +118,26 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
                 + failures().size() + " failed" + (untested() == 0 ? "." : ", " + untested() + " proved nothing.");
         long suspicions =
                 findings().stream().filter(each -> !each.finding().certain()).count();
+        SearchCheckpoint earlier = agenda.earlier();
+        String stop = switch (end) {
+            case FINISHED -> "";
+            case OUT_OF_TIME -> " The time budget ran out.";
+            case INTERRUPTED -> " The search was interrupted.";
+        };
         return counts
+                + (earlier.done().isEmpty()
+                        ? ""
+                        : " Before resuming: " + earlier.count(Fate.PASSED) + " passed, " + earlier.count(Fate.FAILED)
+                                + " failed.")
                 + (suspicions == 0 ? "" : " " + count(suspicions, "suspicion") + " did not count.")
+                + stop
+                + (exitCode() == INCOMPLETE ? " The result is incomplete." : "")
                 + (exitCode() == UNTESTED ? " The program has not been tested." : "");
     }
 
     /** Says which faults the program has met, and which not. */
     public List<String> coverageLines() {
-        return new SearchCoverage(plan, seeds).lines();
+        return coverage().lines();
     }
 
     /** What the run without faults has shown. */
@@ -167,13 +223,16 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
      */
     public String junitXml() {
         boolean errors = exitCode() == UNTESTED;
+        int incomplete = exitCode() == INCOMPLETE ? 1 : 0;
+        int failedEarlier = agenda.earlier().count(Fate.FAILED) > 0 ? 1 : 0;
+        Optional<String> search = searchOutcome();
         StringBuilder xml = new StringBuilder("<?xml version=\"1.0\" encoding=\"UTF-8\"?>\n")
                 .append(Markup.fill(
                         "<testsuite name=\"crashtest {}\" tests=\"{}\" failures=\"{}\" errors=\"{}\" skipped=\"{}\">\n",
                         program,
-                        seeds.size(),
-                        failures().size(),
-                        errors ? untested() : 0,
+                        seeds.size() + search.stream().count(),
+                        failures().size() + failedEarlier,
+                        errors ? untested() : incomplete,
                         errors ? 0 : untested()));
         for (SeedResult seed : seeds) {
             xml.append(Markup.fill(
@@ -192,7 +251,25 @@ public record CrashReport(String program, SearchPlan plan, List<SeedResult> seed
             seed.suspicions().forEach(each -> xml.append(Markup.fill("<system-out>{}</system-out>", text(each))));
             xml.append("</testcase>\n");
         }
+        search.ifPresent(outcome ->
+                xml.append("  <testcase classname=\"crashtest\" name=\"search\">" + outcome + "</testcase>\n"));
         return xml.append("</testsuite>\n").toString();
+    }
+
+    /** The body of a test case for the whole search, if it was cut short or resumed. */
+    private Optional<String> searchOutcome() {
+        String details = String.join("", agenda.earlier().findings())
+                + String.join("\n", coverageLines())
+                + continuation().map(command -> "\nTo continue: " + command).orElse("");
+        if (agenda.earlier().count(Fate.FAILED) > 0) {
+            return Optional.of(Markup.fill("<failure message=\"{}\">{}</failure>", summary(), details));
+        }
+        if (exitCode() == INCOMPLETE) {
+            return Optional.of(Markup.fill("<error type=\"incomplete\" message=\"{}\">{}</error>", summary(), details));
+        }
+        return Optional.of(Markup.fill("<system-out>{}</system-out>", details))
+                .filter(_ ->
+                        continuation().isPresent() || !agenda.earlier().done().isEmpty());
     }
 
     static String count(long number, String noun) {

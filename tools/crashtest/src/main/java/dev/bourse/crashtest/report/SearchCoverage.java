@@ -1,5 +1,8 @@
 package dev.bourse.crashtest.report;
 
+import dev.bourse.crashtest.search.SearchAgenda;
+import dev.bourse.crashtest.search.SearchCheckpoint;
+import dev.bourse.crashtest.search.SearchCheckpoint.Fate;
 import dev.bourse.crashtest.search.SearchPlan;
 import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.sandbox.fault.Fault;
@@ -16,37 +19,24 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** What a crash test has tried and what it has not, since a pass says nothing about a fault that was never met. */
-record SearchCoverage(SearchPlan plan, List<SeedResult> seeds) {
-
-    /** What has become of a single fault of the plan. */
-    enum Fate {
-        PASSED,
-        FAILED,
-        /** The program has not run into it. */
-        MISSED,
-        /** The search has ended before its seed. */
-        UNTRIED
-    }
+record SearchCoverage(SearchAgenda agenda, SearchCheckpoint reached, List<SeedResult> seeds) {
 
     /** The fate of each single fault, by its kind and by the name of its action. */
     Map<FaultKind, Map<String, Fate>> matrix() {
         Map<FaultKind, Map<String, Fate>> matrix = new LinkedHashMap<>();
-        for (int index = 0; index < plan.singles().size(); index++) {
-            SearchPlan.Single single = plan.singles().get(index);
+        for (SearchPlan.Single single : agenda.plan().singles()) {
             matrix.computeIfAbsent(single.fault().kind(), _ -> new LinkedHashMap<>())
-                    .put(single.action().name(), index < seeds.size() ? fate(seeds.get(index)) : Fate.UNTRIED);
+                    .put(single.action().name(), fate(single));
         }
         return matrix;
     }
 
-    private static Fate fate(SeedResult seed) {
-        if (seed.failure().isPresent()) {
-            return Fate.FAILED;
-        }
-        return seed.passed() ? Fate.PASSED : Fate.MISSED;
+    private Fate fate(SearchPlan.Single single) {
+        return reached.done().getOrDefault(single.name(), Fate.UNTRIED);
     }
 
     List<String> lines() {
+        SearchPlan plan = agenda.plan();
         Set<FaultKind> met = kinds(SeedResult::met);
         List<String> lines = new ArrayList<>();
         int singles = plan.singles().size();
@@ -57,27 +47,48 @@ record SearchCoverage(SearchPlan plan, List<SeedResult> seeds) {
             if (!missed.isEmpty()) {
                 lines.add("Planned but never met: " + names(missed) + ".");
             }
+            lines.addAll(notReached());
             return lines;
         }
-        List<SeedResult> hit =
-                seeds.stream().filter(seed -> !seed.met().isEmpty()).toList();
-        long combinations =
-                hit.stream().filter(seed -> seed.planned().size() > 1).count();
-        lines.add("Covered: " + (hit.size() - combinations) + " of " + singles + " single faults, and "
-                + CrashReport.count(combinations, "combination") + ". The program met a fault in " + hit.size() + " of "
-                + CrashReport.count(seeds.size(), "seed") + ".");
+        long covered = plan.singles().stream()
+                .map(this::fate)
+                .filter(fate -> fate == Fate.PASSED || fate == Fate.FAILED)
+                .count();
+        long hit = reached.count(Fate.PASSED) + reached.count(Fate.FAILED);
+        lines.add("Covered: " + covered + " of " + singles + " single faults. The program met a fault in " + hit
+                + " of " + CrashReport.count(reached.done().size(), "seed") + ".");
         matrix().forEach((kind, fates) -> fates.forEach((action, fate) -> {
             if (fate == Fate.MISSED) {
                 lines.add("Planned but not met: " + kind.wireName() + " at " + action + ".");
             }
         }));
-        if (seeds.size() < plan.size()) {
-            lines.add("Not reached: " + (plan.size() - seeds.size()) + " of the " + plan.size() + " planned seeds.");
-        }
+        lines.addAll(notReached());
         plan.leftOut().keySet().stream()
-                .filter(kind -> !met.contains(kind))
+                .filter(kind -> !reached.met().contains(kind.wireName()))
                 .collect(Collectors.groupingBy(plan.leftOut()::get, TreeMap::new, Collectors.toList()))
                 .forEach((reason, kinds) -> lines.add("Not tried, because " + reason + ": " + names(kinds) + "."));
+        return lines;
+    }
+
+    private List<String> notReached() {
+        List<String> lines = new ArrayList<>();
+        long left = agenda.steps().stream()
+                .filter(step -> !reached.done().containsKey(step.name()))
+                .count();
+        if (left > 0) {
+            lines.add(
+                    "Not reached: " + left + " of the " + (left + reached.done().size()) + " planned seeds.");
+        }
+        if (!reached.untried().isEmpty()) {
+            lines.add("Never tried: " + String.join(", ", reached.untried()) + ".");
+        }
+        Set<FaultKind> partly = reached.pending().stream()
+                .map(step -> step.faults().getFirst().kind())
+                .filter(kind -> reached.met().contains(kind.wireName()))
+                .collect(Collectors.toSet());
+        if (!partly.isEmpty()) {
+            lines.add("Not tried at every action: " + names(partly) + ".");
+        }
         return lines;
     }
 

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 
 /**
- * The faults of all seeds: first each fault that can hit the program at each kind of action, then combinations.
+ * The faults of all seeds: each fault that can hit the program once, then at its other actions, then combinations.
  *
  * @param singles the faults that are tried alone, in their order
  * @param pairs combinations in which the first fault provokes the action that the second one hits
@@ -28,7 +28,11 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
     private static final int MAX_LATER = 3;
 
     /** A fault at an action. */
-    public record Single(Fault fault, ProgramAction action) {}
+    public record Single(Fault fault, ProgramAction action) {
+        public String name() {
+            return fault.kind().wireName() + " at " + action.name();
+        }
+    }
 
     /** The plan for a program, from its run without faults. */
     public static SearchPlan of(TrialResult rehearsal, RunRules rules) {
@@ -90,6 +94,22 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
             return pairs.get(index - singles.size());
         }
         return singles.isEmpty() ? FaultScript.ofSeed(seed).faults() : drawn(new SplittableRandom(seed));
+    }
+
+    /** Identifies what a seed tries, whatever its position is in another plan. */
+    String name(int index) {
+        if (index >= size()) {
+            return "combination " + (index - size() + 1);
+        }
+        if (index < singles.size()) {
+            return singles.get(index).name();
+        }
+        List<Fault> pair = pairs.get(index - singles.size());
+        Single first = singles.stream()
+                .filter(single -> single.fault().equals(pair.getFirst()))
+                .findFirst()
+                .orElseThrow();
+        return first.name() + ", then " + pair.getLast().kind().wireName();
     }
 
     /** Faults that excuse much are left out, because they would hide what the others cause. */

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
  * @param planned the faults of the seed
  * @param met those that the program has run into
  * @param suspicions findings that do not fail it
+ * @param unconfirmed whether the search has stopped before it could tell if one of the suspicions is a failure
  */
 public record SeedResult(
         long seed,
@@ -22,7 +23,8 @@ public record SeedResult(
         List<Fault> planned,
         List<Fault> met,
         Optional<ShrunkFailure> failure,
-        List<ShrunkFailure> suspicions) {
+        List<ShrunkFailure> suspicions,
+        boolean unconfirmed) {
 
     /** The summary with these findings, of which one at most is certain. */
     public static SeedResult of(TrialResult run, List<ShrunkFailure> found) {
@@ -33,7 +35,8 @@ public record SeedResult(
                 run.trial().faults(),
                 run.evidence().faultsMet(),
                 found.stream().filter(each -> each.finding().certain()).findFirst(),
-                found.stream().filter(each -> !each.finding().certain()).toList());
+                found.stream().filter(each -> !each.finding().certain()).toList(),
+                false);
     }
 
     /** The summary of a run that is not repeated. */
@@ -45,8 +48,33 @@ public record SeedResult(
                         .toList());
     }
 
+    /** The summary of a run that there is no time to repeat. Only a finding that needs no comparison fails it. */
+    public static SeedResult withoutConfirmation(TrialResult run) {
+        SeedResult seen = of(
+                run,
+                Stream.concat(
+                                run.findings().stream()
+                                        .map(finding -> finding.certainIf(
+                                                !finding.kind().isRelative())),
+                                run.suspicions().stream())
+                        .map(finding -> ShrunkFailure.unshrunk(run, finding))
+                        .toList());
+        return new SeedResult(
+                seen.seed,
+                seen.took,
+                seen.traded,
+                seen.planned,
+                seen.met,
+                seen.failure,
+                seen.suspicions,
+                run.failed() && seen.failure.isEmpty());
+    }
+
     /** Why the seed proves nothing, if that is so. */
     public Optional<String> untested() {
+        if (unconfirmed) {
+            return Optional.of("its finding has not been confirmed");
+        }
         if (failure.isPresent() || (traded && (planned.isEmpty() || !met.isEmpty()))) {
             return Optional.empty();
         }

@@ -242,6 +242,10 @@ class SealedProgramIT {
             await().until(() -> started.stream().noneMatch(SealedProgramIT::runs));
             assertThat(running(sleep)).isZero();
             assertThat(home.resolve("state")).doesNotExist();
+            if (!signal.equals("KILL")) {
+                assertThat(bourse.waitFor()).isEqualTo(3);
+                assertThat(home.resolve("crashtest/junit.xml")).content().contains("was interrupted", "failures=\"0\"");
+            }
             assertThat(temporary).isDirectoryNotContaining("glob:**/bourse-run-*");
         } finally {
             Processes.killTree(bourse);

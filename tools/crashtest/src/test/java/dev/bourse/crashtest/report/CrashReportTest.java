@@ -2,13 +2,21 @@ package dev.bourse.crashtest.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import dev.bourse.crashtest.search.SearchAgenda;
+import dev.bourse.crashtest.search.SearchAgenda.Step;
+import dev.bourse.crashtest.search.SearchCheckpoint;
 import dev.bourse.crashtest.search.SearchPlan;
+import dev.bourse.crashtest.truth.AccountHistory.TrueType;
+import dev.bourse.crashtest.verdict.CrashFinding;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.ScriptedRun;
 import dev.bourse.crashtest.verdict.SeedResult;
 import dev.bourse.crashtest.verdict.TrialResult;
+import dev.bourse.sandbox.fault.FaultKind;
 import java.io.StringReader;
+import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
 import org.w3c.dom.Element;
@@ -83,21 +91,97 @@ class CrashReportTest {
     }
 
     @Test
-    void itSaysWhatWasNotCoveredAndWhy() {
-        SearchPlan plan = SearchPlan.of(new ScriptedRun().buys("").ends(0), RunRules.DEFAULTS);
-        List<SeedResult> seeds =
-                List.of(SeedResult.of(new ScriptedRun().buys("", "lost-answer").ends(0)), idle);
+    void itSaysWhatWasNotCoveredAndWhy() throws Exception {
+        SearchAgenda agenda = agenda(new ScriptedRun().buys(""), SearchCheckpoint.START);
+        List<SeedResult> seeds = List.of(
+                result(agenda.steps().get(0), true), result(agenda.steps().get(1), false));
 
-        assertThat(String.join("\n", new CrashReport("bot", plan, seeds, _ -> "").coverageLines()))
+        CrashReport report = new CrashReport("bot", agenda, seeds, _ -> "", SearchEnd.OUT_OF_TIME, "bourse --resume");
+
+        assertThat(String.join("\n", report.coverageLines()))
                 .contains(
-                        "Covered: 1 of " + plan.singles().size() + " single faults",
+                        "Covered: 1 of " + agenda.plan().singles().size() + " single faults",
                         "Planned but not met: refusal at market buy.",
-                        "Not reached: " + (plan.size() - 2),
+                        "Not reached: " + (agenda.plan().size() - 2),
+                        "Never tried: ",
                         "a second start is a new job: kill, restart.");
+        assertThat(report.exitCode()).isEqualTo(CrashReport.INCOMPLETE);
+        assertThat(suite(report).getAttribute("errors")).isEqualTo("1");
+        assertThat(List.of(report.html(), report.junitXml()))
+                .allSatisfy(text -> assertThat(text).contains("incomplete", "bourse --resume"));
+    }
+
+    @Test
+    void oneSeedForEachApplicableFaultIsEnoughForAPassUnlessTheSearchIsInterrupted() {
+        SearchAgenda agenda = agenda(new ScriptedRun().buys("").buys("99"), SearchCheckpoint.START);
+        int kinds = FaultKind.all().size() - agenda.plan().leftOut().size();
+
+        assertThat(passing(agenda, kinds, SearchEnd.OUT_OF_TIME).exitCode()).isZero();
+        assertThat(passing(agenda, kinds, SearchEnd.INTERRUPTED).exitCode()).isEqualTo(CrashReport.INCOMPLETE);
+        assertThat(passing(agenda, kinds - 1, SearchEnd.FINISHED).exitCode()).isEqualTo(CrashReport.INCOMPLETE);
+    }
+
+    @Test
+    void aSearchThatResumesWithAnotherBaselineSkipsNothingAndRepeatsNothing() {
+        SearchAgenda first = agenda(new ScriptedRun().buys("").buys("99"), SearchCheckpoint.START);
+        SearchCheckpoint checkpoint = passing(first, 3, SearchEnd.OUT_OF_TIME).checkpoint();
+
+        SearchAgenda second = agenda(new ScriptedRun().sells(TrueType.MARKET).buys(""), checkpoint);
+
+        assertThat(second.steps())
+                .extracting(Step::name)
+                .containsAll(checkpoint.pending().stream().map(Step::name).toList())
+                .contains("lost-answer at market sell", "lost-answer at limit buy")
+                .doesNotContain("lost-answer at market buy")
+                .doesNotHaveDuplicates();
+        assertThat(second.steps()).extracting(Step::seed).doesNotHaveDuplicates();
+        assertThat(passing(second, checkpoint.untried().size(), SearchEnd.OUT_OF_TIME)
+                        .exitCode())
+                .isZero();
+    }
+
+    @Test
+    void aFindingThatStillNeedsItsControlRunNeitherFailsNorPasses() {
+        TrialResult run = new ScriptedRun().buys("", "lost-answer").ends(0);
+        CrashFinding storm = new CrashFinding(
+                CrashFinding.Kind.STORM, "no storm", 0, "you sent 99 orders", true, List.of(), List.of());
+        SeedResult seed = SeedResult.withoutConfirmation(
+                new TrialResult(run.trial(), run.took(), run.evidence(), List.of(storm), List.of(), run.baseline()));
+        SearchAgenda agenda = SearchAgenda.repeating(seed.planned(), SearchCheckpoint.START, seed.seed(), 1);
+
+        CrashReport report = new CrashReport("bot", agenda, List.of(seed), _ -> "", SearchEnd.OUT_OF_TIME, "");
+
+        assertThat(report.findings()).hasSize(1);
+        assertThat(report.exitCode()).isEqualTo(CrashReport.INCOMPLETE);
+        assertThat(report.checkpoint().done()).isEmpty();
+    }
+
+    private static SearchAgenda agenda(ScriptedRun baseline, SearchCheckpoint earlier) {
+        return SearchAgenda.of(SearchPlan.of(baseline.ends(0), RunRules.DEFAULTS), RunRules.DEFAULTS, earlier, 1, 0);
+    }
+
+    private static CrashReport passing(SearchAgenda agenda, int count, SearchEnd end) {
+        List<SeedResult> seeds = agenda.steps().stream()
+                .limit(count)
+                .map(step -> result(step, true))
+                .toList();
+        return new CrashReport("bot", agenda, seeds, _ -> "", end, "");
+    }
+
+    private static SeedResult result(Step step, boolean met) {
+        return new SeedResult(
+                step.seed(),
+                Duration.ZERO,
+                true,
+                step.faults(),
+                met ? step.faults() : List.of(),
+                Optional.empty(),
+                List.of(),
+                false);
     }
 
     private static CrashReport report(SeedResult... seeds) {
-        return new CrashReport(HOSTILE, SearchPlan.NONE, List.of(seeds), _ -> HOSTILE);
+        return new CrashReport(HOSTILE, List.of(seeds), _ -> HOSTILE);
     }
 
     private static Element suite(CrashReport report) throws Exception {
