@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -102,7 +103,10 @@ public record CrashTest(
         try {
             trials.gather(running).gather(untilEnough).forEachOrdered(keep);
         } catch (CancellationException stopped) {
-            finished.stream().map(SeedResult::withoutConfirmation).forEach(keep);
+            finished.stream()
+                    .map(SeedResult::withoutConfirmation)
+                    .sorted(Comparator.comparingLong(SeedResult::seed))
+                    .forEach(keep);
         }
         return results;
     }

@@ -55,7 +55,11 @@ public record CrashReport(
 
     /** The state from which the search can be resumed. */
     public SearchCheckpoint checkpoint() {
-        return agenda.after(seeds, findings().stream().map(this::text).toList());
+        Stream<ShrunkFailure> settled = findings().stream()
+                .filter(each -> seeds.stream()
+                        .noneMatch(
+                                seed -> seed.unconfirmed() && seed.suspicions().contains(each)));
+        return agenda.after(seeds, settled.map(this::text).toList());
     }
 
     SearchCoverage coverage() {

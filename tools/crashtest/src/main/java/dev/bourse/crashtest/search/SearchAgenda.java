@@ -104,6 +104,11 @@ public record SearchAgenda(SearchPlan plan, SearchCheckpoint earlier, List<Step>
                 pending.add(step);
             }
         }
+        // This makes the step run early after a resume, and keeps the search incomplete until then.
+        results.stream()
+                .filter(SeedResult::unconfirmed)
+                .flatMap(result -> result.met().stream())
+                .forEach(fault -> met.remove(fault.kind().wireName()));
         return new SearchCheckpoint(
                 done,
                 met,
