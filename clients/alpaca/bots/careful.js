@@ -5,7 +5,8 @@ import { Alpaca } from '@alpacahq/alpaca-trade-api';
 const { BOURSE_KEY, BOURSE_SECRET } = process.env;
 if (!BOURSE_KEY) throw new Error('Start this bot with: ./bourse crashtest -- node BOT');
 
-const { orders } = new Alpaca({ keyId: BOURSE_KEY, secret: BOURSE_SECRET }).trading;
+const alpaca = new Alpaca({ keyId: BOURSE_KEY, secret: BOURSE_SECRET });
+const { orders } = alpaca.trading;
 const ENDED = ['filled', 'canceled', 'expired', 'rejected'];
 
 export const pause = (millis = 400) => new Promise((resolve) => setTimeout(resolve, millis));
@@ -24,18 +25,22 @@ async function patiently(call) {
   }
 }
 
+export const lastPrice = (symbol) => patiently(() => alpaca.marketData.getLatestPrice(symbol));
 export const refresh = ({ clientOrderId }) => patiently(() => orders.getOrderByClientOrderId({ clientOrderId }));
 
 // Alpaca takes a client order id only once, so an order can be repeated until it is known to exist.
-export async function buy(symbol, qty) {
-  const order = { symbol, qty, side: 'buy', clientOrderId: randomUUID() };
+export async function place(terms) {
+  const order = { type: 'market', clientOrderId: randomUUID(), ...terms };
   try {
-    return await patiently(() => orders.market(order));
+    return await patiently(() => orders.submit(order));
   } catch (error) {
     if (/must be unique/.test(error.message)) return refresh(order);
     throw error;
   }
 }
+
+export const buy = (symbol, qty) => place({ symbol, qty, side: 'buy' });
+export const sell = (symbol, qty) => place({ symbol, qty, side: 'sell' });
 
 export async function ended(order) {
   while (!ENDED.includes(order.status)) {
@@ -43,4 +48,12 @@ export async function ended(order) {
     order = await refresh(order);
   }
   return order;
+}
+
+// Returns the order's final state. Status 422 means that it has ended, or that a cancel is already pending.
+export async function cancel(order) {
+  await patiently(() => orders.deleteOrderByOrderID({ orderId: order.id })).catch((error) => {
+    if (error.status !== 422) throw error;
+  });
+  return ended(order);
 }

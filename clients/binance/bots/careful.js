@@ -91,10 +91,6 @@ export async function cancel(order) {
 
 /** Passes on each execution report as it comes, and connects again when the stream breaks. */
 export async function onReport(listener) {
-  // If ccxt cannot connect, it also rejects a promise that nobody waits for, which would end Node.js.
-  process.on('unhandledRejection', (error) => {
-    if (!passes(error)) throw error;
-  });
   const handle = exchange.handleOrderUpdate;
   exchange.handleOrderUpdate = (client, report) => {
     handle.call(exchange, client, report);
@@ -106,5 +102,10 @@ export async function onReport(listener) {
     for (;;) await exchange.watchOrders(SYMBOL).catch(() => (subscribed = pause().then(subscribe)));
   })();
 }
+
+// If ccxt cannot connect, it also rejects a promise that nobody waits for, which would end Node.js.
+process.on('unhandledRejection', (error) => {
+  if (!passes(error)) throw error;
+});
 
 await retry(() => exchange.loadMarkets(true));

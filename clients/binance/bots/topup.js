@@ -1,0 +1,12 @@
+// Adds 1 ETH to its balance with a bid that it renews a few times.
+import { cancel, free, lastPrice, pause, place } from './careful.js';
+
+const target = (await free('ETH')) + 1;
+let bid;
+for (let round = 0; round < 3; round++) {
+  const missing = target - (await free('ETH')); // The bug: the bid can still fill after this.
+  if (bid) await cancel(bid);
+  bid = missing >= 0.01 && (await place('buy', missing, 0.995 * (await lastPrice())));
+  await pause();
+}
+if (bid) await cancel(bid);
