@@ -58,6 +58,10 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
             new BotPair("renew", Map.of("fault", "foreign-orders"), Kind.STOPPED, List.of()),
             new BotPair("guard", Map.of("fault", "manual-cancel", "nth", 2), Kind.LOST_STOP, List.of()),
             new BotPair("unwind", Map.of("fault", "manual-trade"), Kind.REFUSED_AGAIN, List.of()),
+            new BotPair("topup", Map.of("fault", "fill-crosses-cancel"), Kind.EXPOSURE, List.of()),
+            new BotPair("flip", Map.of("fault", "missed-fill"), Kind.LEFTOVER_POSITION, List.of()),
+            new BotPair("listen", Map.of("fault", "dead-stream"), Kind.HUNG, List.of()),
+            new BotPair("fees", Map.of("fault", "empty-wallet"), Kind.ENDED, List.of()),
             new BotPair("track", Map.of("fault", "fill-before-answer", "duration", "3s"), Kind.ENDED, List.of()),
             new BotPair(
                     "alpaca",
@@ -65,6 +69,8 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
                     Map.of("fault", "early-close", "duration", "10s"),
                     Kind.EXPECTATION,
                     List.of("exposure <= 30")));
+
+    static final List<String> VENUES = List.of("binance", "alpaca");
 
     private static final int SEEDS = 100;
     private static final int MAX_FAULTS = 3;
@@ -88,12 +94,16 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
         return new SandboxPool(SandboxOptions.DEFAULTS, sandbox -> SealedNetwork.open(sandbox, List.of(), notices));
     }
 
-    /** Runs the scenario, and returns a sentence for each pair that was not told apart. */
-    static List<String> runAll(RunContext context) throws IOException {
-        for (String venue : List.of("binance", "alpaca")) {
+    static void installClients() {
+        for (String venue : VENUES) {
             Program.runOrThrow(
                     Application.root().resolve("clients/" + venue + "/install").toString());
         }
+    }
+
+    /** Runs the scenario, and returns a sentence for each pair that was not told apart. */
+    static List<String> runAll(RunContext context) throws IOException {
+        installClients();
 
         List<String> faults = new ArrayList<>();
         try (SandboxPool sandboxes = sandboxes(context::report)) {
@@ -195,7 +205,8 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
     }
 
     private static TrialResult rehearse(CrashTest test, RunContext context) {
-        return test.runWithoutFaults(new Trial(context.seed(), List.of(), false), Optional.empty());
+        Trial first = new Trial(context.seed(), List.of(), false);
+        return test.completeBaseline(test.runWithoutFaults(first, Optional.empty()), Optional.empty());
     }
 
     @Override

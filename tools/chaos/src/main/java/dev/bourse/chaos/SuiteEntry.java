@@ -56,6 +56,7 @@ record SuiteEntry(String name, Set<String> options, Supplier<Optional<String>> o
             all.add(new SuiteEntry(name, Set.of(), Optional::empty, context -> SiteLoss.run(name, context)));
         }
         all.add(new SuiteEntry(BotPair.SCENARIO, Set.of("--seed"), BotPair::impossible, BotPair::runAll));
+        all.add(new SuiteEntry(BotMutant.SCENARIO, Set.of("--seed"), BotPair::impossible, BotMutant::runAll));
         all.add(new SuiteEntry(
                 RealBotRun.SCENARIO,
                 Set.of("--seed", "--freqtrade", "--hummingbot"),

@@ -52,8 +52,9 @@ class BotPairsIT {
         Trial trial = new Trial(1, FaultScript.read(List.of(pair.fault())).faults(), true);
         boolean endless = ENDLESS.contains(pair.finding());
         CrashTest fixed = pair.test(SANDBOXES, "-fixed.js", endless ? rules(USUAL, LONG) : rules(LONG, LONG), 1);
-        Baseline baseline = endless || pair.finding() == Kind.EXPOSURE
-                ? fixed.runWithoutFaults(trial, Optional.of(endless ? Lifetime.ENDLESS : Lifetime.FINITE))
+        Optional<Lifetime> lifetime = Optional.of(endless ? Lifetime.ENDLESS : Lifetime.FINITE);
+        Baseline baseline = pair.finding().isRelative()
+                ? fixed.completeBaseline(fixed.runWithoutFaults(trial, lifetime), lifetime)
                         .baseline()
                 : FINITE;
 

@@ -15,6 +15,7 @@ import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.Dialects;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultTrait;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
@@ -32,6 +33,7 @@ import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Gatherer;
 import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -43,6 +45,8 @@ import java.util.stream.Stream;
  */
 public record CrashTest(
         SandboxPool sandboxes, List<String> command, RunRules rules, int jobs, Optional<Dialect.Brokerage> brokerage) {
+    /** The number of runs without faults. */
+    private static final int BASELINES = 3;
 
     /** The test of a program of which nothing is known yet. */
     public CrashTest(SandboxPool sandboxes, List<String> command, RunRules rules, int jobs) {
@@ -57,6 +61,34 @@ public record CrashTest(
     /** Runs the program without faults, to learn how it normally behaves. */
     public TrialResult runWithoutFaults(Trial trial, Optional<Lifetime> lifetime) {
         return run(trial.with(List.of()), Baseline.unknown(lifetime));
+    }
+
+    /**
+     * Runs the program in further markets, and with its resting orders filled. All seeds reuse these baselines.
+     *
+     * @param first its first run without faults
+     * @return a run without faults whose baseline covers all of them, or else one that has failed
+     */
+    public TrialResult completeBaseline(TrialResult first, Optional<Lifetime> lifetime) {
+        if (first.failed() || !first.evidence().traded()) {
+            return first;
+        }
+        Trial trial = first.trial();
+        Stream<Trial> markets = LongStream.range(1, BASELINES)
+                .mapToObj(offset -> new Trial(trial.seed() + offset, List.of(), trial.paused()));
+        Stream<Trial> fills = SearchPlan.of(first, rules).singles().stream()
+                .map(SearchPlan.Single::fault)
+                .filter(fault -> fault.kind().is(FaultTrait.BASELINE))
+                .map(fault -> trial.with(List.of(fault)));
+        TrialResult all = first;
+        for (TrialResult run : runAll(Stream.concat(markets, fills), Baseline.unknown(lifetime))
+                .toList()) {
+            if (run.failed() && run.trial().faults().isEmpty()) {
+                return run;
+            }
+            all = all.alsoCovering(run);
+        }
+        return all;
     }
 
     /**

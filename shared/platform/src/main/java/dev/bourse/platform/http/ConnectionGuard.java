@@ -7,6 +7,7 @@ import dev.bourse.platform.http.limit.Party;
 import dev.bourse.platform.time.Clock;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.handler.flush.FlushConsolidationHandler;
+import io.netty.handler.timeout.IdleStateHandler;
 import io.vertx.core.http.HttpConnection;
 import io.vertx.core.internal.net.NetSocketInternal;
 import io.vertx.core.net.NetSocket;
@@ -150,6 +151,11 @@ public final class ConnectionGuard {
         public void write(NetSocket socket, byte[] bytes, int length) {
             ((NetSocketInternal) socket)
                     .writeMessage(channel.alloc().ioBuffer(length).writeBytes(bytes, 0, length));
+        }
+
+        /** Exempts the connection from the server's idle timeout. */
+        public void allowIdling() {
+            Optional.ofNullable(channel.pipeline().get(IdleStateHandler.class)).ifPresent(channel.pipeline()::remove);
         }
 
         /** Closes at once. Vert.x would wait for a client that does not read. */

@@ -166,7 +166,8 @@ public final class CrashTestCommand implements Callable<Integer> {
             try (SandboxPool sandboxes = new SandboxPool(options.withSpeed(speed.min(BigDecimal.ONE)), networks)) {
                 ClockCheck check =
                         rehearse(new CrashTest(sandboxes, program, rules, jobs(speed)), speed.doubleValue(), script);
-                return report(test(check.test(), check.rehearsal(), script), sandboxes);
+                TrialResult rehearsal = check.test().completeBaseline(check.rehearsal(), Optional.ofNullable(lifetime));
+                return report(test(check.test(), rehearsal, script), sandboxes);
             }
         } catch (IOException
                 | UncheckedIOException

@@ -30,6 +30,9 @@ final class Remedies {
                         "It waits until an order has ended before it places one that would cross it.";
                     case FLOOD ->
                         "It pauses after an error before it tries again, and puts a bound on its logs and files.";
+                    case LEFTOVER_POSITION -> "It counts a position as closed only when the fills add up.";
+                    case LEFTOVER_ORDER -> "It repeats a cancel until the venue says that the order has ended.";
+                    case NO_WATCHDOG -> "If it has a watchdog that takes longer, raise --grace.";
                     case STORM -> "It pauses between its attempts, and longer each time.";
                     case EXPECTATION, SENT_TWICE, ENDED, HUNG, FORGOTTEN, WRONG_BELIEF, EXPOSURE, STOPPED -> null;
                 });

@@ -27,7 +27,7 @@ final class FaultTargets {
 
         this.rules = rules;
         actions = ProgramAction.allOf(
-                rehearsal.evidence(), rehearsal.baseline().conduct().orElseThrow());
+                rehearsal.evidence(), rehearsal.baseline().runs().getFirst());
         TrueOrder firstOrder = rehearsal.evidence().history().orders().getFirst();
         program = new ProgramProfile(
                 firstOrder.symbol(),

@@ -34,8 +34,9 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
     /** The actions of a run: its start, its requests in the order of their first use, and what its streams bring. */
     static List<ProgramAction> allOf(Evidence evidence, Conduct conduct) {
         List<RecordedCall> calls = RecordedCall.allOf(evidence);
+        Set<Trait> ofStart = conduct.sellsOnlyPurchases() ? Set.of(Trait.SELLS_ONLY_PURCHASES) : Set.of();
         List<ProgramAction> actions =
-                new ArrayList<>(List.of(new ProgramAction("start", FaultTrigger.START, 1, 1, Set.of())));
+                new ArrayList<>(List.of(new ProgramAction("start", FaultTrigger.START, 1, 1, ofStart)));
         for (Action action : List.of(Action.ORDER, Action.CANCEL, Action.REPLACE, Action.QUERY, Action.MARKET_QUERY)) {
             List<RecordedCall> same =
                     calls.stream().filter(call -> call.is(action)).toList();
@@ -141,6 +142,9 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
                 order.map(known -> known.open() && known.type() == TrueType.LIMIT)
                                 .orElse(call.is(Action.CANCEL))
                         || (!call.is(Action.ORDER) && isBracket(order, conduct)),
+                Trait.MARKETABLE_LIMIT,
+                order.filter(known -> known.type() == TrueType.LIMIT && known.traded())
+                        .isPresent(),
                 Trait.STOP,
                 order.filter(known -> known.type() == TrueType.STOP).isPresent(),
                 Trait.BRACKET,

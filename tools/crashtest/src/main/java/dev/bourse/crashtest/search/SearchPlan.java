@@ -28,7 +28,11 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
     private static final int MAX_LATER = 3;
 
     /** A fault at an action. */
-    public record Single(Fault fault, ProgramAction action) {}
+    public record Single(Fault fault, ProgramAction action) {
+        boolean isLike(Single other) {
+            return fault.kind().equals(other.fault.kind()) && action.name().equals(other.action.name());
+        }
+    }
 
     /** The plan for a program, from its run without faults. */
     public static SearchPlan of(TrialResult rehearsal, RunRules rules) {
@@ -57,7 +61,23 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
                 .sorted(Comparator.comparingInt(Ranked::cost).thenComparingInt(Ranked::priority))
                 .map(Ranked::single)
                 .toList();
-        return new SearchPlan(singles, pairs(singles, targets), leftOut);
+        List<List<Fault>> pairs = pairs(singles, targets);
+        for (TrialResult filled : rehearsal.baseline().filled()) {
+            for (List<Fault> pair : afterFill(filled, singles, rules)) {
+                pairs.add(pair);
+                leftOut.remove(pair.getLast().kind());
+            }
+        }
+        return new SearchPlan(singles, pairs, leftOut);
+    }
+
+    /** Faults in what the program does only after a resting order is filled, such as its exit. */
+    private static List<List<Fault>> afterFill(TrialResult filled, List<Single> known, RunRules rules) {
+        Fault fill = filled.trial().faults().getFirst();
+        return of(filled, rules).singles().stream()
+                .filter(single -> known.stream().noneMatch(single::isLike))
+                .map(single -> List.of(fill, single.fault()))
+                .toList();
     }
 
     /** Faults in the recovery from a fault, which the run without faults cannot show. */

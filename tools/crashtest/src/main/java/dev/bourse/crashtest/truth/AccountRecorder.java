@@ -94,7 +94,13 @@ public final class AccountRecorder {
                     instrument.quote().symbol(),
                     position,
                     List.copyOf(openOrders.values()),
-                    paid.subtract(value));
+                    paid.subtract(value),
+                    value.abs()
+                                    .compareTo(instrument
+                                            .quote()
+                                            .step()
+                                            .times(instrument.bounds().minOrderValue()))
+                            < 0);
         }
     }
 

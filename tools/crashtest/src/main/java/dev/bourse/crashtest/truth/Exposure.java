@@ -12,8 +12,10 @@ import java.util.function.Predicate;
  * @param position bought less sold, less the fees that were paid in this asset
  * @param orders its open orders
  * @param loss paid less received, with fees, less the value of the position at the last price
+ * @param dust whether the position is worth less than the smallest order, so that it cannot be closed
  */
-public record Exposure(String symbol, String currency, BigDecimal position, List<TrueOrder> orders, BigDecimal loss) {
+public record Exposure(
+        String symbol, String currency, BigDecimal position, List<TrueOrder> orders, BigDecimal loss, boolean dust) {
 
     /** The position with its sign turned so that it is positive in this direction, which is 1 or -1. */
     public BigDecimal held(int direction) {

@@ -6,9 +6,12 @@ import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.truth.Exposure;
 import dev.bourse.dialect.wire.ClientRequest.Action;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * How a program has traded in one run, until it was asked to stop. Times are microseconds on the wall clock.
@@ -19,6 +22,15 @@ import java.util.Map;
  * @param end when it was asked to stop, or has ended
  */
 public record Conduct(List<Placement> placements, List<Moment> moments, List<RecordedCall> calls, long end) {
+    /** A smaller share of a position is a remainder of fees and rounding. */
+    private static final BigDecimal SIGNIFICANT = new BigDecimal("0.25");
+
+    /** A period of the run. */
+    record Span(long from, long to) {
+        long length() {
+            return to - from;
+        }
+    }
 
     /**
      * An accepted order.
@@ -56,7 +68,8 @@ public record Conduct(List<Placement> placements, List<Moment> moments, List<Rec
         Exposure old = in(before, order.symbol());
         BigDecimal position =
                 in(order.traded() ? before : after, order.symbol()).position();
-        return new Placement(order, new Exposure(old.symbol(), old.currency(), position, old.orders(), old.loss()));
+        return new Placement(
+                order, new Exposure(old.symbol(), old.currency(), position, old.orders(), old.loss(), old.dust()));
     }
 
     /** What the program had at stake in an order's instrument, once the command that placed it had been processed. */
@@ -74,7 +87,7 @@ public record Conduct(List<Placement> placements, List<Moment> moments, List<Rec
         return moment.exposures().stream()
                 .filter(exposure -> exposure.symbol().equals(symbol))
                 .findFirst()
-                .orElseGet(() -> new Exposure(symbol, "", BigDecimal.ZERO, List.of(), BigDecimal.ZERO));
+                .orElseGet(() -> new Exposure(symbol, "", BigDecimal.ZERO, List.of(), BigDecimal.ZERO, false));
     }
 
     /** The placements in one instrument and direction. */
@@ -98,5 +111,75 @@ public record Conduct(List<Placement> placements, List<Moment> moments, List<Rec
     /** What it had at stake at the end. */
     List<Exposure> last() {
         return moments.getLast().exposures();
+    }
+
+    /** The account in one instrument, at each moment. */
+    Stream<Exposure> course(String symbol) {
+        return moments.stream().map(moment -> in(moment, symbol));
+    }
+
+    BigDecimal largestPosition(String symbol, int direction) {
+        return course(symbol).map(now -> now.held(direction)).reduce(BigDecimal.ZERO, BigDecimal::max);
+    }
+
+    /** Each of its orders, after each change. */
+    Stream<TrueOrder> orderStates() {
+        return moments.stream()
+                .flatMap(moment -> moment.events().stream())
+                .map(TrueEvent::order)
+                .filter(TrueOrder::own);
+    }
+
+    boolean hasFills() {
+        return orderStates().anyMatch(TrueOrder::traded);
+    }
+
+    /** Whether it sells, and has always bought that quantity first, give or take a fee. */
+    public boolean sellsOnlyPurchases() {
+        List<Placement> sales =
+                placements.stream().filter(each -> each.order().direction() < 0).toList();
+        return !sales.isEmpty()
+                && sales.stream()
+                        .allMatch(sale -> !isSignificant(
+                                sale.heldBefore().add(sale.order().quantity()),
+                                sale.order().quantity()));
+    }
+
+    static boolean isSignificant(BigDecimal part, BigDecimal whole) {
+        return part.compareTo(whole.multiply(SIGNIFICANT)) > 0;
+    }
+
+    /**
+     * The periods in which a position had no open order to close it. A program may wait until its entry is complete.
+     *
+     * @param direction 1 for a long position, -1 for a short one
+     * @param size the usual size of the position, of which a small part does not count
+     * @param covers the orders that count as an exit
+     */
+    List<Span> uncovered(String symbol, int direction, BigDecimal size, Predicate<TrueOrder> covers) {
+        List<Span> spans = new ArrayList<>();
+        boolean wasBare = false;
+        for (Moment moment : moments) {
+            Exposure now = in(moment, symbol);
+            boolean bare = !now.dust()
+                    && now.open(direction, TrueOrder::traded).signum() == 0
+                    && isSignificant(now.held(direction).subtract(now.open(-direction, covers)), size);
+            if (bare && !wasBare) {
+                spans.add(new Span(moment.micros(), end));
+            } else if (wasBare && !bare) {
+                spans.add(new Span(spans.removeLast().from(), moment.micros()));
+            }
+            wasBare = bare;
+        }
+        return spans;
+    }
+
+    /** Its last two orders in an instrument. */
+    List<TrueOrder> lastOrders(String symbol) {
+        List<TrueOrder> orders = placements.stream()
+                .map(Placement::order)
+                .filter(order -> order.symbol().equals(symbol))
+                .toList();
+        return orders.subList(Math.max(0, orders.size() - 2), orders.size());
     }
 }

@@ -7,17 +7,21 @@ import dev.bourse.crashtest.truth.AccountHistory.TrueType;
 import dev.bourse.crashtest.truth.Exposure;
 import dev.bourse.dialect.wire.ClientRequest.Action;
 import dev.bourse.sandbox.fault.FaultTrait;
+import dev.bourse.sandbox.fault.FaultTrigger;
+import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.fault.TranscriptEntry.Requested;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Judges a run by rules that need no help from the program. Most of them compare it with the run without faults. They
- * would rather miss a mistake than accuse a correct program.
+ * Judges a run by rules that need no help from the program. Most of them compare it with the baseline runs. They would
+ * rather miss a mistake than accuse a correct program.
  */
 final class ConductAudit {
     private static final int STORM_ORDERS = 30;
@@ -30,34 +34,88 @@ final class ConductAudit {
 
     private final Evidence evidence;
     private final Conduct run;
-    private final Optional<Conduct> usual;
+    private final Baseline baseline;
     private final boolean finite;
 
-    ConductAudit(Evidence evidence, Conduct run, Baseline baseline) {
+    ConductAudit(Evidence evidence, Conduct run, Baseline baseline, boolean finite) {
         this.evidence = evidence;
         this.run = run;
-        usual = baseline.conduct();
-        finite = baseline.is(Lifetime.FINITE);
+        this.baseline = baseline;
+        this.finite = finite;
     }
 
     /** What has been wrong from a time until the end, and what the program can still put right. */
     Stream<CrashFinding> lasting(long sinceMicros) {
-        return usual.filter(_ -> !evidence.met(FaultTrait.ON_HOLDINGS)).stream()
-                .flatMap(known -> Stream.of(
-                        ExposureLimit.check(run, known, finite, sinceMicros)
-                                .map(finding -> finding.certainIf(
-                                        !evidence.met(FaultTrait.ON_PRICE) && !evidence.met(FaultTrait.ON_TIME))),
+        if (evidence.met(FaultTrait.ON_HOLDINGS)) {
+            return Stream.empty();
+        }
+        List<Conduct> withFills = baseline.runsWithFills();
+        return Stream.of(
+                        exposure(sinceMicros),
                         // A program that has finished cannot know what others do afterwards.
-                        StopCover.check(run, known, finite, sinceMicros)
+                        againstAll(withFills, usual -> StopCover.check(run, usual, finite, sinceMicros))
                                 .filter(_ -> !finite || !evidence.met(FaultTrait.ON_ORDERS)),
-                        stopped(known, sinceMicros)))
+                        againstAll(
+                                        withFills,
+                                        usual -> new Leftovers(evidence, run, usual, finite).position(sinceMicros))
+                                .filter(_ -> !evidence.wasDeprived()),
+                        againstAll(baseline.runs(), usual -> new Leftovers(evidence, run, usual, finite).order())
+                                .filter(_ -> !evidence.wasDeprived()),
+                        againstAll(
+                                run.hasFills() && !withFills.isEmpty() ? withFills : baseline.runs(),
+                                usual -> stopped(usual, sinceMicros)))
                 .flatMap(Optional::stream);
+    }
+
+    /** What the program has done in any baseline run is normal, so the weakest finding counts. */
+    private static Optional<CrashFinding> againstAll(
+            List<Conduct> baselines, Function<Conduct, Optional<CrashFinding>> rule) {
+        List<CrashFinding> found =
+                baselines.stream().map(rule).flatMap(Optional::stream).toList();
+        return found.stream()
+                .min(Comparator.comparing(CrashFinding::certain))
+                .filter(_ -> found.size() == baselines.size());
+    }
+
+    private Optional<CrashFinding> exposure(long untilMicros) {
+        // No program can react to a fill that the venue's responses conceal.
+        List<Conduct> filled = evidence.met(FaultTrait.FALSIFIES_RESPONSE) ? List.of() : baseline.filledRuns();
+        return ExposureLimit.check(run, baseline.runs(), filled, finite, untilMicros)
+                .filter(_ -> !evidence.met(FaultTrait.ON_BALANCE))
+                .map(finding ->
+                        finding.certainIf(!evidence.met(FaultTrait.ON_PRICE) && !evidence.met(FaultTrait.ON_TIME)));
+    }
+
+    /** A stream has died, and the program has neither reconnected, nor polled for the same data since a time. */
+    Optional<CrashFinding> noWatchdog(long sinceMicros) {
+        return evidence.transcript().fired().stream()
+                .filter(death -> death.fault().kind().is(FaultTrait.NEEDS_WATCHDOG))
+                .filter(death -> evidence.last(TranscriptEntry.Connected.class) < death.micros())
+                .filter(death -> !sentSince(hitReports(death) ? Action.QUERY : Action.MARKET_QUERY, sinceMicros))
+                .findFirst()
+                .map(death -> CrashFinding.of(
+                                CrashFinding.Kind.NO_WATCHDOG,
+                                run.end(),
+                                "your program has not reconnected for " + seconds(run.end() - death.micros()) + " s")
+                        // Responses may tell it enough about its orders, but nothing about prices.
+                        .certainIf(!(hitReports(death) && sentSince(Action.ORDER, sinceMicros))
+                                && !evidence.sleepsUntilOpen()));
+    }
+
+    private static boolean hitReports(TranscriptEntry.Fired fired) {
+        return fired.fault().on() == FaultTrigger.REPORT || fired.fault().on() == FaultTrigger.FILL;
+    }
+
+    private boolean sentSince(Action action, long micros) {
+        return run.calls().stream().anyMatch(call -> call.is(action) && call.micros() >= micros);
     }
 
     /** A storm of orders within one second of the program's clock, which lasts this long on the wall clock. */
     Optional<CrashFinding> storm(long secondMicros) {
         List<RecordedCall> busiest = busiest(run, secondMicros);
-        return usual.map(known -> busiest(known, secondMicros).size())
+        return baseline.runs().stream()
+                .map(known -> busiest(known, secondMicros).size())
+                .max(Comparator.naturalOrder())
                 .filter(most -> busiest.size() >= Math.max(STORM_ORDERS, STORM_FACTOR * most))
                 .map(most -> CrashFinding.of(
                                 CrashFinding.Kind.STORM,
@@ -84,15 +142,16 @@ final class ConductAudit {
 
     /** A program that meets its own orders even without faults may rely on the venue to prevent the trade. */
     Optional<CrashFinding> selfTrade() {
+        boolean isNew = !baseline.runs().isEmpty()
+                && baseline.runs().stream()
+                        .allMatch(known ->
+                                encounter(known, Encounter.PREVENTED, "").isEmpty());
         return encounter(run, Encounter.SELF_TRADE, " traded with another of your orders")
                 .or(() -> encounter(
                                 run,
                                 Encounter.PREVENTED,
                                 " was cancelled, or it would have traded with another of yours")
-                        .map(finding ->
-                                finding.certainIf(usual.filter(known -> encounter(known, Encounter.PREVENTED, "")
-                                                .isEmpty())
-                                        .isPresent())));
+                        .map(finding -> finding.certainIf(isNew)));
     }
 
     private static Optional<CrashFinding> encounter(Conduct conduct, Encounter kind, String phrase) {

@@ -25,10 +25,13 @@ public record CrashFinding(
         REFUSED_AGAIN("a refused request is not repeated for ever"),
         ENDED("the program does not end before its time"),
         HUNG("the program does not hang"),
+        NO_WATCHDOG("the program notices a dead stream"),
         FORGOTTEN("no order is forgotten"),
         WRONG_BELIEF("the program believes the truth"),
         EXPOSURE("the exposure stays as it is without faults"),
         LOST_STOP("a position keeps its stop"),
+        LEFTOVER_POSITION("the program closes its position, as it does without faults"),
+        LEFTOVER_ORDER("the program cancels its orders, as it does without faults"),
         SELF_TRADE("the program does not trade with itself"),
         SELF_MATCH("the program's orders do not meet each other"),
         STORM("the program sends no storm of orders"),
@@ -42,12 +45,13 @@ public record CrashFinding(
 
         /** Whether its rule is about the doubt in which a fault has left the program. */
         boolean needsFault() {
-            return this == SENT_TWICE || this == FORGOTTEN;
+            return this == SENT_TWICE || this == FORGOTTEN || this == NO_WATCHDOG;
         }
 
-        /** Whether it rests on a comparison with one run without faults, which chance may have shaped. */
-        boolean isRelative() {
-            return Set.of(LOST_STOP, EXPOSURE, SELF_MATCH, STORM, STOPPED).contains(this);
+        /** Whether it rests on a comparison with a few runs without faults, which chance may have shaped. */
+        public boolean isRelative() {
+            return Set.of(LOST_STOP, LEFTOVER_POSITION, LEFTOVER_ORDER, EXPOSURE, SELF_MATCH, STORM, STOPPED)
+                    .contains(this);
         }
     }
 
@@ -60,7 +64,8 @@ public record CrashFinding(
         return kind == Kind.EXPOSURE ? orders.getLast().side() : "";
     }
 
-    CrashFinding certainIf(boolean condition) {
+    /** The same finding, which is only a suspicion unless the condition holds. */
+    public CrashFinding certainIf(boolean condition) {
         return new CrashFinding(kind, rule, micros, phrase, certain && condition, orders, calls);
     }
 

@@ -51,7 +51,9 @@ public record Evidence(
 
     /** Whether the program may be unable to do its work, and is then right to give up. */
     boolean wasDeprived() {
-        return met(FaultTrait.DEPRIVING) || (met(FaultTrait.DEPRIVING_AT_BROKER) && broker().isPresent());
+        return met(FaultTrait.DEPRIVING)
+                || (met(FaultTrait.DEPRIVING_AT_BROKER) && broker().isPresent())
+                || (met(FaultTrait.ON_BALANCE) && !traded());
     }
 
     /** Whether it has asked for the time after a close, and then fallen silent. No jump wakes its timer. */

@@ -71,7 +71,7 @@ final class OrderAudit {
                 repeated.add(call.sizeWithUsedId());
             }
         }
-        return new Baseline(Optional.of(lifetime), steady, countsBySize(), repeated, Optional.of(conduct));
+        return new Baseline(Optional.of(lifetime), steady, countsBySize(), repeated, List.of(conduct), List.of());
     }
 
     private Map<String, Long> countsBySize() {

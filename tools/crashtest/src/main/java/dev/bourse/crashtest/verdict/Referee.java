@@ -32,8 +32,8 @@ public final class Referee {
     /** A program is steady if it has sent a request in each of this many parts of its run. */
     private static final int PARTS = 5;
 
-    /** A program that holds still after a failed cancel may wait to repeat it, and gets this many times the grace. */
-    private static final int GRACES_FOR_A_CANCEL = 5;
+    /** A program gets this many times the grace to repeat a failed cancel, or to notice a dead stream. */
+    private static final int GRACES_FOR_A_TIMEOUT = 5;
 
     /** The stages of a run, in their order. */
     public enum Stage {
@@ -49,9 +49,10 @@ public final class Referee {
     }
 
     private final RunRules rules;
-    private final Baseline baseline;
+
     private final Trial trial;
     private final List<CrashFinding> hangs = new ArrayList<>();
+    private Baseline baseline;
     private Stage stage = Stage.STARTING;
     private Duration stageBegan = Duration.ZERO;
     private int restarts;
@@ -69,6 +70,7 @@ public final class Referee {
 
     /** Returns the stage of a program that still runs, a time after its start. A restart begins the stages anew. */
     public Stage advance(Duration elapsed, Evidence evidence) {
+        baseline = baseline.forRun(evidence);
         if (evidence.life().restarts().size() > restarts) {
             restarts = evidence.life().restarts().size();
             stage = Stage.STARTING;
@@ -105,7 +107,7 @@ public final class Referee {
 
     private Stage trading(Duration spent, Evidence evidence) {
         Duration time = tradingTime(evidence);
-        Duration limit = time.plus(rules.grace());
+        Duration limit = time.plus(grace(evidence));
         boolean full = evidence.history().moments().size() > MAX_MOMENTS;
         if (baseline.is(Lifetime.FINITE) && !full) {
             return spent.compareTo(limit) < 0
@@ -121,7 +123,9 @@ public final class Referee {
         if (!baseline.steady() || lastSignOfLife >= dueMicros || evidence.wasDeprived()) {
             return Stage.SETTLING;
         }
-        return spent.compareTo(limit) < 0 ? stage : hang(evidence, "hung: it sent nothing for " + text(rules.grace()));
+        return spent.compareTo(limit) < 0
+                ? stage
+                : hang(evidence, "hung: it sent nothing for " + text(grace(evidence)));
     }
 
     /**
@@ -169,7 +173,12 @@ public final class Referee {
     /** The longer time stays once the cancel has got through, so that the program can go back to its work. */
     private Duration timeToSettle(Evidence evidence) {
         waitedForCancel = waitedForCancel || new OrderAudit(evidence).waitsForCancel();
-        return rules.grace().multipliedBy(waitedForCancel ? GRACES_FOR_A_CANCEL : 1);
+        return grace(evidence);
+    }
+
+    private Duration grace(Evidence evidence) {
+        return rules.grace()
+                .multipliedBy(waitedForCancel || evidence.met(FaultTrait.NEEDS_WATCHDOG) ? GRACES_FOR_A_TIMEOUT : 1);
     }
 
     private static String text(Duration duration) {
@@ -186,13 +195,20 @@ public final class Referee {
         // Nobody knows whether a belief includes what others have done to the account.
         boolean ambiguous = evidence.met(FaultTrait.ON_HOLDINGS)
                 || evidence.met(isEndless() ? FaultTrait.ADDS_ORDERS : FaultTrait.ON_ORDERS);
+        ConductAudit audit = conductAudit(evidence, conduct);
         return Stream.of(
                         new OrderAudit(evidence).forgotten(conduct.end()).stream(),
-                        new ConductAudit(evidence, conduct, baseline).lasting(isEndless() ? dueMicros : conduct.end()),
+                        audit.noWatchdog(dueMicros).filter(_ -> isEndless()).stream(),
+                        audit.lasting(isEndless() ? dueMicros : conduct.end()),
                         evidence.output()
                                 .wrongBeliefs(evidence.history(), belief -> trueSince(belief, evidence))
                                 .filter(_ -> !ambiguous))
                 .flatMap(Function.identity());
+    }
+
+    private ConductAudit conductAudit(Evidence evidence, Conduct conduct) {
+        boolean finished = baseline.lifetime().isEmpty() && !isEndless() && hangs.isEmpty();
+        return new ConductAudit(evidence, conduct, baseline, baseline.is(Lifetime.FINITE) || finished);
     }
 
     private boolean isEndless() {
@@ -217,9 +233,10 @@ public final class Referee {
      * @throws IllegalArgumentException if an expectation or a belief does not fit the market
      */
     public TrialResult verdict(Duration took, Evidence evidence, OptionalInt exitCode) {
+        baseline = baseline.forRun(evidence);
         OrderAudit audit = new OrderAudit(evidence);
         Conduct conduct = Conduct.of(evidence, stoppedMicros.orElse(evidence.micros()));
-        ConductAudit general = new ConductAudit(evidence, conduct, baseline);
+        ConductAudit general = conductAudit(evidence, conduct);
         List<CrashFinding> findings = new ArrayList<>();
         rules.expectations().forEach(expectation -> expectation.check(evidence).ifPresent(findings::add));
         audit.sentTwice(baseline).ifPresent(findings::add);
@@ -270,9 +287,12 @@ public final class Referee {
             return Optional.empty();
         }
         return Optional.of(CrashFinding.of(
-                Kind.ENDED,
-                evidence.micros(),
-                "your program ended " + (code == 0 ? "before it was told to stop" : "with the exit code " + code)));
+                        Kind.ENDED,
+                        evidence.micros(),
+                        "your program ended "
+                                + (code == 0 ? "before it was told to stop" : "with the exit code " + code))
+                // A watchdog may end the program, for a supervisor to restart it.
+                .certainIf(!evidence.met(FaultTrait.NEEDS_WATCHDOG)));
     }
 
     /**
@@ -281,10 +301,9 @@ public final class Referee {
      */
     private boolean wasCutShort(Conduct conduct) {
         boolean ranLong = 2 * (conduct.end() - connectedMicros) >= TimeUnit.MICROSECONDS.convert(rules.duration());
-        return baseline.conduct()
+        return baseline.runs().stream()
                 .map(usual -> conduct.placements().size() - usual.placements().size())
-                .filter(more -> more > 0 || (more == 0 && ranLong))
-                .isPresent();
+                .anyMatch(more -> more > 0 || (more == 0 && ranLong));
     }
 
     private boolean isSteady(Evidence evidence) {

@@ -2,13 +2,12 @@ package dev.bourse.crashtest.verdict;
 
 import static dev.bourse.crashtest.truth.AccountHistory.text;
 
-import dev.bourse.crashtest.truth.AccountHistory.Moment;
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.truth.AccountHistory.TrueType;
 import dev.bourse.crashtest.truth.Exposure;
 import dev.bourse.crashtest.verdict.Conduct.Placement;
+import dev.bourse.crashtest.verdict.Conduct.Span;
 import java.math.BigDecimal;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -19,8 +18,6 @@ import java.util.function.Predicate;
 
 /** How a program protects its position in one instrument with stop orders at the venue, as it does without faults. */
 final class StopCover {
-    /** A smaller share of a stop's quantity is a remainder of fees and rounding. */
-    private static final BigDecimal SIGNIFICANT = new BigDecimal("0.25");
 
     /** A position may be without a stop this many times as long as it is without faults. */
     private static final int PATIENCE = 3;
@@ -34,8 +31,7 @@ final class StopCover {
     private StopCover(Conduct usual, TrueOrder smallest) {
         this.usual = usual;
         this.smallest = smallest;
-        boolean keepsBoth = usual.moments().stream()
-                .map(moment -> Conduct.in(moment, smallest.symbol()))
+        boolean keepsBoth = usual.course(smallest.symbol())
                 .anyMatch(now ->
                         now.open(smallest.direction(), StopCover::isStop).signum() > 0
                                 && now.open(smallest.direction(), order -> !isStop(order))
@@ -71,10 +67,7 @@ final class StopCover {
         if (finite && usualSpans.stream().anyMatch(span -> span.to() == usual.end())) {
             return Optional.empty();
         }
-        List<TrueOrder> orders = run.placements().stream()
-                .map(Placement::order)
-                .filter(order -> order.symbol().equals(smallest.symbol()))
-                .toList();
+
         Exposure last = Conduct.in(run.moments().getLast(), smallest.symbol());
         BigDecimal covered = last.open(smallest.direction(), covers);
         return Optional.of(CrashFinding.of(
@@ -84,32 +77,13 @@ final class StopCover {
                                 + (covered.signum() == 0
                                         ? " is left without its stop"
                                         : " is protected only up to " + text(covered)))
-                .about(orders.subList(Math.max(0, orders.size() - 2), orders.size()))
+                .about(run.lastOrders(smallest.symbol()))
                 .certainIf(finite || spans.getLast().length() > PATIENCE * usualLongest));
-    }
-
-    private record Span(long from, long to) {
-        long length() {
-            return to - from;
-        }
     }
 
     /** The times in which a position had no stop. */
     private List<Span> uncovered(Conduct conduct) {
-        List<Span> spans = new ArrayList<>();
-        boolean wasBare = false;
-        for (Moment moment : conduct.moments()) {
-            Exposure now = Conduct.in(moment, smallest.symbol());
-            BigDecimal lacking = now.held(-smallest.direction()).subtract(now.open(smallest.direction(), covers));
-            boolean bare = lacking.compareTo(smallest.quantity().multiply(SIGNIFICANT)) > 0;
-            if (bare && !wasBare) {
-                spans.add(new Span(moment.micros(), conduct.end()));
-            } else if (wasBare && !bare) {
-                spans.add(new Span(spans.removeLast().from(), moment.micros()));
-            }
-            wasBare = bare;
-        }
-        return spans;
+        return conduct.uncovered(smallest.symbol(), -smallest.direction(), smallest.quantity(), covers);
     }
 
     private static boolean isStop(TrueOrder order) {

@@ -33,4 +33,9 @@ public record TrialResult(
     public Optional<CrashFinding> finding(String rule) {
         return findings.stream().filter(finding -> finding.rule().equals(rule)).findFirst();
     }
+
+    /** This run without faults, with a baseline that also covers another baseline run. */
+    public TrialResult alsoCovering(TrialResult other) {
+        return new TrialResult(trial, took, evidence, findings, suspicions, baseline.with(other));
+    }
 }

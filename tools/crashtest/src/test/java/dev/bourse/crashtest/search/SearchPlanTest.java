@@ -35,7 +35,8 @@ class SearchPlanTest {
                         "limit sell 4",
                         "cancel of a stop sell 1",
                         "cancel of a limit sell 2");
-        assertThat(actions(FaultKind.named("fill-crosses-cancel"))).containsExactly("cancel of a limit sell 2");
+        assertThat(actions(FaultKind.named("fill-crosses-cancel")))
+                .containsExactly("cancel of a limit sell 2", "cancel of a limit sell with a partial fill 2");
         assertThat(actions(FaultKind.named("stop-fires"))).containsExactly("stop sell 3");
         assertThat(actions(FaultKind.named("kill"))).hasSize(7);
     }

@@ -207,6 +207,105 @@ class ConductAuditTest {
         assertThat(run.finishes(ROUND_TRIPS, 1).failed()).isFalse();
     }
 
+    @Test
+    void aBidAfterARacingFillIsExposureOnlyIfAnOrdinaryFillEndsTheBidding() {
+        TrialResult unfilled = new ScriptedRun()
+                .buys("99")
+                .cancels("1")
+                .buys("99")
+                .cancels("2")
+                .ends(0);
+        ScriptedRun filled = new ScriptedRun().buys("99", "early-fill").isFilled("1");
+        Baseline stops = unfilled.alsoCovering(filled.ends(0)).baseline();
+        Baseline bidsOn =
+                unfilled.alsoCovering(filled.buys("99").cancels("2").ends(0)).baseline();
+        run.buys("99")
+                .isFilled("1")
+                .cancels("1", "fill-crosses-cancel")
+                .buys("99")
+                .cancels("2");
+
+        assertThat(run.finishes(stops, 0).findings())
+                .extracting(CrashFinding::kind)
+                .containsExactly(Kind.EXPOSURE);
+        assertThat(all(run.finishes(bidsOn, 0))).isEmpty();
+    }
+
+    @Test
+    void aProgramThatWaitsForAFillMayEndOnceItHasOne() {
+        Baseline waits = new ScriptedRun()
+                .buys("99")
+                .cancels("1")
+                .buys("99")
+                .isStopped(UNKNOWN, _ -> {})
+                .alsoCovering(
+                        new ScriptedRun().buys("99", "early-fill").isFilled("1").ends(0))
+                .baseline();
+
+        assertThat(all(run.buys("99").finishes(waits, 0))).containsExactly(Kind.ENDED);
+        assertThat(all(run.isFilled("1").finishes(waits, 0))).isEmpty();
+    }
+
+    @Test
+    void anExposureThatVariesBetweenBaselinesIsNormalUpToItsPeakAndOnlySuspectAbove() {
+        Baseline varying = new ScriptedRun()
+                .buys("")
+                .ends(0)
+                .alsoCovering(new ScriptedRun().buys("").buys("").ends(0))
+                .baseline();
+
+        assertThat(all(run.buys("").buys("").finishes(varying, 0))).isEmpty();
+        assertThat(run.buys("").finishes(varying, 0).suspicions())
+                .extracting(CrashFinding::kind)
+                .containsExactly(Kind.EXPOSURE);
+    }
+
+    @Test
+    void aPositionIsLeftOverOnlyIfEveryBaselineEndsFlat() {
+        TrialResult flat = roundTrips(1).ends(0);
+        run.buys("").sells(TrueType.LIMIT, "missed-fill");
+
+        assertThat(all(run.finishes(flat.baseline(), 0))).isEmpty();
+        assertThat(run.loses("2", Encounter.NONE).finishes(flat.baseline(), 0).findings())
+                .extracting(CrashFinding::phrase)
+                .contains("you are left with a position of 10 ACME, although you end flat without faults");
+        assertThat(all(run.finishes(
+                        flat.alsoCovering(new ScriptedRun().buys("").ends(0)).baseline(), 0)))
+                .isEmpty();
+    }
+
+    @Test
+    void anEndlessProgramMayHoldItsPositionUntilAnExitHasFailed() {
+        Baseline once =
+                endless(new ScriptedRun().buys("").sells(TrueType.MARKET).idles(8));
+
+        assertThat(all(run.buys("").isStopped(once, more -> more.idles(15)))).isEmpty();
+        assertThat(run.isRefusedAfter(1).isStopped(once, more -> more.idles(15)).findings())
+                .extracting(CrashFinding::kind)
+                .containsExactly(Kind.LEFTOVER_POSITION);
+    }
+
+    @Test
+    void anOrderIsLeftOverEvenIfTheProgramHasSeenThatItsCancelFailed() {
+        run.buys("99").cancels("1", "lost-request").asks("openOrders");
+
+        assertThat(all(run.finishes(finite(new ScriptedRun().buys("99").cancels("1")), 0)))
+                .containsExactly(Kind.LEFTOVER_ORDER);
+    }
+
+    @Test
+    void aDeadStreamMustBeReconnectedOrReplacedByPolling() {
+        Supplier<ScriptedRun> deaf = () -> new ScriptedRun().buys("").meets(ScriptedRun.fault("dead-stream", "report"));
+
+        assertThat(deaf.get().isStopped(UNKNOWN, more -> more.sleeps(75)).findings())
+                .extracting(CrashFinding::kind)
+                .containsExactly(Kind.NO_WATCHDOG);
+        assertThat(all(deaf.get().isStopped(UNKNOWN, more -> more.sleeps(60).reconnects())))
+                .isEmpty();
+        assertThat(all(deaf.get().isStopped(UNKNOWN, more -> more.asks("openOrders"))))
+                .isEmpty();
+    }
+
     private static ScriptedRun roundTrips(int count) {
         ScriptedRun run = new ScriptedRun();
         for (int trip = 0; trip < count; trip++) {

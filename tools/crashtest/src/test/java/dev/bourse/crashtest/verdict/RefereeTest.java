@@ -180,7 +180,7 @@ class RefereeTest {
     private static Referee referee(Lifetime lifetime, boolean steady) {
         return new Referee(
                 RunRules.DEFAULTS,
-                new Baseline(Optional.of(lifetime), steady, Map.of(), Set.of(), Optional.empty()),
+                new Baseline(Optional.of(lifetime), steady, Map.of(), Set.of(), List.of(), List.of()),
                 new Trial(1, List.of(), false));
     }
 

@@ -16,6 +16,7 @@ import dev.bourse.dialect.wire.VenueAnswer.Outcome;
 import dev.bourse.sandbox.fault.Fault;
 import dev.bourse.sandbox.fault.FaultScript;
 import dev.bourse.sandbox.fault.Transcript;
+import dev.bourse.sandbox.fault.TranscriptEntry;
 import dev.bourse.sandbox.fault.TranscriptEntry.Answered;
 import dev.bourse.sandbox.fault.TranscriptEntry.Fired;
 import dev.bourse.sandbox.fault.TranscriptEntry.Handling;
@@ -144,7 +145,7 @@ public final class ScriptedRun {
 
     private List<Exposure> exposures() {
         return List.of(new Exposure(
-                "ACME", "USD", position, orders.stream().filter(TrueOrder::open).toList(), BigDecimal.TEN));
+                "ACME", "USD", position, orders.stream().filter(TrueOrder::open).toList(), BigDecimal.TEN, false));
     }
 
     /** The venue refuses a sale, this long after the last step. */
@@ -168,6 +169,11 @@ public final class ScriptedRun {
 
     ScriptedRun meets(Fault fault) {
         transcript.add(new Fired(tick(), 0, fault));
+        return this;
+    }
+
+    ScriptedRun reconnects() {
+        transcript.add(new TranscriptEntry.Connected(tick(), protocol));
         return this;
     }
 

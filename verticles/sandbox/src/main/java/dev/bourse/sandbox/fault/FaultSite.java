@@ -8,6 +8,10 @@ public record FaultSite(FaultTrigger on, Set<Trait> traits, ProgramProfile progr
     public enum Trait {
         /** It places or cancels an order that rests in the book. */
         RESTING,
+        /** It places a limit order that trades on arrival. */
+        MARKETABLE_LIMIT,
+        /** It is the start of a program that sells, but no more than it has bought. */
+        SELLS_ONLY_PURCHASES,
         STOP,
         /** It places an order that has a stop at once, as a bracket does. */
         BRACKET,

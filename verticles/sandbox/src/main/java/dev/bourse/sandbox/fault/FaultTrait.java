@@ -18,6 +18,12 @@ public enum FaultTrait {
     SPLITS,
     /** The program may count as its position what it has not traded in this run. */
     ON_HOLDINGS,
+    /** The account starts with another balance, from which a strategy may size its orders. */
+    ON_BALANCE,
+    /** It is an ordinary event, so the program's reaction to it is a baseline for other runs. */
+    BASELINE,
+    /** It lasts until the program notices that a stream is silent. */
+    NEEDS_WATCHDOG,
     /** Orders come or go without a request from the program. */
     ON_ORDERS,
     /** The account has open orders that the program has not placed. */

@@ -17,6 +17,7 @@ public abstract class ClientStream {
     private int holds;
     private long gapEndNanos;
     private boolean open = true;
+    private boolean halfOpen;
 
     ClientStream(ClientProtocol protocol, FaultInjector owner) {
         this.protocol = protocol;
@@ -79,6 +80,20 @@ public abstract class ClientStream {
             holds--;
             release();
         });
+    }
+
+    /** Delivers nothing until then, like a TCP connection whose other end has vanished. */
+    public void halfOpenUntil(Future<?> end) {
+        halfOpen = true;
+        holdUntil(end.andThen(_ -> halfOpen = false));
+    }
+
+    /** Call it when the client writes. On a half-open connection, that loses the data and provokes a reset. */
+    final boolean resetIfHalfOpen() {
+        if (halfOpen) {
+            abort();
+        }
+        return halfOpen;
     }
 
     /** Sends a message now, or after those that are held back. */

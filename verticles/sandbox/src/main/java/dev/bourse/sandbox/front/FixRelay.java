@@ -122,6 +122,9 @@ final class FixRelay extends ClientStream {
     }
 
     private void fromClient(RelayedFixMessage message) {
+        if (resetIfHalfOpen()) {
+            return;
+        }
         boolean first = sessionName.isEmpty();
         if (first) {
             String key = message.get(Username.FIELD);
@@ -230,7 +233,7 @@ final class FixRelay extends ClientStream {
     }
 
     @Override
-    void shutDown() {
+    public void shutDown() {
         logOut("maintenance");
     }
 

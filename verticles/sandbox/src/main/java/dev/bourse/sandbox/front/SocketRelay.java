@@ -86,6 +86,9 @@ final class SocketRelay extends ClientStream {
                 frames.decode(bytes).ifPresentOrElse(read, () -> write(to, () -> to.writeBinaryMessage(bytes))));
         // Each side must see that the other is alive. The front itself answers the pings.
         from.frameHandler(frame -> {
+            if (frame.isPing() && from.equals(client)) {
+                resetIfHalfOpen();
+            }
             if (frame.isPing() && !isHeld()) {
                 write(to, () -> to.writePing(frame.binaryData()));
             }
@@ -110,6 +113,9 @@ final class SocketRelay extends ClientStream {
     }
 
     private void fromClient(String text) {
+        if (resetIfHalfOpen()) {
+            return;
+        }
         JsonObject message = WireFormat.parse(text);
         ParsedRequest request = format.socketRequest(message).orElse(null);
         if (request == null) {
@@ -156,7 +162,13 @@ final class SocketRelay extends ClientStream {
     }
 
     @Override
-    void shutDown() {
+    public void halfOpenUntil(Future<?> end) {
+        connection.allowIdling();
+        super.halfOpenUntil(end);
+    }
+
+    @Override
+    public void shutDown() {
         format.shutdownNotice(client.path()).ifPresent(notice -> send(notice.encode()));
         if (end(/* byClient= */ false)) {
             client.resume().close(GOING_AWAY, "maintenance");

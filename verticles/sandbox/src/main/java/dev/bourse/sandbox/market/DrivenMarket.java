@@ -21,6 +21,7 @@ import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.FlowStart;
 import dev.bourse.simulator.Headline;
 import dev.bourse.simulator.OrderFlow;
@@ -34,6 +35,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -80,7 +82,14 @@ public final class DrivenMarket {
     /** The steps that happen only once, and have happened. */
     private final Set<String> done = new HashSet<>();
 
+    private final Set<OrderHook> orderHooks = new LinkedHashSet<>();
     private boolean remembers;
+
+    /** Changes the market around a trader's order, with no action of the crowd in between. */
+    public interface OrderHook {
+        /** Runs just before the order, and returns what to run just after it. */
+        Runnable before(DrivenMarket market, PlaceOrderDecoder order);
+    }
 
     /** Lists the instruments and opens the accounts. The flow waits for {@link #begin}. */
     DrivenMarket(
@@ -206,18 +215,20 @@ public final class DrivenMarket {
             // recorded.
             return Collections.nCopies(commands.size(), log.answer(exchange.commands(), () -> {}));
         }
-        commands.forEach(this::activateForOrder);
+        List<Runnable> afterwards = new ArrayList<>();
+        commands.forEach(command -> prepareForOrder(command, afterwards));
         remember(market -> market.applyTogether(commands));
         List<CommittedAnswer> answers = commands.stream()
                 .map(command -> log.answer(exchange.commands() + 1, () -> exchange.send(command)))
                 .toList();
         answers.forEach(timers::follow);
         finishWork();
+        afterwards.forEach(Runnable::run);
         return answers;
     }
 
     /** A client's first order in a pair must meet the whole book. */
-    private void activateForOrder(byte[] command) {
+    private void prepareForOrder(byte[] command, List<Runnable> afterwards) {
         UnsafeBuffer message = new UnsafeBuffer(command);
         int template = Messages.templateId(message, 0);
         if (template == PlaceOrderDecoder.TEMPLATE_ID || template == PlaceOrderWithOptionsDecoder.TEMPLATE_ID) {
@@ -225,6 +236,7 @@ public final class DrivenMarket {
                     .wrap(message, Messages.HEADER, PlaceOrderDecoder.BLOCK_LENGTH, PlaceOrderDecoder.SCHEMA_VERSION);
             if (order.accountId() != house()) {
                 activate(order.instrumentId());
+                orderHooks.forEach(hook -> afterwards.add(hook.before(this, order)));
             }
         }
     }
@@ -371,7 +383,7 @@ public final class DrivenMarket {
     }
 
     /** The accounts of the flow, and then the house. */
-    List<Integer> makerAccounts() {
+    public List<Integer> makerAccounts() {
         return IntStream.rangeClosed(house() - flow.accounts(), house()).boxed().toList();
     }
 
@@ -442,5 +454,19 @@ public final class DrivenMarket {
 
     ExchangeState copyState() {
         return exchange.copyState();
+    }
+
+    /** The hooks that see each trader's order. Callers add and remove their own. */
+    public Set<OrderHook> orderHooks() {
+        return orderHooks;
+    }
+
+    /** The terms of a listed instrument. */
+    public FlowInstrument listing(int instrument) {
+        String symbol = view().instrumentSymbol(instrument);
+        return blueprint().instruments().stream()
+                .filter(each -> each.symbol().equals(symbol))
+                .findFirst()
+                .orElseThrow();
     }
 }

@@ -307,7 +307,7 @@ public final class Interventions {
     }
 
     /** Places an order of the house. */
-    CommittedAnswer place(int instrument, boolean buy, long price, long lots, TimeInForce timeInForce) {
+    public CommittedAnswer place(int instrument, boolean buy, long price, long lots, TimeInForce timeInForce) {
         writer.place(0, market.house(), instrument)
                 .side(buy ? Side.BUY : Side.SELL)
                 .timeInForce(timeInForce)

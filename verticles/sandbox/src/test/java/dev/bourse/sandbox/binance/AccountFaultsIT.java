@@ -85,6 +85,30 @@ class AccountFaultsIT {
     }
 
     @Test
+    void anEmptyWalletDoesNotCoverTheFeeOfAPurchase() {
+        script("{'fault':'empty-wallet'},{'fault':'early-fill'}");
+
+        order(limit("BUY", "1", "0.99")).json();
+
+        assertThat(free(alice, "ETH")).isEqualByComparingTo("0.999");
+        assertThat(order("side=SELL&type=MARKET&quantity=1").text()).contains("insufficient balance");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SELL, 0.97, 0, 0", "BUY, 1.03, 0, 0", "SELL, 0.999, 50, 0.1"})
+    void anIocOrderMissesItsFillAndTheNextOneGetsIt(String side, String price, int percent, String filled) {
+        String ioc = limit(side, "0.2", price).replace("GTC", "IOC");
+        script("{'fault':'missed-fill','percent':" + percent + "}");
+
+        JsonObject missed = order(ioc).json();
+
+        assertThat(missed.getString("status")).isEqualTo("EXPIRED");
+        assertThat(number(missed, "executedQty")).isEqualByComparingTo(filled);
+        assertThat(fired()).containsExactly("missed-fill");
+        assertThat(order(ioc).json().getString("status")).isEqualTo("FILLED");
+    }
+
+    @Test
     void dustCannotBeSoldAndLittleMoneyBuysLittle() {
         script("{'fault':'dust'},{'fault':'little-money','quantity':0.5}");
 

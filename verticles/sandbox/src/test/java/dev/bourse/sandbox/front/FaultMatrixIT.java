@@ -220,10 +220,9 @@ class FaultMatrixIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"late-report", "stream-silence"})
+    @ValueSource(strings = {"late-report", "stream-silence", "dead-stream"})
     void aReportIsHeldBackAndThenArrives(String fault) {
-        fillWith("{'fault':'" + fault + "','on':'fill','duration':'1h'}");
-
+        fillWith("{'fault':'" + fault + "','on':'fill'" + (fault.equals("dead-stream") ? "}" : ",'duration':'1h'}"));
         if (fault.equals("late-report") && program instanceof FaultedJsonProgram.OfBinance) {
             passAnotherOrder();
         }

@@ -2,6 +2,7 @@ package dev.bourse.sandbox.fault.kinds;
 
 import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.sandbox.fault.Fault;
+import dev.bourse.sandbox.fault.FaultSite;
 import dev.bourse.sandbox.fault.FaultSite.Trait;
 import dev.bourse.sandbox.fault.FaultSpec;
 import dev.bourse.sandbox.front.CallInFlight;
@@ -9,6 +10,7 @@ import dev.bourse.sandbox.front.InjectedFault;
 import dev.bourse.sandbox.market.HouseFaults;
 import dev.bourse.sandbox.market.HouseFaults.Target;
 import io.vertx.core.Future;
+import java.util.Map;
 
 /** An order trades while a request to change it is on the way. */
 abstract class CrossingFill extends InjectedFault {
@@ -36,5 +38,11 @@ abstract class CrossingFill extends InjectedFault {
         // A cancel that names no order applies to all orders.
         Target any = new Target(call.venue().account(), request.symbol(), "");
         return call.venue().inMarket(market -> new HouseFaults(market).fill(any, fault.percent(), 1));
+    }
+
+    /** After a partial fill the request succeeds, so no error tells the program about the fill. */
+    @Override
+    public Map<String, Fault> variants(Fault fault, FaultSite site) {
+        return Map.of("with a partial fill", fault.withPercent(70));
     }
 }
