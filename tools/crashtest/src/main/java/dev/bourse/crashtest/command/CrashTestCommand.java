@@ -209,7 +209,9 @@ public final class CrashTestCommand implements Callable<Integer> {
                 try {
                     ClockCheck check = rehearse(
                             new CrashTest(sandboxes, program, rules, jobs(speed)), speed.doubleValue(), script);
-                    searched = test(check.test(), check.rehearsal(), script, earlier, timer);
+                    TrialResult rehearsal =
+                            check.test().completeBaseline(check.rehearsal(), Optional.ofNullable(lifetime));
+                    searched = test(check.test(), rehearsal, script, earlier, timer);
                 } catch (CancellationException stopped) {
                     searched = new Searched(SearchAgenda.blocked(earlier), List.of());
                 }
