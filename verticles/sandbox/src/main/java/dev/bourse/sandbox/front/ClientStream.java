@@ -66,6 +66,7 @@ public abstract class ClientStream {
         return holds > 0 && open;
     }
 
+    /** Drops reports and market updates until this monotonic time. */
     public final void loseAllUntil(long nanos) {
         gapEndNanos = nanos;
     }
@@ -74,6 +75,7 @@ public abstract class ClientStream {
         return nanos < gapEndNanos;
     }
 
+    /** Holds back all messages, and delivers them in order when {@code end} completes. */
     public final void holdUntil(Future<?> end) {
         holds++;
         end.onComplete(ended -> {
@@ -106,6 +108,7 @@ public abstract class ClientStream {
         release();
     }
 
+    /** Breaks the connection without a closing message. */
     public final void abort() {
         if (end(/* byClient= */ false)) {
             closeSockets();

@@ -405,6 +405,7 @@ public final class DrivenMarket {
         return id;
     }
 
+    /** An account's open orders in all instruments. */
     public List<ExchangeOrder> openOrders(int owner) {
         List<ExchangeOrder> orders = new ArrayList<>();
         if (view().openOrders(owner) > 0) {
