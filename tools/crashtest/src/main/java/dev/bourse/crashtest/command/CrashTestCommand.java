@@ -192,12 +192,12 @@ public final class CrashTestCommand implements Callable<Integer> {
                 print(ProgramNetwork.ONLY_A_COPY);
             }
             SandboxOptions options = market.read();
-            SearchCheckpoint earlier = resume ? checkpointFile().read() : SearchCheckpoint.START;
+            SearchCheckpoint earlier = resume ? resumeFile().read() : SearchCheckpoint.START;
             // If this test aborts, an earlier report must not be mistaken for its result.
             Files.deleteIfExists(Files.createDirectories(folder).resolve("report.html"));
             Files.deleteIfExists(folder.resolve("junit.xml"));
             if (!resume && !watch) {
-                Files.deleteIfExists(checkpointFile().file());
+                Files.deleteIfExists(resumeFile().file());
             }
             // The market is faster only in runs whose program has its clock.
             BigDecimal speed = options.pace().speed();
@@ -306,7 +306,7 @@ public final class CrashTestCommand implements Callable<Integer> {
                 end,
                 resumeOptions(searched, end) + " -- " + command);
         if (!watch) {
-            checkpointFile().write(report.checkpoint(), sandboxes::mask);
+            resumeFile().write(report.checkpoint(), sandboxes::mask);
         }
         print("");
         searched.agenda().earlier().findings().forEach(text -> print("Found before resuming. " + text));
@@ -328,9 +328,9 @@ public final class CrashTestCommand implements Callable<Integer> {
         return Optional.of(time("--budget", budget, DEFAULT_BUDGET)).filter(_ -> budget != null || seeds == null);
     }
 
-    private CheckpointFile checkpointFile() {
+    private ResumeFile resumeFile() {
         List<String> options = optionsExcept(OF_ONE_SESSION).stream().sorted().toList();
-        return new CheckpointFile(folder.resolve("checkpoint.json"), Objects.hash(program, options));
+        return new ResumeFile(folder.resolve("checkpoint.json"), Objects.hash(program, options));
     }
 
     /** The command that continues a search, without the program. It lifts a limit that would prevent any progress. */

@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  *
  * @param search a hash of the program and the options that define the search, which may contain keys
  */
-record CheckpointFile(Path file, int search) {
+record ResumeFile(Path file, int search) {
     void write(SearchCheckpoint checkpoint, UnaryOperator<String> mask) throws IOException {
         List<JsonObject> pending = checkpoint.pending().stream()
                 .map(step -> JsonObject.of(
