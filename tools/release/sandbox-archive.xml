@@ -14,6 +14,7 @@
       <destName>bourse-cli.jar</destName>
       <fileMode>0644</fileMode>
     </file>
+    <file><source>sandbox-archive/README.md</source><fileMode>0644</fileMode></file>
     <file><source>target/archive/THIRD-PARTY-NOTICES.txt</source><fileMode>0644</fileMode></file>
   </files>
   <fileSets>

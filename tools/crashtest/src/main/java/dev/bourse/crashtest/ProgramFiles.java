@@ -2,26 +2,23 @@ package dev.bourse.crashtest;
 
 import static java.nio.file.LinkOption.NOFOLLOW_LINKS;
 
+import dev.bourse.sandbox.seal.FileLayers;
 import dev.bourse.sandbox.seal.ProgramNetwork;
 import java.io.IOException;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Watches what a program writes in one run: whether it keeps state, what it logs, and whether it floods the disk. */
 final class ProgramFiles {
     private static final int MAX_LOGS = 100;
-    private static final int MAX_DEPTH = 100;
+
     private static final Path WORKING_FOLDER = Path.of("").toAbsolutePath();
 
     /** Logs, caches, locks and unpacked libraries. */
@@ -29,6 +26,7 @@ final class ProgramFiles {
             + "|(node|v8)-compile-cache[^/]*)/|\\.log([.-][^/]*)?$|\\.(pyc|pid|lock|so)$|^/dev/shm/(sem\\.|faketime)");
 
     private final RunFolder folder;
+    private final FileLayers layers;
     private final OutputCollector output;
     private final Map<Path, BasicFileAttributes> atFirst;
     private final Map<Object, LogFile> logs = new LinkedHashMap<>();
@@ -53,14 +51,15 @@ final class ProgramFiles {
     ProgramFiles(RunFolder folder, OutputCollector output) throws IOException {
         this.folder = folder;
         this.output = output;
-        atFirst = list(Integer.MAX_VALUE);
+        layers = new FileLayers(folder.layers());
+        atFirst = layers.list(Integer.MAX_VALUE);
         present = atFirst;
         bytesAtFirst = bytes();
     }
 
     /** Looks for new and changed files, which costs more than the other methods. */
     void scan() throws IOException {
-        present = list(atFirst.size() + ProgramNetwork.MAX_FILES + 1);
+        present = layers.list(atFirst.size() + ProgramNetwork.MAX_FILES + 1);
         keepsState = keepsState || hasStateFile();
         present.forEach((file, attributes) -> {
             Object inode = attributes.fileKey();
@@ -70,28 +69,6 @@ final class ProgramFiles {
                 logs.put(inode, new LogFile(output.new Source(/* isLog= */ true), file, oldBytes(file)));
             }
         });
-    }
-
-    private Map<Path, BasicFileAttributes> list(int max) throws IOException {
-        Map<Path, BasicFileAttributes> found = new HashMap<>();
-        Files.walkFileTree(folder.layers(), Set.of(), MAX_DEPTH, new SimpleFileVisitor<>() {
-            @Override
-            public FileVisitResult preVisitDirectory(Path file, BasicFileAttributes attributes) {
-                return visitFile(file, attributes);
-            }
-
-            @Override
-            public FileVisitResult visitFile(Path file, BasicFileAttributes attributes) {
-                found.put(file, attributes);
-                return found.size() < max ? FileVisitResult.CONTINUE : FileVisitResult.TERMINATE;
-            }
-
-            @Override
-            public FileVisitResult visitFileFailed(Path file, IOException goneOrUnreadable) {
-                return FileVisitResult.CONTINUE;
-            }
-        });
-        return found;
     }
 
     private boolean isWritten(Path file, BasicFileAttributes now) {
@@ -104,7 +81,7 @@ final class ProgramFiles {
     /** How much of a log was there before the run. */
     private long oldBytes(Path log) {
         try {
-            Path original = folder.original(log);
+            Path original = layers.original(log);
             long size = Files.isRegularFile(original) ? Files.size(original) : 0;
             long differsAt = size == 0 ? 0 : Files.mismatch(original, log);
             return differsAt < 0 || differsAt >= size ? size : 0;
@@ -143,7 +120,7 @@ final class ProgramFiles {
     private boolean hasStateFile() {
         return present.entrySet().stream()
                 .filter(entry -> isWritten(entry.getKey(), entry.getValue()))
-                .map(entry -> folder.original(entry.getKey()))
+                .map(entry -> layers.original(entry.getKey()))
                 .map(file -> file.startsWith(WORKING_FOLDER) ? WORKING_FOLDER.relativize(file) : file)
                 .anyMatch(file -> !NO_STATE.matcher(file.toString()).find());
     }

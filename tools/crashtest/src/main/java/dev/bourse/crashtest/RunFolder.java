@@ -31,11 +31,6 @@ sealed interface RunFolder extends AutoCloseable {
     /** Call it once, since a second start must find the files as the first has left them. */
     ProcessBuilder program(List<String> command) throws IOException;
 
-    /** The file of the machine for which one in a layer stands. */
-    default Path original(Path file) {
-        return Path.of("/").resolve(file.subpath(layers().getNameCount() + 1, file.getNameCount()));
-    }
-
     @Override
     void close() throws IOException;
 

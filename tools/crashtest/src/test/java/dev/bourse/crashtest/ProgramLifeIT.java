@@ -91,6 +91,34 @@ class ProgramLifeIT {
     }
 
     @Test
+    void aRunSeesNeitherOutsideProcessesNorEarlierIpcObjectsAndItsOrphansAreReaped() {
+        String script = """
+                kill -0 $0 2>/dev/null || echo alone
+                ipcmk --queue >/dev/null; ipcs -q | grep -c ^0x
+                orphan=$(sleep 600 >/dev/null & echo $!); kill $orphan
+                while test -e /proc/$orphan; do :; done; echo reaped
+                """;
+        String outsider = String.valueOf(ProcessHandle.current().pid());
+
+        for (int run = 0; run < 2; run++) {
+            assertThat(lines(run("", "sh", "-c", script, outsider))).containsExactly("alone", "1", "reaped");
+        }
+    }
+
+    @Test
+    void aRestartedProgramFindsItsPidFileStale() {
+        TrialResult result = runBot("{'fault':'kill'}", """
+                if (life === 1) {
+                  fs.writeFileSync('bot.pid', `${process.pid}`);
+                  await place('BUY', 0.99);
+                }
+                console.log(fs.existsSync(`/proc/${fs.readFileSync('bot.pid')}`) ? 'running' : 'stale');
+                """);
+
+        assertThat(lines(result)).containsExactly("stale");
+    }
+
+    @Test
     void aProgramCanRenameAFolderBesideItsScript() throws IOException {
         Files.createDirectory(folder.resolve("data"));
         Path script = Files.writeString(folder.resolve("bot.cjs"), """

@@ -95,11 +95,11 @@ final class BillOfMaterials {
      *
      * @param kind the type and the namespace of its package URL, such as {@code deb/debian}
      */
-    void addOfImage(String kind, String name, String version) {
+    void addOnlyIn(String files, String kind, String name, String version) {
         String url = "pkg:" + kind + "/" + encoded(name) + "@" + encoded(version);
         document.getJsonArray(COMPONENTS)
                 .add(JsonObject.of("type", "library", REFERENCE, url, "purl", url, "name", name, "version", version)
-                        .put("properties", JsonArray.of(JsonObject.of("name", "bourse:only-in", "value", "image"))));
+                        .put("properties", JsonArray.of(JsonObject.of("name", "bourse:only-in", "value", files))));
         usedByTheProgram().add(url);
     }
 

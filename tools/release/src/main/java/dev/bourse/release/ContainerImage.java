@@ -12,7 +12,6 @@ import com.google.cloud.tools.jib.api.buildplan.FileEntriesLayer;
 import com.google.cloud.tools.jib.api.buildplan.FilePermissions;
 import com.google.cloud.tools.jib.api.buildplan.Platform;
 import com.google.cloud.tools.jib.api.buildplan.Port;
-import dev.bourse.platform.process.Program;
 import dev.bourse.programs.Installer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,9 +37,6 @@ final class ContainerImage {
             Pattern.compile("(usr/)?lib(64|/[^/]*-linux-[^/]*)?/[^/]*\\.so[.0-9]*"
                     + "|usr/lib/locale/.*|etc/(os-release|debian_version|nsswitch.conf)"
                     + "|usr/share/doc/[^/]*/copyright|usr/share/common-licenses/.*");
-    /** All of Java SE, what libraries load by reflection, and jcmd with the flight recorder for operators. */
-    private static final String MODULES = "java.se,jdk.unsupported,jdk.management,jdk.management.agent,jdk.net,"
-            + "jdk.naming.dns,jdk.zipfs,jdk.charsets,jdk.security.auth,jdk.jcmd,jdk.jfr,jdk.management.jfr";
 
     private static final String USER = "65532:65532";
     private static final String HOME = "/opt/bourse";
@@ -66,13 +62,7 @@ final class ContainerImage {
      */
     void write(Path program, String version, Path file) throws IOException, InterruptedException {
         Path java = work.resolve("java");
-        Program.runOrThrow(
-                Path.of(System.getProperty("java.home"), "bin", "jlink").toString(),
-                "--add-modules=" + MODULES,
-                "--no-header-files",
-                "--no-man-pages",
-                "--generate-cds-archive",
-                "--output=" + java);
+        JavaRuntime.link(java);
         Predicate<String> isLibrary = name -> name.startsWith("lib/lib/") && !name.startsWith("lib/lib/bourse-");
         String architecture = System.getProperty("os.arch").replace("aarch64", "arm64");
         JibContainerBuilder image = Jib.fromScratch()

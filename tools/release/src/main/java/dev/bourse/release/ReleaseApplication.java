@@ -80,12 +80,31 @@ public final class ReleaseApplication {
         BillOfMaterials bill = BillOfMaterials.ofLibraries(root);
         collect(archive.resolve(name + ".tar.gz"), release);
         collect(archive.resolve("bourse-sandbox-" + version + ".tar.gz"), release);
+        packLinuxSandbox();
         collectFatJars();
         packClients();
         bill.addBundled(BundledLibraries.read(root));
         writeImage(bill);
+        bill.addOnlyIn(
+                "image, Linux sandbox archive",
+                "generic",
+                "openjdk",
+                Runtime.version().toString());
         bill.write(release.resolve(name + ".cdx.json"));
         writeChecksums();
+    }
+
+    /** The portable sandbox archive plus a Java runtime, named after the processor as {@code uname -m} prints it. */
+    private void packLinuxSandbox() throws IOException {
+        if (!System.getProperty("os.name").equals("Linux")) {
+            tell("THE RELEASE LACKS THE LINUX SANDBOX ARCHIVE, which must be built on Linux");
+            return;
+        }
+        String sandbox = "bourse-sandbox-" + version;
+        Path file = release.resolve(sandbox + "-linux-" + Program.runOrThrow("uname", "-m") + ".tar.gz");
+        run(archive, "tar", "-xzf", sandbox + ".tar.gz");
+        JavaRuntime.link(archive.resolve(sandbox).resolve("runtime"));
+        run(archive, "tar", "--owner=0", "--group=0", "--mode=u+w,go=rX", "-czf", file.toString(), sandbox);
     }
 
     private void collectFatJars() throws IOException {
@@ -132,8 +151,7 @@ public final class ReleaseApplication {
         image.write(archive.resolve(name).resolve(name), version, release.resolve(name + "-image.tar"));
         packages.stream()
                 .map(line -> line.split(" ", 2))
-                .forEach(words -> bill.addOfImage("deb/debian", words[0], words[1]));
-        bill.addOfImage("generic", "openjdk", Runtime.version().toString());
+                .forEach(words -> bill.addOnlyIn("image", "deb/debian", words[0], words[1]));
     }
 
     /** In the format of {@code sha256sum}. It also lets all users read the files, whatever the umask is. */

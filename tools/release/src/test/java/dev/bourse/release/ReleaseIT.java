@@ -171,6 +171,25 @@ class ReleaseIT {
     }
 
     @Test
+    void theLinuxArchiveTakesAnyUserFromItsReadmeToAReportOnItsOwnRuntime() throws IOException {
+        assumeTrue(System.getProperty("os.name").equals("Linux"), "the archive is built only on Linux");
+        String file = sandboxName() + "-linux-" + Program.runOrThrow("uname", "-m") + ".tar.gz";
+        Path unpacked = unpack(RELEASE.resolve(file), "for linux").resolve(sandboxName());
+        Path home = ownedBy(NOBODY, Files.createDirectory(folder.resolve("a new user")));
+        String bot = Files.readString(unpacked.resolve("README.md")).replaceFirst("(?s).*```python(.*?)```.*", "$1");
+        List<String> command = as(NOBODY);
+        command.addAll(List.of(unpacked.resolve("bin/bourse").toString(), "crashtest", "--", "python3", "-c", bot));
+        Map<String, String> environment =
+                Map.of("PATH", "/usr/bin:/bin", "BOURSE_JAVA_OPTIONS", "-XshowSettings:properties");
+
+        Program.Result result = Program.run(process(command, environment).directory(home.toFile()));
+
+        assertThat(result.text()).contains("java.home = " + unpacked.resolve("runtime"));
+        assertThat(result.code()).as(result.text()).isEqualTo(1);
+        assertThat(home.resolve("crashtest/report.html")).exists();
+    }
+
+    @Test
     void theSandboxArchiveFindsTheBugOfABot() throws IOException {
         Path project = Files.createDirectory(folder.resolve("a crash test"));
         List<String> command = List.of(

@@ -21,7 +21,7 @@ import java.util.concurrent.Callable;
 final class SealProbe {
     private SealProbe() {}
 
-    /** @param arguments the machine's address, its ports of TCP and UDP, an allowed port, and its Unix socket */
+    /** @param arguments the machine's address, its ports of TCP and UDP, an allowed port, its Unix socket, and a PID */
     public static void main(String[] arguments) throws Exception {
         String machine = arguments[0];
         int tcp = Integer.parseInt(arguments[1]);
@@ -41,7 +41,7 @@ final class SealProbe {
         attempt(out, "udp to the internet", () -> send("192.0.2.1", 53));
         attempt(out, "child", () -> child("echo >/dev/tcp/" + machine + "/" + tcp));
         attempt(out, "child that unmounts", () -> child("umount " + arguments[4]));
-        attempt(out, "child that leaves", () -> child("nsenter --net=/proc/" + parent() + "/ns/net true"));
+        attempt(out, "child that leaves", () -> child("nsenter --net=/proc/1/ns/net true"));
         attempt(out, "unix socket", () -> SocketChannel.open(UnixDomainSocketAddress.of(arguments[4])));
         attempt(out, "own unix socket", () -> {
             try (ServerSocketChannel own = ServerSocketChannel.open(StandardProtocolFamily.UNIX)) {
@@ -51,12 +51,17 @@ final class SealProbe {
             }
         });
         attempt(out, "unknown call", () -> status("https://www.binance.com/bapi/none", "") / 100);
+        attemptProcesses(out, arguments[5]);
         Files.writeString(Path.of("result"), out);
         System.exit(7);
     }
 
-    private static long parent() {
-        return ProcessHandle.current().parent().orElseThrow().pid();
+    private static void attemptProcesses(StringBuilder out, String outsider) throws Exception {
+        attempt(out, "signal to an outsider", () -> child("kill -0 " + outsider));
+        attempt(out, "outsider in /proc", () -> child("umount -l /proc; test -e /proc/" + outsider));
+        attempt(out, "files of PID 1", () -> child("ls /proc/1/root/"));
+        attempt(out, "own process", () -> child("grep -q java /proc/$PPID/cmdline"));
+        attempt(out, "unmounting an overlay", () -> child("unshare -Urm umount -l /dev/shm"));
     }
 
     private static void attempt(StringBuilder out, String name, Callable<Object> action) throws Exception {

@@ -30,7 +30,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -81,14 +80,16 @@ class SealedProgramIT {
             Program.runOrThrow("chmod", "-R", "a+rwX", folder.toString());
             Thread.ofVirtual().start(() -> greet(database));
             List<String> command = new ArrayList<>(asUser);
-            command.addAll(bourse("sandbox", "--empty", "--allow=localhost:" + database.getLocalPort(), "--"));
+            command.addAll(bourse(
+                    "sandbox", "--empty", "--write=result", "--allow=localhost:" + database.getLocalPort(), "--"));
             command.addAll(List.of(JavaCommand.java(), "-XX:TieredStopAtLevel=1", SealProbe.class.getName()));
             command.addAll(List.of(
                     machine(),
                     String.valueOf(((InetSocketAddress) tcp.getLocalAddress()).getPort()),
                     String.valueOf(((InetSocketAddress) udp.getLocalAddress()).getPort()),
                     String.valueOf(database.getLocalPort()),
-                    unix.toString()));
+                    unix.toString(),
+                    String.valueOf(ProcessHandle.current().pid())));
 
             Program.Result result = run(command);
 
@@ -111,6 +112,11 @@ class SealedProgramIT {
                     unix socket: fails
                     own unix socket: true
                     unknown call: 4
+                    signal to an outsider: fails
+                    outsider in /proc: fails
+                    files of PID 1: fails
+                    own process: works
+                    unmounting an overlay: fails
                     """);
             assertThat(result.text())
                     .containsOnlyOnce("api.venue.example")
@@ -127,34 +133,121 @@ class SealedProgramIT {
     void aProgramThatIsToldToStopCanStillCallTheSandboxAndLeavesNothingBehind() throws Exception {
         String script = """
                 import { spawn } from 'node:child_process';
-                const daemon = spawn('unshare', ['-Urn', 'sleep', '600'], { detached: true, stdio: 'ignore' });
+                spawn('unshare', ['-Urn', 'sleep', '600'], { detached: true, stdio: 'ignore' });
                 process.on('SIGTERM', async () => {
                   console.log((await fetch('https://api.binance.com/api/v3/ping')).status);
                   process.exit(3);
                 });
-                console.log(`${daemon.pid} ${process.env.SSL_CERT_FILE}`);
+                console.log(process.env.SSL_CERT_FILE);
                 """;
         Process bourse = ChildProcess.withoutLog(
                 new ProcessBuilder(bourse("sandbox", "--empty", "--", "node", "--input-type=module", "-e", script))
                         .redirectError(folder.resolve("errors").toFile()));
         try (BufferedReader lines = bourse.inputReader(StandardCharsets.UTF_8)) {
-            String[] started = String.valueOf(lines.readLine()).split(" ", -1);
-            assertThat(started).as(Files.readString(folder.resolve("errors"))).hasSize(2);
-            Path authorities = Path.of(started[1]);
+            Path authorities = Path.of(String.valueOf(lines.readLine()));
+            assertThat(authorities)
+                    .as(Files.readString(folder.resolve("errors")))
+                    .exists();
             assertThat(Program.run("grep", "-rl", "PRIVATE", String.valueOf(authorities.getParent()))
                             .text())
                     .isEmpty();
 
+            List<ProcessHandle> descendants = bourse.descendants().toList();
             Processes.signal(bourse.pid(), "TERM");
 
             assertThat(lines.readLine()).isEqualTo("200");
             assertThat(bourse.waitFor()).isEqualTo(3);
-            // A process that has been killed has no folder, even before its parent has noticed.
-            assertThat(Files.exists(Path.of("/proc", started[0], "cwd"))).isFalse();
+            await().until(() -> descendants.stream().noneMatch(SealedProgramIT::runs));
             assertThat(authorities.getParent()).doesNotExist();
         } finally {
             Processes.killTree(bourse);
         }
+    }
+
+    /** A small working folder is copied, and a large one is overlaid. */
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "1G"})
+    void fileChangesAreListedAndDiscardedUnlessTheyAreWritable(String size) {
+        String setUp = """
+                mkdir out cache; ln -s target link; truncate --size=$0 history
+                for file in trades.db gone opened kept cache/old; do echo real >$file; done
+                """;
+        assertThat(run(List.of("sh", "-ec", setUp, size)).code()).isZero();
+        String script = """
+                rm -r gone cache; mkdir -p cache new/report; : >>opened; seq -f cache/%g 100 | xargs touch
+                for file in trades.db state kept kept-wal out/a new/report/a link; do echo test >$file; done
+                """;
+
+        Program.Result result = run(joined(
+                bourse("sandbox", "--empty", "--write=kept", "--write=out", "--write=new/report", "--write=link"),
+                List.of("--", "sh", "-ec", script)));
+
+        assertThat(result.text().replace(folder + "/", "")).endsWith("""
+                give --write PATH.
+                bourse:   modified trades.db
+                bourse:   deleted  cache/old
+                bourse:   deleted  gone
+                bourse:   created  state
+                bourse:   created  100 files in cache, such as 1""");
+        assertThat(List.of("trades.db", "gone", "cache/old"))
+                .allSatisfy(name -> assertThat(folder.resolve(name)).hasContent("real"));
+        assertThat(List.of("kept", "kept-wal", "out/a", "new/report/a", "target"))
+                .allSatisfy(name -> assertThat(folder.resolve(name)).hasContent("test"));
+        assertThat(folder.resolve("state")).doesNotExist();
+    }
+
+    @Test
+    @Tag("long")
+    void aProgramThatKillsItsProcessGroupSparesItsCaller() {
+        List<String> caller = List.of("setsid", "sh", "-c", "\"$@\"; echo survived $?", "sh");
+
+        Program.Result result = run(joined(caller, bourse("sandbox", "--empty", "--", "sh", "-c", "kill -9 0")));
+
+        assertThat(result.text()).endsWith("survived 137");
+    }
+
+    @Test
+    @Tag("long")
+    void aProgramReadsTheTerminalAndGetsCtrlCButCannotTypeIntoIt() {
+        String user = """
+                import os, pty, sys
+                pid, terminal = pty.fork()
+                if pid == 0:
+                    os.execvp("env", ["env", "--default-signal=INT", *sys.argv[1:]])
+                screen = b""
+                for prompt, keys in (b"name?", b"alice\\n"), (b"hello alice", b"\\x03"):
+                    while prompt not in screen:
+                        screen += os.read(terminal, 1000)
+                    os.write(terminal, keys)
+                sys.exit(os.waitstatus_to_exitcode(os.wait()[1]))
+                """;
+        String bot = """
+                import fcntl, signal, sys, termios
+                signal.pthread_sigmask(signal.SIG_BLOCK, [signal.SIGINT])
+                try:
+                    fcntl.ioctl(0, termios.TIOCSTI, b"x")
+                except OSError:
+                    print("hello", input("name?"), file=open("/dev/tty", "w"))
+                    signal.sigwait([signal.SIGINT])
+                    sys.exit(5)
+                """;
+
+        Program.Result result =
+                run(joined(List.of("python3", "-c", user), bourse("sandbox", "--empty", "--", "python3", "-c", bot)));
+
+        assertThat(result.code()).as(result.text()).isEqualTo(5);
+    }
+
+    @Test
+    @Tag("long")
+    void aContainerThatMasksProcGetsAWarningAndKeepsFileIsolation() {
+        List<String> container =
+                List.of("unshare", "-Urm", "sh", "-c", "mount --bind /dev/null /proc/version && exec \"$@\"", "sh");
+
+        Program.Result result = run(joined(container, bourse("sandbox", "--empty", "--", "touch", "ran")));
+
+        assertThat(result.text()).contains("process isolation is unavailable", "created  " + folder.resolve("ran"));
+        assertThat(folder.resolve("ran")).doesNotExist();
     }
 
     @Test
@@ -205,15 +298,14 @@ class SealedProgramIT {
     @Tag("long")
     void aProgramEndsWhenTheSandboxIsKilled() throws Exception {
         Process bourse = ChildProcess.withoutLog(
-                new ProcessBuilder(bourse("sandbox", "--empty", "--", "sh", "-c", "echo $$; exec sleep 3600")));
+                new ProcessBuilder(bourse("sandbox", "--empty", "--", "sh", "-c", "echo up; exec sleep 3600")));
         try (BufferedReader lines = bourse.inputReader(StandardCharsets.UTF_8)) {
-            CompletableFuture<ProcessHandle> ended = ProcessHandle.of(Long.parseLong(lines.readLine()))
-                    .orElseThrow()
-                    .onExit();
+            assertThat(lines.readLine()).isEqualTo("up");
+            List<ProcessHandle> started = bourse.descendants().toList();
 
             Processes.signal(bourse.pid(), "KILL");
 
-            assertThat(ended.get().isAlive()).isFalse();
+            await().until(() -> started.stream().noneMatch(SealedProgramIT::runs));
         }
     }
 
@@ -353,6 +445,9 @@ class SealedProgramIT {
                 "--allow=localhost -- true | --allow must be HOST:PORT",
                 "--allow=db:1 --unsealed -- true | give one of them",
                 "--unsealed | need a program",
+                "--write=out | need a program",
+                "--write=/dev/null -- true | --write must be a file or folder",
+                "--write=pom.xml/below -- true | --write must be a file or folder",
                 "--json -- true | not allowed with a program",
                 "true | must follow --"
             })

@@ -2,6 +2,7 @@ package dev.bourse.sandbox.command;
 
 import dev.bourse.platform.process.ChildProcess;
 import dev.bourse.platform.process.Processes;
+import dev.bourse.sandbox.seal.SealedNetwork;
 import java.io.Console;
 import java.io.IOException;
 import java.lang.invoke.MethodHandleProxies;
@@ -15,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * Runs a program as if the shell had started it: with this process's terminal, and with its signals. A bot cancels its
@@ -22,6 +24,7 @@ import java.util.function.Consumer;
  */
 final class ForegroundProgram {
     private static final List<String> SIGNALS = List.of("INT", "TERM", "HUP");
+    private static final List<String> SESSION_SIGNALS = List.of("INT", "TERM", "HUP", "WINCH", "TSTP");
 
     /** The places of the process group and of the terminal's foreground group in /proc/self/stat, after the name. */
     private static final int GROUP = 2;
@@ -33,9 +36,50 @@ final class ForegroundProgram {
     /** Returns the program's exit code, or 128 plus the number of the signal that has ended it. */
     static int run(ProcessBuilder command) throws IOException, InterruptedException {
         Process program = ChildProcess.inForeground(command);
+        return await(program, SIGNALS, signal -> {
+            // The terminal has sent Ctrl-C to the program too, and a second one would cut its shutdown short.
+            if (!isFromTerminal(signal)) {
+                Processes.signal(program.pid(), signal);
+            }
+        });
+    }
+
+    /**
+     * Like {@link #run}, but the program can neither signal this process group nor type into the terminal (TIOCSTI).
+     * The terminal's signals do not reach another session, so they are forwarded.
+     */
+    static int runInNewSession(ProcessBuilder command, SealedNetwork network) throws IOException, InterruptedException {
+        network.shareTerminal();
+        Process leader = ChildProcess.inForeground(command.command(
+                Stream.concat(Stream.of("setsid"), command.command().stream()).toList()));
+        long group = -leader.pid();
+        return await(leader, SESSION_SIGNALS, signal -> {
+            if (signal.equals("TSTP")) {
+                suspendWith(group);
+            } else {
+                Processes.signal(
+                        isFromTerminal(signal)
+                                ? group
+                                : network.mainProcess(leader).pid(),
+                        signal);
+            }
+        });
+    }
+
+    /** Ctrl-Z: stops the program and this JVM, and returns when the shell resumes the job. */
+    private static void suspendWith(long group) {
+        Processes.signal(group, "STOP");
+        Object forwarding = handle("TSTP", defaultHandler());
+        Processes.signal(ProcessHandle.current().pid(), "TSTP");
+        handle("TSTP", forwarding);
+        Processes.signal(group, "CONT");
+    }
+
+    private static int await(Process program, List<String> signals, Consumer<String> forward)
+            throws InterruptedException {
         Map<String, Object> former = new HashMap<>();
-        for (String signal : SIGNALS) {
-            former.put(signal, handle(signal, handler(_ -> passOn(signal, program))));
+        for (String signal : signals) {
+            former.put(signal, handle(signal, handler(_ -> forward.accept(signal))));
         }
         try {
             return program.waitFor();
@@ -44,11 +88,9 @@ final class ForegroundProgram {
         }
     }
 
-    /** A terminal sends Ctrl-C to the program itself, and a second one would cut its shutdown short. */
-    private static void passOn(String signal, Process program) {
-        if (!signal.equals("INT") || !isInForeground()) {
-            Processes.signal(program.pid(), signal);
-        }
+    /** Whether the signal is one that a terminal sends to the whole foreground process group. */
+    private static boolean isFromTerminal(String signal) {
+        return signal.equals("WINCH") || (signal.equals("INT") && isInForeground());
     }
 
     private static boolean isInForeground() {
@@ -72,6 +114,14 @@ final class ForegroundProgram {
                     MethodHandles.publicLookup()
                             .findVirtual(Consumer.class, "accept", MethodType.methodType(void.class, Object.class))
                             .bindTo(action));
+        } catch (ReflectiveOperationException absent) {
+            throw new LinkageError("this JVM cannot handle signals", absent);
+        }
+    }
+
+    private static Object defaultHandler() {
+        try {
+            return Class.forName("sun.misc.SignalHandler").getField("SIG_DFL").get(null);
         } catch (ReflectiveOperationException absent) {
             throw new LinkageError("this JVM cannot handle signals", absent);
         }

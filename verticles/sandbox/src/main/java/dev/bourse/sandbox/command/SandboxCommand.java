@@ -5,11 +5,16 @@ import dev.bourse.platform.process.Program;
 import dev.bourse.sandbox.Sandbox;
 import dev.bourse.sandbox.SandboxOptions;
 import dev.bourse.sandbox.scenario.SandboxTrader;
+import dev.bourse.sandbox.seal.FileChanges;
 import dev.bourse.sandbox.seal.ProgramNetwork;
+import dev.bourse.sandbox.seal.SealedNetwork;
+import dev.bourse.sandbox.seal.WritablePaths;
 import io.vertx.core.json.JsonObject;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -28,7 +33,8 @@ import picocli.CommandLine.Spec;
             "Runs an exchange for tests of trading programs.",
             "It keeps nothing on disk, and prints its address and keys when it is ready.",
             "With a program, it runs that in a sealed network, in which Binance's and Alpaca's addresses lead to the"
-                    + " sandbox and nothing else answers, and ends with the program's exit code."
+                    + " sandbox and nothing else answers, and ends with the program's exit code.",
+            "The program cannot see other processes. Its file changes are listed and discarded on exit."
         })
 public final class SandboxCommand implements Callable<Integer> {
     private static final int USUAL_PORT = 8080;
@@ -64,6 +70,12 @@ public final class SandboxCommand implements Callable<Integer> {
     @Option(names = "--until-eof", description = "Ends when standard input closes, so that it ends with its parent.")
     private boolean untilEof;
 
+    @Option(
+            names = "--write",
+            paramLabel = "PATH",
+            description = "Keeps the program's changes to this file or folder. '/' turns file isolation off.")
+    private List<String> write = List.of();
+
     @Mixin
     private final SandboxMarketOptions market = new SandboxMarketOptions();
 
@@ -75,8 +87,8 @@ public final class SandboxCommand implements Callable<Integer> {
         if (!program.isEmpty()) {
             return runProgram();
         }
-        if (network.isGiven()) {
-            throw new IllegalArgumentException("--allow and --unsealed need a program after --");
+        if (network.isGiven() || !write.isEmpty()) {
+            throw new IllegalArgumentException("--allow, --write and --unsealed need a program after --");
         }
         Sandbox sandbox = start(USUAL_PORT);
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
@@ -133,21 +145,52 @@ public final class SandboxCommand implements Callable<Integer> {
                     "the program must be in the PATH or be an executable file, but is '" + program.getFirst() + "'");
         }
         ProgramNetwork.Opener opener = network.read(this::tell);
+        WritablePaths writable = WritablePaths.of(write);
         try (market) {
             // Many bots have a server of their own on port 8080.
             Sandbox sandbox = start(0);
             try (ProgramNetwork opened = opener.open(sandbox)) {
-                ProcessBuilder command = opened.program(program);
-                command.environment().putAll(sandbox.environment());
-                command.environment().put("BOURSE_TOKEN", sandbox.token());
-                tell("The program trades as " + sandbox.traders().getFirst().name() + " with the seed "
-                        + sandbox.market().seed() + ". Watch it at " + sandbox.url() + "/#token=" + sandbox.token());
-                return ForegroundProgram.run(command);
+                return opened instanceof SealedNetwork sealed
+                        ? runIsolated(sandbox, sealed, writable)
+                        : ForegroundProgram.run(prepare(sandbox, opened));
             } finally {
                 listUnsupported(sandbox);
                 sandbox.stop().await();
             }
         }
+    }
+
+    private int runIsolated(Sandbox sandbox, SealedNetwork sealed, WritablePaths writable)
+            throws IOException, InterruptedException {
+        if (writable.contains(Path.of("/"))) {
+            tell("Warning: with --write /, the program changes your real files.");
+            return ForegroundProgram.runInNewSession(prepare(sandbox, sealed), sealed);
+        }
+        FileChanges changes = sealed.isolateFiles(program, writable);
+        tell("File changes outside of --write paths stay in memory (up to " + ProgramNetwork.MAX_BYTES / 1_000_000
+                + " MB) and are discarded on exit.");
+        writable.existing().stream()
+                .filter(Files::isRegularFile)
+                .forEach(file -> tell("The program can write " + file
+                        + ", but needs --write for its folder to replace or delete it."));
+        int code = ForegroundProgram.runInNewSession(prepare(sandbox, sealed), sealed);
+        sealed.killAll();
+        changes.saveWritable();
+        List<String> discarded = changes.discarded();
+        if (!discarded.isEmpty()) {
+            tell("Discarded these file changes. To keep a path next time, give --write PATH.");
+            discarded.forEach(line -> tell("  " + line));
+        }
+        return code;
+    }
+
+    private ProcessBuilder prepare(Sandbox sandbox, ProgramNetwork opened) throws IOException {
+        ProcessBuilder command = opened.program(program);
+        command.environment().putAll(sandbox.environment());
+        command.environment().put("BOURSE_TOKEN", sandbox.token());
+        tell("The program trades as " + sandbox.traders().getFirst().name() + " with the seed "
+                + sandbox.market().seed() + ". Watch it at " + sandbox.url() + "/#token=" + sandbox.token());
+        return command;
     }
 
     private void listUnsupported(Sandbox sandbox) {

@@ -19,7 +19,7 @@ public final class SealOptions {
 
     @Option(
             names = "--unsealed",
-            description = "Runs the program in the machine's network. It must take its address from BOURSE_URL.")
+            description = "Runs the program without isolation. It must take its address from BOURSE_URL.")
     private boolean unsealed;
 
     /** Whether the program can reach anything outside. */
@@ -37,8 +37,8 @@ public final class SealOptions {
             if (!allowed.isEmpty()) {
                 throw new IllegalArgumentException("--allow is not allowed with --unsealed, give one of them");
             }
-            out.accept(
-                    "Warning: the program is not sealed off. Unless it uses BOURSE_URL, it trades at the real venue.");
+            out.accept("Warning: the program is not sealed off. Unless it uses BOURSE_URL, it trades at the real venue."
+                    + " It can also kill your other processes and change your real files.");
             return ProgramNetwork.UNSEALED;
         }
         List<HostPort> servers = allowed.stream().map(SealOptions::server).toList();

@@ -16,15 +16,18 @@ import java.util.Collections;
 import java.util.List;
 
 /**
- * The network and mount namespaces of one thread, see namespaces(7). The other threads of its process stay outside, and
- * can use the sockets that it opens. Only that thread may call the methods of an instance.
+ * The network, mount and IPC namespaces of one thread, see namespaces(7). The other threads of its process stay
+ * outside, and can use the sockets that it opens. Only that thread may call the methods of an instance.
  */
 final class Namespaces {
     private static final long CLONE_NEWNS = 0x2_0000;
+    private static final long CLONE_NEWIPC = 0x800_0000;
     private static final long CLONE_NEWNET = 0x4000_0000;
     private static final long MS_BIND = 0x1000;
     private static final long MS_MOVE = 0x2000;
     private static final long MS_REC = 0x4000;
+    private static final long MS_SLAVE = 0x8_0000;
+    private static final long MS_SHARED = 0x10_0000;
     private static final int MOUNT_SETATTR = 442;
     private static final long MOUNT_ATTR_RDONLY = 1;
     private static final long AT_FDCWD = -100;
@@ -47,7 +50,8 @@ final class Namespaces {
 
     /** Moves this thread into new namespaces, with loopback as the only device. It needs a user namespace. */
     Namespaces() throws IOException {
-        call("unshare", CLONE_NEWNS | CLONE_NEWNET);
+        call("unshare", CLONE_NEWNS | CLONE_NEWNET | CLONE_NEWIPC);
+        setPropagation(MS_SHARED);
         sharedMounts = openMounts();
         socket = call("socket", AF_INET, SOCK_DGRAM);
         try (Arena arena = Arena.ofConfined()) {
@@ -91,9 +95,15 @@ final class Namespaces {
         }
     }
 
-    /** Moves this thread into a copy of its mounts, which lasts until {@link #leaveCopy}. */
+    /** Moves this thread into an empty IPC namespace, and into a copy of its mounts until {@link #leaveCopy}. */
     void enterCopy() throws IOException {
-        call("unshare", CLONE_NEWNS);
+        call("unshare", CLONE_NEWNS | CLONE_NEWIPC);
+        setPropagation(MS_SLAVE);
+    }
+
+    /** Each program has its own mount namespace for /proc, which receives later mounts only if these are shared. */
+    private static void setPropagation(long type) throws IOException {
+        mount("", Path.of("/"), "", type | MS_REC, "");
     }
 
     /** Returns to the first mounts. Linux frees the copy when no process is in it any more. */
@@ -107,6 +117,7 @@ final class Namespaces {
         try {
             mount(root.toString(), Path.of("/"), "", MS_MOVE, "");
             call("setns", mounts, CLONE_NEWNS);
+            setPropagation(MS_SHARED);
         } finally {
             call("close", mounts);
         }
@@ -142,7 +153,11 @@ final class Namespaces {
     /** All but {@code /proc}, through which a process sets up its user namespace. Devices can still be written. */
     static void makeMountsReadOnly() throws IOException {
         changeMount("/", AT_RECURSIVE, MOUNT_ATTR_RDONLY, 0);
-        changeMount("/proc", 0, 0, MOUNT_ATTR_RDONLY);
+        makeWritable(Path.of("/proc"));
+    }
+
+    static void makeWritable(Path mountPoint) throws IOException {
+        changeMount(mountPoint.toString(), 0, 0, MOUNT_ATTR_RDONLY);
     }
 
     private static void changeMount(String place, long flags, long set, long clear) throws IOException {

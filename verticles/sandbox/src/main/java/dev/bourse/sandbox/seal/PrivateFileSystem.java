@@ -27,6 +27,7 @@ final class PrivateFileSystem {
     private static final Path ROOT = Path.of("/");
     private static final Set<Path> OF_THE_KERNEL = Set.of(Path.of("/proc"), Path.of("/sys"), Path.of("/dev"));
     private static final Path SHARED_MEMORY = Path.of("/dev/shm");
+    private static final Path MESSAGE_QUEUES = Path.of("/dev/mqueue");
     private static final Pattern OCTAL = Pattern.compile("\\\\([0-7]{3})");
     private static final int MOUNT_POINT_FIELD = 4;
     private static final int MAX_COPIED_ENTRIES = 2_000;
@@ -59,10 +60,12 @@ final class PrivateFileSystem {
      * Mounts it in the calling thread's namespace, where all else becomes read-only, and returns its root.
      *
      * @param places where the program is likely to write
+     * @param inPlace real paths of existing files and folders whose changes go to the originals
      */
-    Path mount(Path workingFolder, List<Path> places) throws IOException {
+    Path mount(Path workingFolder, List<Path> places, List<Path> inPlace) throws IOException {
         List<SmallFolder> small = smallFolders(workingFolder, places);
         boolean writable = Files.isWritable(workingFolder);
+        List<Path> writableMounts = writableMounts(inPlace);
         Namespaces.makeMountsReadOnly();
         Namespaces.mountNew("tmpfs", store, CAPACITY);
         Files.createDirectory(root);
@@ -76,11 +79,27 @@ final class PrivateFileSystem {
         for (SmallFolder folder : small) {
             bind(folder.copyBelow(newLayer()), folder.folder());
         }
+        if (Files.isDirectory(MESSAGE_QUEUES)) {
+            Namespaces.mountNew("mqueue", below(root, MESSAGE_QUEUES), "");
+        }
+        for (Path path : writableMounts) {
+            bind(path, path);
+            Namespaces.makeWritable(alias(below(root, path)));
+        }
         if (writable && !Files.isWritable(below(root, workingFolder))) {
             throw new IOException("the file system of " + workingFolder + " takes no overlay");
         }
         bind(store.resolve(LAYERS), store);
         return root;
+    }
+
+    /** The paths and the writable mounts below them, parents first. */
+    private List<Path> writableMounts(List<Path> paths) {
+        Stream<Path> nested = mountPoints.stream()
+                .filter(point -> paths.stream().anyMatch(path -> point.startsWith(path + "/")))
+                .map(Path::of)
+                .filter(Files::isWritable);
+        return Stream.concat(paths.stream(), nested).distinct().sorted().toList();
     }
 
     /**

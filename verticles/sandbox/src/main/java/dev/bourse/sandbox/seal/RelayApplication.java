@@ -39,6 +39,9 @@ public final class RelayApplication {
 
     static final String DONE = "DONE";
 
+    /** Separates two lists of files in a request. */
+    static final Path SEPARATOR = Path.of("--");
+
     /** The sandbox's listener, in the relay's folder. */
     static final String SOCKET = "sandbox.sock";
 
@@ -55,7 +58,7 @@ public final class RelayApplication {
     private final HostNames names;
     private final DatagramChannel nameServer;
     private final Map<ServerSocketChannel, Route> listeners = new HashMap<>();
-    private boolean hasPrivateFiles;
+    private boolean allFilesArePrivate;
 
     /** What the relay does for a program that is about to start, or has ended. */
     enum Request {
@@ -63,7 +66,9 @@ public final class RelayApplication {
         TRUST,
         /** Hides the machine's Unix sockets, and these that the relay could not find itself. */
         HIDE_SOCKETS,
-        /** The files are places where the program is likely to write. */
+        /** Shows this terminal as /dev/tty, which a program in a new session could not open otherwise. */
+        SHOW_TERMINAL,
+        /** The files are where the program is likely to write, a separator, and the paths to write in place. */
         OPEN_PRIVATE_FILES,
         CLOSE_PRIVATE_FILES
     }
@@ -150,7 +155,11 @@ public final class RelayApplication {
                 }
             }
             case HIDE_SOCKETS -> hideSockets(files);
-            case OPEN_PRIVATE_FILES -> openPrivateFiles(files);
+            case SHOW_TERMINAL -> namespaces.cover(Path.of("/dev/tty"), files.getFirst());
+            case OPEN_PRIVATE_FILES -> {
+                int separator = files.indexOf(SEPARATOR);
+                openPrivateFiles(files.subList(0, separator), files.subList(separator + 1, files.size()));
+            }
             case CLOSE_PRIVATE_FILES -> closePrivateFiles();
         }
         return request;
@@ -163,7 +172,7 @@ public final class RelayApplication {
 
     private void hideSockets(List<Path> further) throws IOException {
         // The search is slow, and no socket of the machine answers through an overlay.
-        if (!hasPrivateFiles) {
+        if (!allFilesArePrivate) {
             sockets.hideInUsualFolders();
         }
         sockets.hideBound();
@@ -172,23 +181,23 @@ public final class RelayApplication {
         }
     }
 
-    private void openPrivateFiles(List<Path> places) throws IOException {
+    private void openPrivateFiles(List<Path> places, List<Path> inPlace) throws IOException {
         try {
             namespaces.enterCopy();
-            hasPrivateFiles = true;
+            allFilesArePrivate = inPlace.isEmpty();
             PrivateFileSystem files = new PrivateFileSystem(folder.resolve(STORE));
-            namespaces.switchRoot(files.mount(Path.of("").toAbsolutePath(), places));
+            namespaces.switchRoot(files.mount(Path.of("").toAbsolutePath(), places, inPlace));
             coverHostNames();
         } catch (IOException | UncheckedIOException failure) {
             closePrivateFiles();
-            System.out.println(ProgramNetwork.ONLY_A_COPY + " A private file system needs Linux 5.12 with overlays ("
+            System.out.println("File isolation is unavailable. It needs Linux 5.12 with overlayfs ("
                     + failure.getMessage() + ").");
         }
     }
 
     private void closePrivateFiles() throws IOException {
         namespaces.leaveCopy();
-        hasPrivateFiles = false;
+        allFilesArePrivate = false;
     }
 
     private void hideNewSockets() {

@@ -30,7 +30,8 @@ import java.util.stream.Stream;
 
 /**
  * A network of Linux in which the host names of all dialects lead to a sandbox, and in which nothing else answers. It
- * needs no root. It has no device but loopback, so only what its relay carries can leave it.
+ * needs no root. It has no device but loopback, so only what its relay carries can leave it. Its programs cannot see or
+ * signal other processes.
  *
  * <pre>{@code
  * try (SealedNetwork network = SealedNetwork.open(sandbox, List.of(), System.err::println)) {
@@ -43,16 +44,6 @@ import java.util.stream.Stream;
 public final class SealedNetwork implements ProgramNetwork {
     /** The relay has a session of its own, so that it outlasts Ctrl-C while the program cancels its orders. */
     private static final List<String> NEW_USER_NAMESPACE = List.of("setsid", "unshare", "--user", "--map-root-user");
-
-    /**
-     * Joins the namespaces, where the caller is root. A further user namespace gives the program its usual ids back,
-     * and leaves it no right to change network or mounts. Each step replaces the one before, so the program is the
-     * caller's child.
-     */
-    private static final String ENTER = """
-            exec nsenter --preserve-credentials --user="$0/user" --net="$0/net" --mount="$0/mnt" -- \\
-              unshare --user --map-user="$(id -u)" --map-group="$(id -g)" --wd="$PWD" -- "$@"
-            """;
 
     private static final List<HostPort> VENUES =
             Dialects.ALL.stream().flatMap(dialect -> dialect.hosts().stream()).toList();
@@ -68,25 +59,30 @@ public final class SealedNetwork implements ProgramNetwork {
             A sealed network needs Linux with user namespaces, and unshare and nsenter of util-linux 2.36 or newer.
               On Ubuntu 24.04 and GitHub's runners:  sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
               Where namespaces are switched off:     sudo sysctl -w user.max_user_namespaces=10000
-              In Docker:  docker run --security-opt seccomp=unconfined --security-opt apparmor=unconfined ...
-            Or give --unsealed. The program must then take its address from BOURSE_URL, and nothing keeps it \
-            from the real venue.""";
+              In Docker:  docker run --security-opt seccomp=unconfined --security-opt apparmor=unconfined \
+            --security-opt systempaths=unconfined ...
+              On macOS and Windows: use a Linux virtual machine, such as WSL 2.
+            Or give --unsealed, which isolates neither network, processes nor files. The program must then take \
+            its address from BOURSE_URL, and nothing keeps it from the real venue.""";
 
     private final BufferedWriter requests;
     private final Semaphore answers = new Semaphore(0);
     private final TrustFiles trust;
     private final Path namespaces;
     private final Thread reader;
+    private final Consumer<String> notices;
+    private ProgramLauncher launcher = ProgramLauncher.ISOLATED_PROCESSES;
     private volatile boolean closed;
 
     private SealedNetwork(Process relay, VenueCertificate certificate, TrustFiles trust, Consumer<String> notices)
             throws IOException {
         this.trust = trust;
+        this.notices = notices;
         requests = relay.outputWriter(StandardCharsets.UTF_8);
         BufferedReader lines = relay.inputReader(StandardCharsets.UTF_8);
         namespaces = awaitReady(lines);
         send(certificate.encode());
-        reader = Thread.ofPlatform().daemon().name("sealed-network").start(() -> follow(lines, notices));
+        reader = Thread.ofPlatform().daemon().name("sealed-network").start(() -> follow(lines));
     }
 
     /**
@@ -100,6 +96,9 @@ public final class SealedNetwork implements ProgramNetwork {
     public static SealedNetwork open(Sandbox sandbox, List<HostPort> allowed, Consumer<String> notices)
             throws IOException {
         allowed.forEach(SealedNetwork::requireAllowable);
+        if (!System.getProperty("os.name").equals("Linux")) {
+            throw cannotSeal("this machine runs " + System.getProperty("os.name"));
+        }
         // The path of a Unix socket can have only about 100 bytes, which rules out some temporary folders.
         Path folder = Files.createTempDirectory(Path.of("/tmp"), "bourse-sealed-");
         try {
@@ -174,10 +173,17 @@ public final class SealedNetwork implements ProgramNetwork {
 
     /** Otherwise a missing or old util-linux would look like a fault of the program. */
     private SealedNetwork tried() throws IOException {
-        Program.Result result = Program.run(program(List.of("true")));
-        if (result.code() != 0) {
-            close();
-            throw cannotSeal(result.text());
+        Program.Result isolated = Program.run(program(List.of("true")));
+        killAll();
+        if (isolated.code() != 0) {
+            launcher = ProgramLauncher.SHARED_PROCESSES;
+            Program.Result shared = Program.run(program(List.of("true")));
+            if (shared.code() != 0) {
+                close();
+                throw cannotSeal(shared.text());
+            }
+            notices.accept("Warning: process isolation is unavailable (" + isolated.text() + "), so the program can"
+                    + " see and kill your other processes. In Docker, add --security-opt systempaths=unconfined.");
         }
         return this;
     }
@@ -186,7 +192,7 @@ public final class SealedNetwork implements ProgramNetwork {
         return new StartFailure("cannot seal the program off: " + reason + "\n" + CURES);
     }
 
-    private void follow(BufferedReader lines, Consumer<String> notices) {
+    private void follow(BufferedReader lines) {
         try (Stream<String> all = lines.lines()) {
             all.forEach(line -> {
                 if (line.equals(RelayApplication.DONE)) {
@@ -225,9 +231,7 @@ public final class SealedNetwork implements ProgramNetwork {
     public ProcessBuilder program(List<String> command) throws IOException {
         ask(Request.HIDE_SOCKETS, UnixSockets.boundInWorkingFolders());
         ask(Request.TRUST, TrustFiles.bundlesOf(command));
-        ProcessBuilder builder =
-                new ProcessBuilder(Stream.concat(Stream.of("sh", "-c", ENTER, namespaces.toString()), command.stream())
-                        .toList());
+        ProcessBuilder builder = new ProcessBuilder(launcher.command(namespaces, command));
         Map<String, String> environment = builder.environment();
         // No proxy can be reached, and one that is allowed would lead to the real venue.
         environment.keySet().removeIf(name -> name.toLowerCase(Locale.ROOT).endsWith("_proxy"));
@@ -235,14 +239,56 @@ public final class SealedNetwork implements ProgramNetwork {
         return builder;
     }
 
+    /** The main process of a program that was started from {@link #program}. */
+    public ProcessHandle mainProcess(Process started) {
+        return launcher.mainProcess(started);
+    }
+
+    /** Lets programs open this JVM's terminal, if any, as /dev/tty. Call it after {@link #isolateFiles}. */
+    public void shareTerminal() throws IOException {
+        for (String descriptor : List.of("0", "1", "2")) {
+            Path device = Files.readSymbolicLink(Path.of("/proc/self/fd", descriptor));
+            if (device.toString().matches("/dev/(pts/|tty)\\w+") && Files.exists(device)) {
+                ask(Request.SHOW_TERMINAL, Stream.of(device));
+                return;
+            }
+        }
+    }
+
+    /**
+     * Like {@link #openPrivateFiles}, but with exceptions that are written in place.
+     *
+     * @throws StartFailure if this machine cannot isolate files
+     */
+    public FileChanges isolateFiles(List<String> command, WritablePaths writable) throws IOException {
+        List<String> words = new ArrayList<>(command);
+        writable.missing().forEach(path -> words.add(path.toString()));
+        Path layers = mountPrivateFiles(words, writable.existing())
+                .orElseThrow(() -> new StartFailure("the program was not started, because it would change your real"
+                        + " files. To allow that, give --write /"));
+        return new FileChanges(new FileLayers(layers), namespaces.resolveSibling("root"), trust.folder(), writable);
+    }
+
     @Override
     public Optional<Path> openPrivateFiles(List<String> command) throws IOException {
+        Optional<Path> layers = mountPrivateFiles(command, List.of());
+        if (layers.isEmpty()) {
+            notices.accept(ONLY_A_COPY);
+        }
+        return layers;
+    }
+
+    private Optional<Path> mountPrivateFiles(List<String> command, List<Path> inPlace) throws IOException {
         Stream<String> places = Stream.of(
                         Stream.of(".", "/var/tmp", "/run/lock"),
                         Stream.of("HOME", "TMPDIR").map(System::getenv).filter(Objects::nonNull),
                         command.stream().map(word -> word.substring(word.indexOf('=') + 1)))
                 .flatMap(Function.identity());
-        ask(Request.OPEN_PRIVATE_FILES, places.flatMap(SealedNetwork::nearestFile));
+        List<Path> files =
+                new ArrayList<>(places.flatMap(SealedNetwork::nearestFile).toList());
+        files.add(RelayApplication.SEPARATOR);
+        files.addAll(inPlace);
+        ask(Request.OPEN_PRIVATE_FILES, files.stream());
         Path store = trust.folder().toRealPath().resolve(RelayApplication.STORE);
         Path layers = SmallFolder.below(namespaces.resolveSibling("root"), store);
         try (Stream<Path> each = Files.list(layers)) {

@@ -1,8 +1,8 @@
 /**
  * The network in which a program under test runs. A command flows in, and comes out so that it reaches the sandbox
  * under its venue's host names, and nothing else. {@link dev.bourse.sandbox.seal.SealedNetwork} is the entry point, and
- * {@link dev.bourse.sandbox.seal.RelayApplication} is the process that carries the connections. For the crash test, it
- * also gives each run a private file system.
+ * {@link dev.bourse.sandbox.seal.RelayApplication} is the process that carries the connections. It also isolates the
+ * program's processes and files.
  */
 @NullMarked
 package dev.bourse.sandbox.seal;
