@@ -91,8 +91,9 @@ final class BillOfMaterials {
     }
 
     /**
-     * Adds a component that is only in the container image.
+     * Adds a component that is only in some files of the release.
      *
+     * @param files their description, such as {@code image}
      * @param kind the type and the namespace of its package URL, such as {@code deb/debian}
      */
     void addOnlyIn(String files, String kind, String name, String version) {

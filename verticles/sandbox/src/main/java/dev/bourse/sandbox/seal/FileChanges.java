@@ -63,7 +63,7 @@ public final class FileChanges {
         }
     }
 
-    /** The other changes, as lines such as {@code modified /home/me/trades.db}. Long lists are summarised by folder. */
+    /** The other changes, as lines such as {@code modified /srv/bot/trades.db}. Long lists are summarised by folder. */
     public List<String> discarded() throws IOException {
         Map<Kind, List<Path>> changes = new EnumMap<>(Kind.class);
         for (Path file : touched()) {

@@ -27,8 +27,15 @@ enum ProgramLauncher {
               sh -c "while [ -e $0 ]; do sleep 1; done" bourse-init >/dev/null 3>&- &
               (echo $$ >/proc/sys/kernel/ns_last_pid)
               trap : HUP INT QUIT TERM USR1 USR2
-              (exec unshare --mount-proc --propagation slave -- "$@" 2>&3 3>&-)
+              (exec "$@" 2>&3 3>&-)
               exit $?' "$0" \\
+            """;
+
+    /** Linux requires the access time option of the existing /proc, which {@code --mount-proc} cannot set. */
+    private static final String MOUNT_PROC = """
+            unshare --mount --propagation slave -- sh -ec '
+              mount -nt proc proc /proc 2>/dev/null || mount -nt proc -o noatime proc /proc
+              exec "$@"' sh \\
             """;
 
     /** A nested user namespace restores the user's IDs, with no right to change the network, mounts or PID 1. */
@@ -37,7 +44,7 @@ enum ProgramLauncher {
             """;
 
     List<String> command(Path namespaces, List<String> program) {
-        String script = JOIN + (this == ISOLATED_PROCESSES ? NEW_PID_NAMESPACE : "") + DROP_PRIVILEGES;
+        String script = JOIN + (this == ISOLATED_PROCESSES ? NEW_PID_NAMESPACE + MOUNT_PROC : "") + DROP_PRIVILEGES;
         return Stream.concat(Stream.of("sh", "-c", script, namespaces.toString()), program.stream())
                 .toList();
     }

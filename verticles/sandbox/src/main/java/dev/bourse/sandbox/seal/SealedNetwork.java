@@ -182,7 +182,8 @@ public final class SealedNetwork implements ProgramNetwork {
                 close();
                 throw cannotSeal(shared.text());
             }
-            notices.accept("Warning: process isolation is unavailable (" + isolated.text() + "), so the program can"
+            notices.accept("Warning: process isolation is unavailable ("
+                    + isolated.text().lines().findFirst().orElse("") + "), so the program can"
                     + " see and kill your other processes. In Docker, add --security-opt systempaths=unconfined.");
         }
         return this;
