@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -50,6 +52,12 @@ public record CrashTest(
         SandboxPool sandboxes, List<String> command, RunRules rules, int jobs, Optional<Dialect.Brokerage> brokerage) {
     /** The number of runs without faults. */
     private static final int BASELINES = 3;
+
+    /** A comparison with the baselines that has raised this many false alarms is no longer worth a re-run. */
+    private static final int MAX_FALSE_ALARMS = 2;
+
+    /** How many seeds each job may finish while an earlier seed is still running. */
+    private static final int LOOKAHEAD = 8;
 
     /** The test of a program of which nothing is known yet. */
     public CrashTest(SandboxPool sandboxes, List<String> command, RunRules rules, int jobs) {
@@ -122,18 +130,14 @@ public record CrashTest(
             onSeed.run();
             progress.accept(CrashReport.line(result));
         };
-        Gatherer<Trial, ?, TrialResult> running = Gatherers.mapConcurrent(jobs, trial -> {
-            TrialResult run = run(trial, baseline);
-            finished.add(run);
-            return run;
-        });
+
         Gatherer<TrialResult, ?, SeedResult> untilEnough = Gatherer.ofSequential((_, run, next) -> {
             SeedResult result = search.conclude(run);
             finished.remove(run);
             return next.push(result) && (result.failure().isEmpty() || failures.incrementAndGet() < maxFailures);
         });
         try {
-            trials.gather(running).gather(untilEnough).forEachOrdered(keep);
+            runAhead(trials, baseline, finished::add).gather(untilEnough).forEachOrdered(keep);
         } catch (CancellationException stopped) {
             finished.stream()
                     .map(SeedResult::withoutConfirmation)
@@ -141,6 +145,21 @@ public record CrashTest(
                     .forEach(keep);
         }
         return results;
+    }
+
+    /** Like {@link #runAll}, but a slow run does not leave the other jobs idle. One job never overlaps a re-run. */
+    private Stream<TrialResult> runAhead(Stream<Trial> trials, Baseline baseline, Consumer<TrialResult> onFinish) {
+        Semaphore idleJobs = new Semaphore(jobs);
+        return trials.peek(_ -> idleJobs.acquireUninterruptibly())
+                .gather(Gatherers.mapConcurrent(jobs == 1 ? 1 : LOOKAHEAD * jobs, trial -> {
+                    try {
+                        TrialResult run = run(trial, baseline);
+                        onFinish.accept(run);
+                        return run;
+                    } finally {
+                        idleJobs.release();
+                    }
+                }));
     }
 
     /** Remembers what the seeds so far have shown, so that no run is spent on showing it again. */
@@ -151,6 +170,7 @@ public record CrashTest(
         private final Set<List<Fault>> passed = new HashSet<>();
         private final Set<String> confirmed = new HashSet<>();
         private final Set<String> suspected = new HashSet<>();
+        private final List<CrashFinding.Kind> falseAlarms = new ArrayList<>();
 
         Search(SearchPlan plan, Baseline baseline, Consumer<String> progress) {
             this.plan = plan;
@@ -158,7 +178,8 @@ public record CrashTest(
             this.progress = progress;
         }
 
-        SeedResult conclude(TrialResult run) {
+        SeedResult conclude(TrialResult judged) {
+            TrialResult run = judged.doubting(kind -> Collections.frequency(falseAlarms, kind) >= MAX_FALSE_ALARMS);
             SeedResult seen = SeedResult.of(run);
             if (seen.failure()
                     .filter(failure -> confirmed.contains(failure.signature()))
@@ -178,6 +199,9 @@ public record CrashTest(
                     .toList();
             SeedResult result = SeedResult.of(run, found);
             result.failure().ifPresent(failure -> confirmed.add(failure.signature()));
+            if (result.failure().isEmpty()) {
+                run.findings().forEach(finding -> falseAlarms.add(finding.kind()));
+            }
             return result;
         }
     }

@@ -65,7 +65,7 @@ public record CrashFinding(
     }
 
     /** The same finding, which is only a suspicion unless the condition holds. */
-    public CrashFinding certainIf(boolean condition) {
+    CrashFinding certainIf(boolean condition) {
         return new CrashFinding(kind, rule, micros, phrase, certain && condition, orders, calls);
     }
 

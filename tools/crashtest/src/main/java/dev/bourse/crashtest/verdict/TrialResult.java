@@ -2,7 +2,11 @@ package dev.bourse.crashtest.verdict;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A run with its verdict.
@@ -37,5 +41,19 @@ public record TrialResult(
     /** This run without faults, with a baseline that also covers another baseline run. */
     public TrialResult alsoCovering(TrialResult other) {
         return new TrialResult(trial, took, evidence, findings, suspicions, baseline.with(other));
+    }
+
+    /** This run with its findings of some kinds demoted to suspicions. */
+    public TrialResult doubting(Predicate<CrashFinding.Kind> unreliable) {
+        Map<Boolean, List<CrashFinding>> byCertainty = Stream.concat(findings.stream(), suspicions.stream())
+                .map(each -> each.certainIf(!unreliable.test(each.kind())))
+                .collect(Collectors.groupingBy(CrashFinding::certain));
+        return new TrialResult(
+                trial,
+                took,
+                evidence,
+                byCertainty.getOrDefault(true, List.of()),
+                byCertainty.getOrDefault(false, List.of()),
+                baseline);
     }
 }
