@@ -765,7 +765,7 @@
         <field name="amount" id="2" type="int64" description="Dividend for a lot, or from version 4 the cash-in-lieu price of a pre-split lot, in ten thousandths of a quote unit. Otherwise 0"/>
         <field name="symbol" id="3" type="Symbol" description="New symbol, otherwise only zero bytes"/>
         <field name="newShares" id="4" type="int32" description="A split gives this number of shares for oldShares, 1 to 10,000. Otherwise 0"/>
-        <field name="oldShares" id="5" type="int32" description="For a split 1 to 10,000, and not the same as newShares. Otherwise 0"/>
+        <field name="oldShares" id="5" type="int32" description="For a split 1 to 10,000, and not the same as newShares. From version 4, 1,000 for a dividend whose amount is for 1,000 lots. Otherwise 0"/>
         <field name="instrumentId" id="6" type="int32" description="The instrument. A split or a dividend concerns all instruments with its base asset"/>
         <field name="exDate" id="7" type="int32" description="The first trading date with the new terms in days since 1970, after the present one. 0 means now"/>
         <field name="kind" id="8" type="ActionKind" description="Kind of the action"/>
@@ -1635,7 +1635,7 @@
         <field name="amount" id="6" type="int64" description="Dividend for a lot, or from version 4 the cash-in-lieu price of a pre-split lot, in ten thousandths of a quote unit. Otherwise 0"/>
         <field name="symbol" id="7" type="Symbol" description="New symbol, otherwise only zero bytes"/>
         <field name="newShares" id="8" type="int32" description="A split gives this number of shares for oldShares, 1 to 10,000. Otherwise 0"/>
-        <field name="oldShares" id="9" type="int32" description="For a split 1 to 10,000, and not the same as newShares. Otherwise 0"/>
+        <field name="oldShares" id="9" type="int32" description="For a split 1 to 10,000, and not the same as newShares. From version 4, 1,000 for a dividend whose amount is for 1,000 lots. Otherwise 0"/>
         <field name="formerSymbol" id="10" type="Symbol" description="Symbol of the instrument before this output"/>
         <field name="instrumentId" id="11" type="int32" description="The instrument"/>
         <field name="assetId" id="12" type="int32" description="Its base asset"/>

@@ -1,5 +1,7 @@
 package dev.bourse.alpaca;
 
+import java.util.List;
+
 import dev.bourse.alpaca.protocol.AlpacaError;
 import dev.bourse.alpaca.protocol.AlpacaFields;
 import dev.bourse.alpaca.protocol.AlpacaFrames;
@@ -111,13 +113,25 @@ final class AlpacaRoutes {
         AlpacaRequest request = new AlpacaRequest(
                 caller, found.variable(), AlpacaFields.ofQuery(http.query()), AlpacaFields.ofBody(body));
         venue.requireCurrent();
-        CallTable.Action action = found.call().read(request);
+        return venue.listStocks(namedStocks(http.method(), path, request)).compose(_ -> run(context, found, request));
+}
+
+/** The symbols that a request needs as stocks. A filter of orders, positions or news lists nothing. */
+private static List<String> namedStocks(HttpMethod method, String path, AlpacaRequest request) {
+ if (path.startsWith("/v2/stocks/") || path.startsWith("/v2/assets/")) {
+   return request.variable().isEmpty() ? request.query().list("symbols") : List.of(request.variable());
+ }
+ return method.equals(HttpMethod.POST) ? request.body().text("symbol").stream().toList() : List.of();
+}
+
+private Future<String> run(RoutingContext context, CallTable.Found found, AlpacaRequest request) {
+CallTable.Action action = found.call().read(request);
         request.query().requireAllRead();
         request.body().requireAllRead();
         return action.run().map(result -> {
             String json = found.status() == CallTable.NO_CONTENT ? "" : Json.encode(result);
             answered.increment();
-            caller.answered(json.length());
+            request.caller().answered(json.length());
             DialectHttp.end(context.response().setStatusCode(found.status()), json);
             return json;
         });

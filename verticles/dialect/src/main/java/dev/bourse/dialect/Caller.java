@@ -1,5 +1,7 @@
 package dev.bourse.dialect;
 
+import dev.bourse.dialect.BrokerRouting.Transit;
+
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.identity.Signatures;
@@ -25,8 +27,8 @@ public final class Caller {
     final Address address;
     private final FrontHeaders front;
 
-    /** The values of {@link #STAND_IN} and {@link #MACHINE}, each empty if there is none. */
-    private record FrontHeaders(String standIn, String machine) {}
+    /** The values of {@link #STAND_IN}, {@link #MACHINE} and {@link BrokerRouting#HEADER}, each empty if absent. */
+    private record FrontHeaders(String standIn, String machine, String transit) {}
 
     /** The sender of a request that has not been authenticated. */
     Caller(TradingVenue venue, Address address, MultiMap headers) {
@@ -35,8 +37,8 @@ public final class Caller {
         principal = Principal.PUBLIC;
         front = venue.isSandbox()
                 ? new FrontHeaders(
-                        Objects.toString(headers.get(STAND_IN), ""), Objects.toString(headers.get(MACHINE), ""))
-                : new FrontHeaders("", "");
+                        Objects.toString(headers.get(STAND_IN), ""), Objects.toString(headers.get(MACHINE), ""), Objects.toString(headers.get(BrokerRouting.HEADER), ""))
+                : new FrontHeaders("", "", "");
     }
 
     private Caller(Caller anonymous, Principal principal) {
@@ -122,7 +124,13 @@ public final class Caller {
         return signatures().isBoundToNetworks(principal);
     }
 
-    /** The caller's account and orders. */
+    /** How a broker routes this request's new order to the exchange. */
+public Transit orderTransit() { return Transit.parse(front.transit()).orElse(Transit.IMMEDIATE); }
+
+/** How a broker routes this request's cancel or replace to the exchange. */
+public Transit changeTransit() { return Transit.parse(front.transit()).orElseGet(venue.routing()::ofChange); }
+
+/** The caller's account and orders. */
     public AccountTrader trader() {
         return new AccountTrader(this, /* borrows= */ false);
     }

@@ -1,5 +1,7 @@
 package dev.bourse.dialect;
 
+import java.util.function.IntPredicate;
+
 import dev.bourse.dialect.market.MarketNews;
 import dev.bourse.dialect.market.PublicMarketHost;
 import dev.bourse.gateway.GatewayServices;
@@ -45,18 +47,13 @@ public final class DialectServer {
         return server;
     }
 
-    /**
-     * Lets a simulated market trade an instrument only once a client has named it.
-     *
-     * @param activate gets each symbol that a client names. Returns true if it has sent the exchange commands for it,
-     *     whose outputs the client must see
-     */
-    public Future<Void> onDemand(Predicate<String> activate) {
-        return venue.gateway.call(() -> {
-            venue.activateWith(activate);
-            return Future.succeededFuture();
-        });
-    }
+    /** Connects the dialects to a simulated market. */
+public Future<Void> onDemand(OnDemandMarket market) {
+return venue.gateway.call(() -> { venue.simulateWith(market); return Future.succeededFuture(); });
+}
+
+/** Delivers the pending broker requests of some accounts now. Completes when the exchange has processed them. */
+public Future<Void> flushRouting(IntPredicate accounts) { return venue.gateway.call(() -> venue.routing().flush(accounts)); }
 
     /** Takes the news that the dialects show. */
     public MarketNews news() {

@@ -49,12 +49,12 @@ public final class TradingVenue {
     private final Clock clock;
     private final Telemetry telemetry;
     private final boolean sandbox;
-    private final VenueFacts facts;
+    private final VenueFacts facts; private final BrokerRouting routing;
     private final MarketNews news = new MarketNews();
     private final List<Long> timers = new ArrayList<>();
     private Future<Void> synchronising = Future.succeededFuture();
     private boolean synchronisingWaits;
-    private Predicate<String> activation = _ -> false;
+    private OnDemandMarket onDemand = new OnDemandMarket() {};
     private Future<Void> activated = Future.succeededFuture();
 
     TradingVenue(
@@ -65,7 +65,7 @@ public final class TradingVenue {
             Telemetry telemetry,
             boolean sandbox) {
         this.sandbox = sandbox;
-        this.facts = facts;
+        this.facts = facts; routing = new BrokerRouting(gateway.context().owner(), () -> onDemand.routingDelay());
         this.gateway = gateway;
         this.market = market;
         this.clock = clock;
@@ -130,15 +130,23 @@ public final class TradingVenue {
     /** The instrument with a current or former symbol. Fails if there is none, or if its prices are not decimals. */
     public ListedInstrument instrument(String symbol) {
         ListedInstrument instrument = model().tradable(symbol);
-        if (activation.test(instrument.symbol())) {
+        if (onDemand.activate(instrument.symbol())) {
             activated = synchronise();
         }
         return instrument;
     }
 
-    void activateWith(Predicate<String> activate) {
-        activation = activate;
-    }
+void simulateWith(OnDemandMarket simulated) { onDemand = simulated; }
+
+/** Lets a sandbox list the unknown stocks among these symbols. Completes when the gateway knows them. */
+public Future<Void> listStocks(Collection<String> symbols) {
+  List<String> unknown = symbols.stream().filter(symbol -> sandbox && model().instrument(symbol).isEmpty()).toList();
+  return unknown.isEmpty() ? Future.succeededFuture()
+     : Future.fromCompletionStage(onDemand.listStocks(unknown).toCompletionStage(), gateway.context());
+}
+
+/** The requests that a broker has accepted, but not yet delivered to the exchange. */
+public BrokerRouting routing() { return routing; }
 
     /** The filters that a sandbox's scenario gives to an instrument, by type. A real market has none. */
     public Map<String, JsonObject> filters(ListedInstrument instrument) {
@@ -235,7 +243,7 @@ public final class TradingVenue {
     }
 
     Future<Void> close() {
-        timers.forEach(vertx()::cancelTimer);
+        timers.forEach(vertx()::cancelTimer); routing.close();
         return market.stop().mapEmpty();
     }
 

@@ -1,5 +1,7 @@
 package dev.bourse.sandbox;
 
+import java.util.function.IntPredicate;
+
 import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.DialectServer;
 import dev.bourse.dialect.Dialects;
@@ -69,7 +71,7 @@ final class Generation implements Backends {
     private final Map<Backend, Dialect.Brokerage> brokerages = new ConcurrentHashMap<>();
     private final Set<OptionalInt> welcomed = ConcurrentHashMap.newKeySet();
     private boolean stopping;
-    private @Nullable EmbeddedGateway gateway;
+    private @Nullable EmbeddedGateway gateway; private @Nullable DialectServer dialects;
     private @Nullable EmbeddedMarketData marketData;
 
     /** The resources that all generations of a sandbox share, because they are slow to create. */
@@ -198,7 +200,7 @@ final class Generation implements Backends {
                         market.limits().past(),
                         shared.blueprint().filters()),
                 telemetry);
-        stops.push(server::stop);
+        dialects = server; stops.push(server::stop);
         AtomicLong stories = new AtomicLong();
         Future<Void> news = market.onNews(headline -> server.news()
                 .add(new MarketNews.Story(
@@ -209,7 +211,7 @@ final class Generation implements Backends {
                         headline.text(),
                         "",
                         "")));
-        return news.compose(_ -> server.onDemand(market::activate))
+        return news.compose(_ -> server.onDemand(market))
                 .compose(_ -> Future.all(apis.keySet().stream()
                         .map(name -> server.port(name).map(port -> ports.put(new Backend(name), port)))
                         .toList()));
@@ -229,7 +231,7 @@ final class Generation implements Backends {
 
     /** The present state, from which another generation can start. */
     Future<Saved> save() {
-        return market.save()
+        return flushRouting(_ -> true).compose(_ -> market.save())
                 .compose(inputLog -> gateway()
                         .copyStores()
                         .map(stores -> new Saved(shared.blueprint(), inputLog, market.pace(), stores)));
@@ -256,7 +258,9 @@ final class Generation implements Backends {
                 : market.welcome(brokerage, account).onSuccess(_ -> welcomed.add(account));
     }
 
-    @Override
+    @Override public Future<Void> flushRouting(IntPredicate accounts) { return Objects.requireNonNull(dialects).flushRouting(accounts); }
+
+@Override
     public SandboxMarket market() {
         return market;
     }

@@ -64,7 +64,9 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
             boolean open,
             boolean own) {
 
-        public boolean traded() {
+        private static final int UUID_LENGTH = 36;
+
+public boolean traded() {
             return filled.signum() > 0;
         }
 
@@ -78,7 +80,9 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
         }
 
         public List<String> ids() {
-            return Stream.concat(Stream.of(id), dialectIds.values().stream()).toList();
+            // A broker that names an order before the core has it passes that UUID on as the client order id.
+Stream<String> ofBroker = Stream.of(clientOrderId).filter(name -> name.length() == UUID_LENGTH);
+return Stream.concat(Stream.concat(Stream.of(id), dialectIds.values().stream()), ofBroker).toList();
         }
 
         /** The id by which the clients of an API know it. */

@@ -35,6 +35,9 @@ public final class Referee {
     /** A program that holds still after a failed cancel may wait to repeat it, and gets this many times the grace. */
     private static final int GRACES_FOR_A_CANCEL = 5;
 
+    /** A strategy may wait this many times the duration for its first signal. */
+    private static final int DURATIONS_FOR_A_SIGNAL = 9;
+
     /** The stages of a run, in their order. */
     public enum Stage {
         /** The program has not connected yet. */
@@ -133,7 +136,7 @@ public final class Referee {
         Duration forOrders = evidence.history().orders().stream()
                 .findFirst()
                 .map(first -> sinceConnection(first.micros()).plus(half))
-                .orElse(rules.duration().multipliedBy(2));
+                .orElse(rules.duration().multipliedBy(startsQuickly() ? 2 : DURATIONS_FOR_A_SIGNAL));
         Duration forFaults = evidence.transcript().fired().stream()
                 .map(fired -> sinceConnection(fired.micros())
                         .plus(
@@ -144,6 +147,17 @@ public final class Referee {
                 .orElse(trial.faults().isEmpty() ? Duration.ZERO : rules.duration())
                 .plus(half);
         return Collections.max(List.of(rules.duration(), forOrders, forFaults));
+    }
+
+    /** Whether the baseline shows that the program does not wait long for a signal before its first order. */
+    private boolean startsQuickly() {
+        long half = TimeUnit.MICROSECONDS.convert(rules.duration()) / 2;
+        return baseline.conduct()
+                .filter(usual -> usual.orderCalls().isEmpty()
+                        || usual.orderCalls().getFirst().micros()
+                                        - usual.calls().getFirst().micros()
+                                < half)
+                .isPresent();
     }
 
     private Duration sinceConnection(long micros) {

@@ -190,8 +190,7 @@ final class StockActions {
 
     private BigDecimal rate(CorporateAction dividend) {
         return StockMessages.plain(
-                BigDecimal.valueOf(dividend.terms().amount(), decimals + CorporateAction.DIVIDEND_DECIMALS)
-                        .divide(lot, MathContext.DECIMAL64));
+                dividend.terms().perLot().movePointLeft(decimals).divide(lot, MathContext.DECIMAL64));
     }
 
     private static LocalDate dateOf(CorporateAction action) {

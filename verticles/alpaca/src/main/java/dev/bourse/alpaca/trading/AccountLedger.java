@@ -179,8 +179,7 @@ final class AccountLedger {
         } else if (event.cause() == BalanceEvent.Cause.FRACTION) {
             add(event, 0, "CIL", paid.put("description", "Cash for a fraction of a share"));
         } else {
-            BigDecimal ofLot =
-                    asset.step().times(action.terms().amount()).movePointLeft(CorporateAction.DIVIDEND_DECIMALS);
+            BigDecimal ofLot = action.terms().perLot().movePointLeft(asset.decimals());
             BigDecimal ofShare = AccountFigures.ratio(ofLot, stock.lot().size());
             add(event, 0, "DIV", paid.put("qty", text(quantity(stock))).put("per_share_amount", text(ofShare)));
         }

@@ -23,7 +23,7 @@ final class AlpacaOrder {
     /** Whether it reduces a position. */
     final boolean closes;
 
-    final long createdMicros;
+    long createdMicros;
     /** Its place among all orders of the account. */
     long serial;
 
@@ -51,7 +51,19 @@ final class AlpacaOrder {
     @Nullable
     String replacedBy;
 
-    /** The first five are those of an open order. */
+    /** Whether the exchange has yet to receive it. The exchange's order then takes its place and its id. */
+boolean inTransit;
+
+/** Whether a cancel is on its way to the exchange. The order still trades, and holds its shares. */
+boolean cancelPending;
+
+/** The order in transit that is to replace it. */
+@Nullable AlpacaOrder replacement;
+
+/** Why the exchange rejected it, or empty. */
+String rejection = "";
+
+/** The first five are those of an open order. */
     enum Status {
         PENDING_NEW,
         /** It waits for the market to open. */
@@ -62,8 +74,7 @@ final class AlpacaOrder {
         PARTIALLY_FILLED,
         FILLED,
         CANCELED,
-        EXPIRED,
-        REPLACED;
+        EXPIRED, REJECTED, REPLACED;
 
         String wireName() {
             return name().toLowerCase(Locale.ROOT);
@@ -83,9 +94,8 @@ final class AlpacaOrder {
     }
 
     /** The order that replaces this one. It takes over what has been filled. */
-    AlpacaOrder successor(AlpacaTerms changed, AccountEvent cause) {
-        AlpacaIds version = new AlpacaIds(key.kind(), key.number(), cause.sequence());
-        AlpacaOrder next = new AlpacaOrder(group, version, buy, closes, changed, cause.timeMicros());
+    AlpacaOrder successor(AlpacaTerms changed, long version, long micros) {
+AlpacaOrder next = new AlpacaOrder(group, new AlpacaIds(key.kind(), key.number(), version), buy, closes, changed, micros);
         next.timeInForce = timeInForce;
         next.extendedHours = extendedHours;
         next.notional = notional;
@@ -110,7 +120,21 @@ final class AlpacaOrder {
         return isOpen() && status != Status.HELD;
     }
 
-    BigDecimal remaining() {
+    /** The status that clients see. As in FIX, a pending change takes precedence. */
+String shownStatus() {
+ if (isOpen() && cancelPending) { return "pending_cancel"; }
+ return isOpen() && replacement != null ? "pending_replace" : status.wireName();
+}
+
+/** Whether it waits to replace an order that is still working. */
+boolean isPendingReplacement() { return inTransit && replaces != null; }
+
+/** The estimated buying power in dollars that it would hold with these terms. */
+BigDecimal cost(AlpacaTerms with) {
+ return closes ? BigDecimal.ZERO : with.quantity().subtract(filled).multiply(with.likelyPrice(group.stock));
+}
+
+BigDecimal remaining() {
         return terms.quantity().subtract(filled);
     }
 
@@ -128,7 +152,7 @@ final class AlpacaOrder {
     }
 
     JsonObject document() {
-        return new JsonObject()
+        return (rejection.isEmpty() ? new JsonObject() : JsonObject.of("detail", rejection))
                 .put("id", id)
                 .put("client_order_id", clientId)
                 .put("created_at", time(createdMicros))
@@ -137,7 +161,7 @@ final class AlpacaOrder {
                 .put("filled_at", timeOf(Status.FILLED))
                 .put("expired_at", timeOf(Status.EXPIRED))
                 .put("canceled_at", timeOf(Status.CANCELED))
-                .putNull("failed_at")
+                .put("failed_at", timeOf(Status.REJECTED))
                 .put("replaced_at", timeOf(Status.REPLACED))
                 .put("replaced_by", replacedBy)
                 .put("replaces", replaces)
@@ -156,7 +180,7 @@ final class AlpacaOrder {
                 .put("time_in_force", timeInForce)
                 .put("limit_price", optional(terms.limit()))
                 .put("stop_price", optional(terms.stop()))
-                .put("status", status.wireName())
+                .put("status", shownStatus())
                 .put("extended_hours", extendedHours)
                 .putNull("legs")
                 .put("trail_percent", optional(terms.trailPercent()))

@@ -1,5 +1,9 @@
 package dev.bourse.alpaca.trading;
 
+import java.util.stream.Stream;
+
+import dev.bourse.gateway.model.ListedInstrument;
+
 import java.math.BigDecimal;
 
 /** What a replace can change in an order, in shares, dollars and percent. A number is 0 if the order lacks it. */
@@ -33,7 +37,12 @@ record AlpacaTerms(
                 : new AlpacaTerms(quantity, limit, stop, price, percent);
     }
 
-    boolean trails() {
+    /** The limit, or else the stop price, or else the stock's last price. */
+BigDecimal likelyPrice(ListedInstrument stock) {
+return Stream.of(limit, stop).filter(price -> price.signum() != 0).findFirst().orElse(StockAssets.lastPrice(stock));
+}
+
+boolean trails() {
         return trailPrice.signum() != 0 || trailPercent.signum() != 0;
     }
 

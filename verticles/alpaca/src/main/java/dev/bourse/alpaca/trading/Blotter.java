@@ -1,5 +1,7 @@
 package dev.bourse.alpaca.trading;
 
+import dev.bourse.dialect.BrokerRouting.Transit;
+
 import dev.bourse.alpaca.protocol.AlpacaError;
 import dev.bourse.alpaca.protocol.AlpacaIds;
 import dev.bourse.dialect.AccountTrader;
@@ -67,7 +69,15 @@ final class Blotter {
             return Future.failedFuture(
                     AlpacaError.tooManyRequests().because(MAX_WAITING + " requests are not answered yet"));
         }
-        waiting++;
+        return enqueue(task);
+}
+
+/** Runs a task in its turn after a routing delay. The task's request was accepted, so no limit applies. */
+void afterTransit(Transit transit, Supplier<Future<Void>> arrival) {
+ venue.routing().schedule(account.id(), transit.delay(), () -> enqueue(arrival));
+}
+
+private <T> Future<T> enqueue(Supplier<Future<T>> task) { waiting++;
         Future<T> result = turns.transform(_ -> inDoubt ? synchronise().onSuccess(_ -> inDoubt = false) : catchUp())
                 .compose(_ -> task.get());
         turns = result.andThen(ended -> {

@@ -1,5 +1,7 @@
 package dev.bourse.alpaca.trading;
 
+import java.math.BigDecimal;
+
 import dev.bourse.alpaca.protocol.AlpacaRequest;
 import dev.bourse.alpaca.protocol.CallTable.Action;
 import dev.bourse.dialect.AccountTrader;
@@ -41,7 +43,13 @@ final class Blotters {
         return fresh;
     }
 
-    /** The action of a query, which needs the right to read the account. */
+    /** See {@link AlpacaOrders#costInTransit}. */
+BigDecimal costInTransit(Account account) {
+ Blotter known = byAccount.get(account.id());
+ return known == null ? BigDecimal.ZERO : known.orders.costInTransit();
+}
+
+/** The action of a query, which needs the right to read the account. */
     Action reading(AlpacaRequest request, Function<Blotter, Future<?>> query) {
         return () -> request.trader().read(this::of).compose(blotter -> blotter.inTurn(() -> query.apply(blotter)));
     }

@@ -14,7 +14,10 @@ final class OrderGroup {
     /** The core's id of the first order. */
     final long id;
 
-    final ListedInstrument stock;
+    /** The number in the ids of its orders. It differs from the core's id if the order has been in transit. */
+long number;
+
+final ListedInstrument stock;
     /** Empty for a simple order, or else {@code bracket}, {@code oco} or {@code oto}. */
     final String orderClass;
 
@@ -23,7 +26,7 @@ final class OrderGroup {
     long exitId;
 
     OrderGroup(long id, ListedInstrument stock, String orderClass) {
-        this.id = id;
+        this.id = id; number = id;
         this.stock = stock;
         this.orderClass = orderClass;
     }

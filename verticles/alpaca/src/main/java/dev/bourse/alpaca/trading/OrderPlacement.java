@@ -1,5 +1,15 @@
 package dev.bourse.alpaca.trading;
 
+import java.util.function.Supplier;
+
+import java.util.function.Consumer;
+
+import dev.bourse.alpaca.trading.AlpacaOrders.SentTerms;
+import dev.bourse.gateway.model.Order;
+
+import dev.bourse.dialect.BrokerRouting.Transit;
+import dev.bourse.dialect.Caller;
+
 import static dev.bourse.alpaca.protocol.AlpacaValues.text;
 import static dev.bourse.alpaca.trading.OrderTicket.rule;
 
@@ -47,25 +57,44 @@ final class OrderPlacement {
     Action place(AlpacaRequest request) {
         OrderTicket ticket = OrderTicket.read(request.body(), assets);
         return blotters.trading(
-                request, AccountTrader.Operation.PLACE, blotter -> place(request.trader(), blotter, ticket));
+                request, AccountTrader.Operation.PLACE, blotter -> place(request.caller(), blotter, ticket));
     }
 
     /** Call it during a turn. The answer has the order as it was before any trade, as at Alpaca. */
-    Future<JsonObject> place(AccountTrader trader, Blotter blotter, OrderTicket ticket) {
+    Future<JsonObject> place(Caller caller, Blotter blotter, OrderTicket ticket) {
         requireUnused(blotter, ticket.clientId());
         checkHours(ticket);
         BrokerRules rules = BrokerRules.of(blotter, ticket.stock());
         rules.check(ticket);
-        return trader.onMargin()
-                .place(body(ticket, rules.closes(ticket.buy())), Map.of())
-                .recover(failure -> Future.failedFuture(explain(failure, blotter.account, ticket)))
-                .compose(order -> blotter.answer(new AlpacaOrders.SentTerms(
-                        new AlpacaIds(Kind.ORDER, order.id(), 0),
-                        ticket.clientId(),
-                        ticket.timeInForce(),
-                        ticket.extendedHours(),
-                        ticket.notional())));
-    }
+        boolean closes = rules.closes(ticket.buy());
+Map<String, Object> body = body(ticket, closes);
+Transit transit = caller.orderTransit();
+if (!closes && (!transit.isImmediate() || blotter.orders.costInTransit().signum() > 0)) {
+  figures.requireBuyingPower(blotter.account, ticket.quantity().multiply(ticket.likelyPrice()));
+}
+Supplier<Future<Order>> send = () -> caller.trader().onMargin().place(body, Map.of())
+  .recover(failure -> Future.failedFuture(explain(failure, blotter.account, ticket)));
+if (transit.isImmediate()) {
+  return send.get().compose(order -> blotter.answer(SentTerms.of(new AlpacaIds(Kind.ORDER, order.id(), 0), ticket)));
+}
+AlpacaOrder order = blotter.orders.addInTransit(ticket, closes);
+body.put("clientOrderId", order.id);
+blotter.afterTransit(transit, () -> !order.isOpen() ? Future.succeededFuture() : deliver(transit,
+   () -> send.get().compose(_ -> blotter.answer(SentTerms.of(order.key, ticket))),
+   reason -> blotter.orders.reject(order, reason)));
+return Future.succeededFuture(order.nested());
+}
+
+/** Sends a request whose transit has ended. The client already has its response, so a failure goes to {@code reject}. */
+static Future<Void> deliver(Transit transit, Supplier<Future<JsonObject>> send, Consumer<String> reject) {
+ return Future.succeededFuture()
+   .compose(_ -> transit.rejected() ? Future.<JsonObject>failedFuture(AlpacaError.unprocessable("rejected by the execution venue")) : send.get())
+   .<Void>mapEmpty()
+   .recover(failure -> {
+     reject.accept(String.valueOf(AlpacaError.from(failure).getMessage()));
+     return Future.succeededFuture();
+   });
+}
 
     static void requireUnused(Blotter blotter, String clientId) {
         if (!clientId.isEmpty() && blotter.orders.ofClient(clientId).isPresent()) {

@@ -56,7 +56,7 @@ final class PositionCalls {
     }
 
     Action close(AlpacaRequest request) {
-        BigDecimal quantity = OrderTicket.positive(request.query(), "qty");
+        ListedInstrument stock = assets.find(request.variable(), notFound(request.variable())); BigDecimal quantity = OrderTicket.quantity(request.query(), stock);
         BigDecimal percent = OrderTicket.positive(request.query(), "percentage");
         if (percent.compareTo(ALL_PERCENT) > 0) {
             throw AlpacaError.invalid("percentage must be between 0 and 100, but is " + percent.toPlainString());
@@ -64,7 +64,7 @@ final class PositionCalls {
         if (quantity.signum() != 0 && percent.signum() != 0) {
             throw AlpacaError.invalid("only one of qty or percentage is accepted");
         }
-        ListedInstrument stock = assets.find(request.variable(), notFound(request.variable()));
+        
         return blotters.trading(
                 request,
                 AccountTrader.Operation.PLACE,
@@ -107,7 +107,7 @@ final class PositionCalls {
         }
         BigDecimal quantity = part.apply(position.abs());
         OrderTicket.rule(quantity.signum() > 0, "percentage must be at least one share of the position");
-        return placement.place(request.trader(), blotter, OrderTicket.market(stock, position.signum() < 0, quantity));
+        return placement.place(request.caller(), blotter, OrderTicket.market(stock, position.signum() < 0, quantity));
     }
 
     private List<ListedInstrument> held(Account account) {

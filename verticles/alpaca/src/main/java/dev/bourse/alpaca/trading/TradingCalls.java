@@ -13,9 +13,9 @@ public final class TradingCalls {
         MarketHours hours = new MarketHours(venue);
         StockAssets assets = new StockAssets(venue);
         Blotters blotters = new Blotters(venue, hours);
-        AccountFigures figures = new AccountFigures(venue, assets);
+        AccountFigures figures = new AccountFigures(venue, assets, blotters);
         OrderPlacement placement = new OrderPlacement(hours, assets, blotters, figures);
-        OrderChanges changes = new OrderChanges(blotters);
+        OrderChanges changes = new OrderChanges(blotters, figures);
         OrderQueries queries = new OrderQueries(blotters);
         PositionCalls positions = new PositionCalls(assets, figures, blotters, placement, changes);
         ActivityCalls activities = new ActivityCalls(blotters);

@@ -24,7 +24,10 @@ public interface Backends {
         return Future.succeededFuture();
     }
 
-    /** Where the faults happen that need a trade or a halt. */
+    /** Delivers the requests of some accounts that are pending at a broker, and waits for the exchange. */
+default Future<Void> flushRouting(IntPredicate accounts) { return Future.succeededFuture(); }
+
+/** Where the faults happen that need a trade or a halt. */
     SandboxMarket market();
 
     /** Whether its accounts come from a save, and so have their past already. */

@@ -1,5 +1,7 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.dialect.BrokerRouting;
+
 import dev.bourse.dialect.Caller;
 import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.Dialects;
@@ -360,7 +362,7 @@ public final class Front extends VerticleBase {
                 .errorHandler(400, request -> Responses.fail(request, Problem.of(ErrorCode.MALFORMED_REQUEST)));
         control.accept(router);
         router.route().handler(routing -> {
-            MultiMap headers = routing.request().headers().remove(Caller.STAND_IN);
+            MultiMap headers = routing.request().headers().remove(Caller.STAND_IN).remove(BrokerRouting.HEADER);
             standIn.filter(_ -> !formatOf(routing).equals(bourse)).ifPresent(key -> headers.set(Caller.STAND_IN, key));
             route(routing, trader, connectors);
         });

@@ -1,5 +1,7 @@
 package dev.bourse.sandbox.market;
 
+import dev.bourse.simulator.FlowInstrument;
+
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.message.CommandWriter;
@@ -56,7 +58,10 @@ public final class DrivenMarket {
     private static final long MAX_REPLAYED_COMMANDS = 20_000_000;
     /** The most actions of the flow that run while a client's command waits. */
     private static final int SLICE = 100;
-    /** The gateway counts its own correlation ids from 1. */
+    /** How long watched instruments stay busy without a renewal. It keeps a step of days cheap. */
+private static final long WATCH_MICROS = 15 * 60_000_000L;
+
+/** The gateway counts its own correlation ids from 1. */
     static final long CORRELATION = 1L << 62;
 
     private final byte[] written = new byte[CommandWriter.LONGEST];
@@ -80,7 +85,7 @@ public final class DrivenMarket {
     /** The steps that happen only once, and have happened. */
     private final Set<String> done = new HashSet<>();
 
-    private boolean remembers;
+    private boolean remembers; private long watchedUntil = OrderFlow.NEVER;
 
     /** Lists the instruments and opens the accounts. The flow waits for {@link #begin}. */
     DrivenMarket(
@@ -237,7 +242,20 @@ public final class DrivenMarket {
         }
     }
 
-    /** Lets the instruments that nobody has asked for so far be idle until somebody does. */
+    /** Makes an instrument that a client has asked for trade as often as a liquid one. */
+void watch(int instrument) {
+ activate(instrument);
+ if (flow instanceof Crowd crowd) { remember(market -> market.watch(instrument)); crowd.watch(instrument); extendWatch(crowd); }
+}
+
+/** Keeps the watched instruments busy. Call it regularly while the market runs. */
+void renewWatch() {
+ if (now() > watchedUntil - WATCH_MICROS / 2 && flow instanceof Crowd crowd) { remember(DrivenMarket::renewWatch); extendWatch(crowd); }
+}
+
+private void extendWatch(Crowd crowd) { watchedUntil = now() + WATCH_MICROS; crowd.tradeWatchedUntil(now(), watchedUntil); }
+
+/** Lets the instruments that nobody has asked for so far be idle until somebody does. */
     void tradeOnDemand() {
         if (flow instanceof Crowd crowd) {
             remember(DrivenMarket::tradeOnDemand);
@@ -258,7 +276,7 @@ public final class DrivenMarket {
     /** Gives stocks that were just listed their past and their crowd. */
     void admit(List<CrowdStock> stocks) {
         remember(market -> market.admit(stocks));
-        past.add(blueprint.simulation(stocks, origin.seed(), now()));
+        past.add(stocks, blueprint.simulation(stocks, origin.seed(), now()));
         if (flow instanceof Crowd crowd) {
             List<FlowStart.Listed> listed = stocks.stream()
                     .map(stock -> {
@@ -375,12 +393,16 @@ public final class DrivenMarket {
         return IntStream.rangeClosed(house() - flow.accounts(), house()).boxed().toList();
     }
 
-    /** Lists the broker's stocks if a test names one before the broker's first client has come. */
-    void listIfBrokers(String symbol) {
-        if (blueprint.brokerStocks().stream().anyMatch(stock -> stock.symbol().equals(symbol))) {
-            new StockBroker(this).listStocks();
-        }
-    }
+    /** Lists the broker's stocks if a test names one before any client has. After that, it lists any other ticker. */
+void listIfBrokers(String symbol) {
+StockBroker broker = new StockBroker(this);
+if (blueprint.brokerStocks().stream().anyMatch(stock -> stock.symbol().equals(symbol))) {
+broker.listStocks();
+} else if (done.contains(StockBroker.LISTING) && broker.assetId(symbol) < 0) { broker.listTickers(List.of(symbol)); }
+}
+
+/** A live, thread-safe view of the blueprint's instruments and the tickers listed on demand. */
+List<FlowInstrument> instruments() { return past.instruments(); }
 
     /** The number of an instrument. Throws a {@link Problem} if there is none with this symbol. */
     public int instrument(String symbol) {

@@ -1,5 +1,7 @@
 package dev.bourse.sandbox.market;
 
+import dev.bourse.exchange.matching.OrderRequest;
+
 import dev.bourse.dialect.Dialects;
 import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.exchange.matching.OrderBook;
@@ -87,7 +89,7 @@ public final class HouseFaults {
 
     /** The books that trade now: that of a symbol, or all if it is empty. */
     private static Stream<TradedBook> books(DrivenMarket market, String symbol) {
-        return market.blueprint().instruments().stream()
+        return market.instruments().stream()
                 .filter(each -> (symbol.isEmpty() || each.symbol().equals(symbol))
                         && market.view().instrumentId(each.symbol()) >= 0)
                 .map(each -> new TradedBook(market, each, market.instrument(each.symbol())))
@@ -173,7 +175,7 @@ public final class HouseFaults {
             }
             long lots = new BigDecimal(order.quantity())
                     .divide(instrument.lot(), 0, RoundingMode.DOWN)
-                    .min(BigDecimal.valueOf(Integer.MAX_VALUE))
+                    .min(BigDecimal.valueOf(OrderRequest.MAX_QUANTITY))
                     .longValue();
             long inside = buys ? book().grid().floor(best - 1) : book().grid().ceil(best + 1);
             boolean hasRoom = inside > 0 && inside != book().bestPrice(other.opposite());

@@ -140,7 +140,7 @@ public final class Interventions {
     /** Shares are booked at the current price, so that they show no profit. */
     private long cost(Asset asset, long units) {
         return market.blueprint()
-                .instrumentOf(asset.symbol())
+                .instrumentOf(asset.symbol(), market.instruments())
                 .filter(traded -> view.instrumentId(traded.symbol()) >= 0)
                 .map(traded -> traded.price(price(market.instrument(traded.symbol())))
                         .multiply(asset.step().times(units))
@@ -254,7 +254,7 @@ public final class Interventions {
     /** The crowd and the house could not afford much higher prices. */
     private void requireAffordable(String symbol, BigDecimal percent, long target) {
         if (percent.signum() > 0
-                && market.blueprint().instruments().stream()
+                && market.instruments().stream()
                         .anyMatch(listed ->
                                 listed.symbol().equals(symbol) && target / MAX_RISE > listed.referencePrice())) {
             throw Problem.of(
@@ -277,7 +277,7 @@ public final class Interventions {
     /** The lots of the house's smallest order. */
     private long share(int instrument) {
         String symbol = view.instrumentSymbol(instrument);
-        return market.blueprint().instruments().stream()
+        return market.instruments().stream()
                 .filter(listed -> listed.symbol().equals(symbol))
                 .mapToLong(FlowInstrument::shareLots)
                 .findFirst()

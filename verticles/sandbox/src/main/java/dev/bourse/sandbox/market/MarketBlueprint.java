@@ -236,20 +236,15 @@ public final class MarketBlueprint {
         return onDemand;
     }
 
-    /** Those symbols, and the ones that join them when a broker's client arrives. */
-    Set<String> mayBeIdle() {
-        return hasCrowd() && !brokerStocks.isEmpty()
-                ? instruments.stream().map(FlowInstrument::symbol).collect(Collectors.toUnmodifiableSet())
-                : onDemand;
-    }
+    /** Whether a client's interest makes a symbol busier. A scenario's own instruments keep their configured activity. */
+boolean followsDemand(String symbol) { return onDemand.contains(symbol) || (hasCrowd() && (scenario.hasUsualInstruments() || !scenario.hasMarket())); }
 
     List<byte[]> listing() {
         return listing;
     }
 
-    /** The first instrument in which an asset is traded. */
-    Optional<FlowInstrument> instrumentOf(String asset) {
-        return instruments.stream()
+    /** The first of some instruments in which an asset is traded. */
+Optional<FlowInstrument> instrumentOf(String asset, List<FlowInstrument> among) { return among.stream()
                 .filter(each -> scenario.termsOf(each).base().equals(asset))
                 .findFirst();
     }

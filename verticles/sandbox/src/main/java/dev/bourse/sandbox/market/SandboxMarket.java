@@ -1,5 +1,7 @@
 package dev.bourse.sandbox.market;
 
+import dev.bourse.dialect.OnDemandMarket;
+
 import dev.bourse.dialect.Dialect;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
@@ -48,7 +50,7 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A call that changes the market completes when all APIs show the change. It fails with a {@link Problem}.
  */
-public final class SandboxMarket implements Exchange, FollowedOutputs.Source, AutoCloseable {
+public final class SandboxMarket implements Exchange, FollowedOutputs.Source, OnDemandMarket, AutoCloseable {
 
     /** Readers can go back by at least this many outputs. */
     public static final int STORED_OUTPUTS = 50_000;
@@ -61,7 +63,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private static final int MAX_UNREAD_OUTPUTS = 4_096;
     private static final int MAX_WAITING = 4_096;
     private static final int STORED_HEADLINES = 100;
-    private static final long ROUND_MILLIS = 10;
+    private static final long ROUND_MILLIS = 10; private static final Duration ROUTING_DELAY = Duration.ofMillis(250);
     private static final Duration TURN_TIMEOUT = Duration.ofSeconds(30);
     /** A market that falls further behind its pace than this does not catch up. */
     private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -69,7 +71,10 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     /** A market that falls further behind a shared clock than this skips the crowd, since the program does not wait. */
     private static final long MAX_SHARED_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
 
-    private static final long SKIP_STEP = TimeUnit.SECONDS.toMicros(20);
+    /** In a faster market, the usual trades already come several times per wall-clock second. */
+private static final int MAX_WATCHED_SPEED = 20;
+
+private static final long SKIP_STEP = TimeUnit.SECONDS.toMicros(20);
     private static final int MAX_SKIP_STEPS = 100;
 
     /** Each step moves all books, while the program's orders wait. */
@@ -80,7 +85,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
 
     private final BlockingQueue<Runnable> tasks = new ArrayBlockingQueue<>(MAX_WAITING);
     private final Set<Promise<?>> unanswered = ConcurrentHashMap.newKeySet();
-    private final Set<String> unrequested = ConcurrentHashMap.newKeySet();
+    private final Set<String> requested = ConcurrentHashMap.newKeySet();
     private final OutputStore log;
     private final Deque<Headline> headlines = new ArrayDeque<>();
     private final List<Consumer<Headline>> newsReaders = new ArrayList<>();
@@ -96,7 +101,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     private volatile MarketPace pace = new MarketPace(true, BigDecimal.ONE);
     private volatile @Nullable SandboxClock shared;
     private volatile long now;
-    private volatile boolean closed;
+    private volatile boolean closed; private volatile boolean routesImmediately;
     private @Nullable FastForward fastForward;
     /** The market's time at the monotonic time {@code anchorNanos}. The pace is measured from there. */
     private long anchorMicros;
@@ -116,7 +121,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         anchorNanos = wall.monotonicNanos();
         log = new OutputStore(Math.max(
                 STORED_OUTPUTS, STORED_FOR_INSTRUMENT * blueprint.instruments().size()));
-        unrequested.addAll(blueprint.mayBeIdle());
+        
         try {
             market = new DrivenMarket(blueprint, inputLog, log, wall, this::tell);
         } catch (RuntimeException refused) {
@@ -128,7 +133,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         simulation = market.past();
         limits = MarketLimits.DEFAULTS
                 .withCalendar(blueprint.calendar())
-                .withPast(new SyntheticCandles(simulation, blueprint.instruments(), blueprint.onDemand()));
+                .withPast(new SyntheticCandles(simulation, market.instruments(), blueprint.onDemand()));
         now = market.now();
         thread = Thread.ofPlatform().name("sandbox-market").daemon().start(this::run);
     }
@@ -264,15 +269,25 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
     }
 
     /** Lets the crowd trade a pair in earnest, before any later command. Returns false if there is nothing to do. */
-    public boolean activate(String symbol) {
-        boolean first = unrequested.remove(symbol);
+    @Override public boolean activate(String symbol) {
+        boolean first = market.blueprint().followsDemand(symbol) && requested.add(symbol);
         if (first) {
-            execute(() -> market.activate(market.instrument(symbol))).onFailure(_ -> unrequested.add(symbol));
+            execute(() -> market.watch(market.instrument(symbol))).onFailure(_ -> requested.remove(symbol));
         }
         return first;
     }
 
-    /** Lists a broker's stocks, and makes the account, if there is one, like a new one at that broker. Only once. */
+    @Override public Future<Void> listStocks(List<String> symbols) { return change(() -> new StockBroker(market).listTickers(symbols)); }
+
+/** A paused market has no delay, so that a test that steps it is reproducible. */
+@Override public Duration routingDelay() {
+ return routesImmediately || pace.paused() ? Duration.ZERO : Duration.ofMillis((long) (ROUTING_DELAY.toMillis() / Math.max(1, pace.speed().doubleValue())));
+}
+
+/** Removes the default delay of a broker's cancels and replaces, so that only faults keep them pending. */
+public void routeImmediately() { routesImmediately = true; }
+
+/** Lists a broker's stocks, and makes the account, if there is one, like a new one at that broker. Only once. */
     public Future<Void> welcome(Dialect.Brokerage brokerage, OptionalInt account) {
         return change(() -> new StockBroker(market).welcome(brokerage, account));
     }
@@ -486,7 +501,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, Au
         }
         SandboxClock clock = shared;
         long due = clock != null ? clock.micros() : anchorMicros + pace.micros(wall.monotonicNanos() - anchorNanos);
-        market.advance(due);
+        if (pace.speed().doubleValue() <= MAX_WATCHED_SPEED) { market.renewWatch(); } market.advance(due);
         long lag = due - market.now();
         if (clock != null
                 && lag > pace.micros(MAX_SHARED_LAG_NANOS)

@@ -1,5 +1,9 @@
 package dev.bourse.sandbox.scenario;
 
+import java.util.regex.Pattern;
+
+import java.util.SplittableRandom;
+
 import dev.bourse.dialect.Dialect;
 import dev.bourse.exchange.matching.TickTable;
 import dev.bourse.simulator.FlowInstrument;
@@ -15,20 +19,35 @@ public final class UsStocks {
     public static final String CURRENCY = "USD";
 
     static final BigDecimal TICK = new BigDecimal("0.0001");
-    static final BigDecimal LOT = new BigDecimal("0.001");
+    
 
-    private static final long SHARE_LOTS = 1_000;
+/** The core limits an order to 2^40 lots. That is a million shares, and would be 1,099 with nine decimals. */
+static final BigDecimal LOT = new BigDecimal("0.000001");
+
+    private static final long SHARE_LOTS = 1_000_000;
 
     /** A cent from one dollar on. */
     private static final TickTable GRID =
             new TickTable(List.of(new TickTable.Range(0, 1), new TickTable.Range(10_000, 100)));
 
-    private static final double ACTIVITY = 0.3;
-    private static final int LEVELS = 13;
+    /** Up to five letters, optionally with the suffix of a share class, warrant, right or preferred share. */
+private static final Pattern TICKER = Pattern.compile("[A-Z]{1,5}(\\.([A-Z]|WS|RT|PR[A-Z]?))?");
+
+private static final int LOWEST_PRICE = 20;
+private static final int HIGHEST_PRICE = 300;
+private static final int VOLATILITY = 6;
+    private static final double ACTIVITY = 0.3; private static final int LEVELS = 13;
 
     private UsStocks() {}
 
-    /** A stock that trades on demand. */
+    /** Invents a stock whose first price depends only on its symbol. Empty if that is not a plausible US ticker. */
+public static Optional<CrowdStock> ofTicker(String symbol) {
+ if (!TICKER.matcher(symbol).matches()) { return Optional.empty(); }
+ int price = new SplittableRandom(symbol.hashCode()).nextInt(LOWEST_PRICE, HIGHEST_PRICE);
+ return Optional.of(of(new Dialect.Brokerage.Stock(symbol, symbol, "Other", BigDecimal.valueOf(price), VOLATILITY)));
+}
+
+/** A stock that trades on demand. */
     public static CrowdStock of(Dialect.Brokerage.Stock stock) {
         return new CrowdStock(
                 instrument(stock.symbol(), stock.price(), /* banded= */ false),

@@ -3,6 +3,7 @@ package dev.bourse.sandbox.alpaca;
 import static dev.bourse.sandbox.alpaca.AlpacaCaller.drive;
 import static dev.bourse.sandbox.alpaca.AlpacaCaller.fields;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.files.FileOptions;
@@ -23,10 +24,14 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The market and the account that a request of Alpaca's API finds, as Bourse's own API shows them. */
 class BrokerMarketIT {
@@ -54,7 +59,7 @@ class BrokerMarketIT {
                 .isEqualTo(new JsonObject(ofBob).getJsonArray("balances"));
         assertThat(sandbox().market().limits().past().of("AAPL", Period.DAY))
                 .hasSize(1_500)
-                .allMatch(day -> day.prices().high() % 100 == 0 && day.volume() % 1_000 == 0);
+                .allMatch(day -> day.prices().high() % 100 == 0 && day.volume() % 1_000_000 == 0);
         assertThat(order("AAPL", "buy", "'orderType':'market','quantity':'600.5'"))
                 .isEqualTo("filled");
         assertThat(order("TSLA", "sell", "'sellShort':true,'orderType':'market','quantity':'10'"))
@@ -143,13 +148,116 @@ class BrokerMarketIT {
                         note -> assertThat(note).isEqualTo("--bars lists ACME"));
         assertThat(past(Period.DAY))
                 .containsExactly(
-                        "2024-05-30T04:00:00Z 120000 110000 100000",
-                        "2024-05-31T04:00:00Z 131235 120000 200000",
-                        "2024-06-03T04:00:00Z 120000 115040 300000");
-        assertThat(past(Period.WEEK)).containsExactly("2024-05-27T04:00:00Z 131235 120000 300000");
+                        "2024-05-30T04:00:00Z 120000 110000 100000000",
+                        "2024-05-31T04:00:00Z 131235 120000 200000000",
+                        "2024-06-03T04:00:00Z 120000 115040 300000000");
+        assertThat(past(Period.WEEK)).containsExactly("2024-05-27T04:00:00Z 131235 120000 300000000");
         assertThat(past(Period.MINUTE)).hasSize(1_500).last().asString().contains(" 115000 ");
         assertThat(order("ACME", "sell", "'sellShort':true,'orderType':'market','quantity':'10'"))
                 .isEqualTo("filled");
+    }
+
+    @Test
+    void anyPlausibleTickerIsListedByEachRouteAndSurvivesARestore() {
+        started = Sandbox.start(PAUSED).await();
+        AlpacaCaller alice = AlpacaCaller.of(sandbox(), 0);
+
+        assertThat(fields(alice.get("/v2/assets/BF.B").json(), "tradable shortable marginable"))
+                .isEqualTo("true true true");
+        assertThat(alice.get("/v2/stocks/GE/bars?timeframe=1Day&start=2020-01-01&limit=200")
+                        .json()
+                        .getJsonArray("bars"))
+                .hasSize(200);
+        assertThat(alice.get("/v2/stocks/quotes/latest?symbols=T,SOL,NOSUCHSTOCK")
+                        .json()
+                        .getJsonObject("quotes")
+                        .fieldNames())
+                .containsExactly("SOL", "T");
+        assertThat(trade("IBM", "'side':'sell','qty':3")).isEqualTo("filled 3");
+        assertThat(trade("SOL", "'side':'buy','qty':3")).isEqualTo("filled 3");
+        assertThat(alice.get("/v2/assets/NOSUCHSTOCK").status()).isEqualTo(404);
+        drive(sandbox(), "jump", "{'symbol':'UBER','percent':'-10'}");
+
+        drive(sandbox(), "save", "{'name':'listed'}");
+        drive(sandbox(), "step", "{'duration':'1m'}");
+        String positions = alice.get("/v2/positions").text();
+        drive(sandbox(), "restore", "{'name':'listed'}");
+        drive(sandbox(), "step", "{'duration':'1m'}");
+        assertThat(alice.get("/v2/positions").text()).isEqualTo(positions);
+    }
+
+    @Test
+    void aSubscriptionListsItsTickersUpToTheLimit() {
+        started = Sandbox.start(PAUSED.withPaused(false)).await();
+        AlpacaCaller alice = AlpacaCaller.of(sandbox(), 0);
+        AlpacaCaller.Socket stream = alice.socket("/v2/iex")
+                .send("{'action':'auth','key':'%s','secret':'%s'}".formatted(alice.key(), alice.secret()))
+                .send("{'action':'subscribe','trades':['IBM']}");
+        assertThat(Stream.generate(stream::next).skip(3).limit(3))
+                .allMatch(message -> message.startsWith("[{\"T\":\"t\",\"S\":\"IBM\""));
+
+        List<String> many = IntStream.range(0, 1_000)
+                .mapToObj(n -> "Z%c%c%c".formatted('A' + n / 100, 'A' + n / 10 % 10, 'A' + n % 10))
+                .toList();
+        assertThatThrownBy(() -> sandbox().market().listStocks(many).await())
+                .hasMessageContaining("at most 1000 tickers");
+    }
+
+    @Test
+    void fractionsTradeToAMillionthOfAShareAndDividendsKeepTheirCents() {
+        started = Sandbox.start(PAUSED).await();
+
+        assertThat(trade("SPY", "'side':'buy','qty':'0.173611'")).isEqualTo("filled 0.173611");
+        assertThat(trade("SPY", "'side':'sell','qty':'0.173611999'")).isEqualTo("filled 0.173611");
+        assertThat(AlpacaCaller.of(sandbox(), 0).get("/v2/positions").list()).isEmpty();
+        assertThat(trade("SPY", "'side':'buy','notional':'100'")).matches("filled 0\\.169\\d+");
+        assertThat(trade("SPY", "'side':'sell','notional':'1'")).startsWith("filled 0.00169");
+        assertThat(trade("F", "'side':'buy','qty':10000")).isEqualTo("filled 10000");
+
+        String dividend = "{'symbol':'F','type':'dividend','amount':'0.155','now':true}";
+        assertThat(own("operator", "POST", "/v1/corporateActions", dividend)
+                        .json()
+                        .getString("amount"))
+                .isEqualTo("0.155");
+        JsonObject paid = AlpacaCaller.of(sandbox(), 0)
+                .get("/v2/account/activities/DIV")
+                .list()
+                .getFirst();
+        assertThat(fields(paid, "per_share_amount net_amount")).isEqualTo("0.155 1550");
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "/v2/stocks/SPY/trades?start=2020-01-01",
+                "/api/v3/trades?symbol=ETHUSDT",
+                "/api/v3/trades?symbol=SOLUSDT"
+            })
+    void aWatchedSymbolTradesHundredsOfTimesAMinute(String path) {
+        started = Sandbox.start(PAUSED).await();
+        AlpacaCaller alice = AlpacaCaller.of(sandbox(), 0);
+        AlpacaCaller anyVenue = new AlpacaCaller(sandbox().url(), alice.key(), alice.secret());
+        anyVenue.get(path);
+
+        drive(sandbox(), "step", "{'duration':'1m'}");
+
+        AlpacaCaller.Answer trades = anyVenue.get(path);
+        assertThat(
+                        path.startsWith("/v2")
+                                ? trades.json().getJsonArray("trades").size()
+                                : trades.list().size())
+                .isGreaterThan(200);
+    }
+
+    /** The status and the filled quantity of a market order through Alpaca's API. */
+    private String trade(String symbol, String terms) {
+        AlpacaCaller alice = AlpacaCaller.of(sandbox(), 0);
+        JsonObject order = alice.send(
+                        "POST",
+                        "/v2/orders",
+                        "{'symbol':'%s','type':'market','time_in_force':'day',%s}".formatted(symbol, terms))
+                .json();
+        return fields(alice.get("/v2/orders/" + order.getString("id")).json(), "status filled_qty");
     }
 
     /** The start, the high, the close and the volume of each candle. */

@@ -165,19 +165,22 @@ final class Takers {
 
     /** Sends the order that was decided on. Most orders take only what the best price offers. */
     void trade(FlowCommands commands, boolean mayGoOn) {
-        long lots = size();
-        long limit = makers.best(-side) + (lots < SWEEPING_SIZE * stock.orderSize() ? 0 : side * makers.unitTicks());
+        send(commands, side, size());
+        sent++;
+        sent = random.uniform() < Math.min(MAX_GOING_ON, sent / (sent + BURST_END)) && mayGoOn ? sent : 0;
+    }
+
+    /** Sends an immediate-or-cancel order. The side is 1 to buy, and -1 to sell. */
+void send(FlowCommands commands, int side, long lots) {long limit = makers.best(-side) + (lots < SWEEPING_SIZE * stock.orderSize() ? 0 : side * makers.unitTicks());
         long own = makers.best(side);
         long allowed = venue.collar(side, side > 0 ? Math.max(venue.lastPrice, own) : Math.min(venue.lastPrice, own));
         long price = venue.valid(side, side > 0 ? Math.min(limit, allowed) : Math.max(limit, allowed));
         if (price > 0) {
             venue.place(commands, venue.takerAccount(side), side, price, lots, TimeInForce.IOC);
         }
-        sent++;
-        sent = random.uniform() < Math.min(MAX_GOING_ON, sent / (sent + BURST_END)) && mayGoOn ? sent : 0;
-    }
+        }
 
-    /** Odd lots, round lots, and now and then a block. */
+/** Odd lots, round lots, and now and then a block. */
     private long size() {
         double kind = random.uniform();
         double within = random.uniform();

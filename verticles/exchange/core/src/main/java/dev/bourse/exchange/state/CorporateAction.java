@@ -5,6 +5,7 @@ import dev.bourse.exchange.protocol.ActionKind;
 import dev.bourse.exchange.protocol.ActionState;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.RejectReason;
+import java.math.BigDecimal;
 
 /**
  * A split, a cash dividend or a change of symbol.
@@ -37,6 +38,8 @@ public record CorporateAction(
     public static final int DIVIDEND_DECIMALS = 4;
     /** Dividends are counted in fractions of a quote unit. This many make up one unit. */
     public static final long DIVIDEND_SCALE = 10_000;
+    /** From version 4, a dividend can be for this many lots, because a lot may be a millionth of a share. */
+    public static final int DIVIDEND_BLOCK = 1_000;
 
     /**
      * What an action does. The components of the other kinds are 0 or empty.
@@ -60,6 +63,21 @@ public record CorporateAction(
         /** Returns a cash dividend. */
         public static Terms dividend(long amount) {
             return new Terms(ActionKind.DIVIDEND, 0, 0, amount, "");
+        }
+
+        /** Returns a cash dividend whose amount is for {@link #DIVIDEND_BLOCK} lots, which {@code oldShares} states. */
+        public static Terms blockDividend(long amount) {
+            return new Terms(ActionKind.DIVIDEND, 0, DIVIDEND_BLOCK, amount, "");
+        }
+
+        /** Returns the divisor that converts {@code amount} into quote units per lot. */
+        public long amountScale() {
+            return kind == ActionKind.DIVIDEND && oldShares != 0 ? DIVIDEND_SCALE * oldShares : DIVIDEND_SCALE;
+        }
+
+        /** Returns {@code amount} in quote units per lot. */
+        public BigDecimal perLot() {
+            return BigDecimal.valueOf(amount).divide(BigDecimal.valueOf(amountScale()));
         }
 
         /** Returns a change of symbol. */

@@ -146,10 +146,18 @@ final class ActionCalls {
         }
         return switch (kind) {
             case SPLIT -> split(body, instrument);
-            case DIVIDEND -> CorporateAction.Terms.dividend(perLot(body, "amount", instrument));
+            case DIVIDEND -> dividend(body, instrument);
             case SYMBOL_CHANGE, NULL_VAL ->
                 CorporateAction.Terms.symbolChange(NewInstrument.newSymbol(body, "newSymbol"));
         };
+    }
+
+    private CorporateAction.Terms dividend(Fields body, ListedInstrument instrument) {
+        boolean tinyLots = instrument.lot().size().stripTrailingZeros().scale() > CorporateAction.DIVIDEND_DECIMALS;
+        return tinyLots && exchange.model().version() >= 4
+                ? CorporateAction.Terms.blockDividend(
+                        forLots(CorporateAction.DIVIDEND_BLOCK, body, "amount", instrument))
+                : CorporateAction.Terms.dividend(forLots(1, body, "amount", instrument));
     }
 
     private CorporateAction.Terms split(Fields body, ListedInstrument instrument) {
@@ -172,26 +180,29 @@ final class ActionCalls {
         if (exchange.model().version() < 4) {
             throw Problem.of(ErrorCode.UPGRADE_INCOMPLETE).field(CASH_IN_LIEU);
         }
-        long price = perLot(body, CASH_IN_LIEU, instrument);
+        long price = forLots(1, body, CASH_IN_LIEU, instrument);
         if (price <= 0) {
             throw body.invalid(CASH_IN_LIEU, "above 0");
         }
         return CorporateAction.Terms.split(newShares, oldShares, price);
     }
 
-    /** The request has the amount for a share, and the exchange that for a lot. */
-    private static long perLot(Fields body, String field, ListedInstrument instrument) {
+    /** The request has the amount for a share, and the exchange that for some lots. */
+    private static long forLots(int lots, Fields body, String field, ListedInstrument instrument) {
         int decimals = instrument.quote().decimals() + CorporateAction.DIVIDEND_DECIMALS;
         try {
             return body.decimal(field)
-                    .multiply(instrument.lot().size())
+                    .multiply(instrument.lot().times(lots))
                     .movePointRight(decimals)
                     .longValueExact();
         } catch (ArithmeticException unfit) {
             throw body.invalid(
                     field,
                     "an amount within the price range, of which a lot gets a multiple of "
-                            + BigDecimal.ONE.movePointLeft(decimals).toPlainString());
+                            + BigDecimal.ONE
+                                    .movePointLeft(decimals)
+                                    .divide(BigDecimal.valueOf(lots))
+                                    .toPlainString());
         }
     }
 
@@ -211,22 +222,23 @@ final class ActionCalls {
             json.reason(Fields.wireName(action.failure()));
         }
         if (terms.kind() == ActionKind.SPLIT && terms.amount() > 0) {
-            json.cashInLieuPrice(perShare(terms.amount(), instrument))
+            json.cashInLieuPrice(perShare(terms, instrument))
                     .asset(instrument.quote().symbol());
         }
         return switch (terms.kind()) {
             case SPLIT -> json.newShares(terms.newShares()).oldShares(terms.oldShares());
             case DIVIDEND ->
-                json.amount(perShare(terms.amount(), instrument))
+                json.amount(perShare(terms, instrument))
                         .asset(instrument.quote().symbol());
             case SYMBOL_CHANGE, NULL_VAL ->
                 json.oldSymbol(action.formerSymbol()).newSymbol(terms.symbol());
         };
     }
 
-    private static String perShare(long amount, ListedInstrument instrument) {
+    private static String perShare(CorporateAction.Terms terms, ListedInstrument instrument) {
         int decimals = instrument.quote().decimals();
-        BigDecimal share = BigDecimal.valueOf(amount, decimals + CorporateAction.DIVIDEND_DECIMALS)
+        BigDecimal share = terms.perLot()
+                .movePointLeft(decimals)
                 .divide(instrument.lot().size(), MathContext.DECIMAL64)
                 .stripTrailingZeros();
         return share.setScale(Math.max(decimals, share.scale())).toPlainString();

@@ -52,8 +52,7 @@ public final class ProposalPreview {
                 .map(each -> big(each.lotBaseUnits()))
                 .reduce(big(instrument.lotBaseUnits()), BigInteger::gcd)
                 .multiply(big(terms.oldShares()));
-        BigInteger divisor =
-                newShares.multiply(big(instrument.lotBaseUnits())).multiply(big(CorporateAction.DIVIDEND_SCALE));
+        BigInteger divisor = newShares.multiply(big(instrument.lotBaseUnits())).multiply(big(terms.amountScale()));
         UnaryOperator<BigInteger> cash =
                 parts -> parts.multiply(big(terms.amount())).divide(divisor);
         List<Account> accounts = exchange.model().accounts().stream()

@@ -279,9 +279,7 @@ public final class Adjustments {
         BigInteger ticks =
                 product(terms.amount(), inTicksOf.tickDivisor, sameMoney ? of.lotBaseUnits : of.marketPrice());
         BigInteger divisor = product(
-                CorporateAction.DIVIDEND_SCALE,
-                inTicksOf.tickQuoteUnits,
-                sameMoney ? named.lotBaseUnits : named.marketPrice());
+                terms.amountScale(), inTicksOf.tickQuoteUnits, sameMoney ? named.lotBaseUnits : named.marketPrice());
         boolean none = divisor.signum() == 0 || ticks.compareTo(divisor) < 0 || (!sameMoney && identity.isPrefunded());
         return new Adjustment(
                 1,
@@ -308,7 +306,7 @@ public final class Adjustments {
 
     private static Entitlement entitlement(CoreInstrument named, Terms terms, int account, long owned) {
         if (terms.kind() == ActionKind.DIVIDEND) {
-            BigInteger divisor = product(named.lotBaseUnits, CorporateAction.DIVIDEND_SCALE);
+            BigInteger divisor = product(named.lotBaseUnits, terms.amountScale());
             return new Entitlement(account, BigInteger.ZERO, floor(product(owned, terms.amount()), divisor));
         }
         BigInteger[] wholeAndRest = product(owned, terms.newShares()).divideAndRemainder(big(terms.oldShares()));
@@ -326,7 +324,7 @@ public final class Adjustments {
         if (terms.amount() > 0) {
             return parts -> floor(
                     parts.multiply(big(terms.amount())),
-                    product(terms.newShares(), named.lotBaseUnits, CorporateAction.DIVIDEND_SCALE));
+                    product(terms.newShares(), named.lotBaseUnits, terms.amountScale()));
         }
         long price = named.markPrice() == 0 ? named.marketPrice() : named.markPrice();
         return parts -> floor(

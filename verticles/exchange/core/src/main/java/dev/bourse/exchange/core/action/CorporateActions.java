@@ -180,7 +180,10 @@ public final class CorporateActions {
         int symbolAt = command.offset() + ScheduleActionDecoder.symbolEncodingOffset();
         long symbol = command.buffer().getLong(symbolAt) | command.buffer().getLong(symbolAt + Long.BYTES);
         boolean hasAmount = kind == ActionKind.DIVIDEND || (kind == ActionKind.SPLIT && numbering.version.since(4));
-        if ((kind != ActionKind.SPLIT && (command.newShares() | command.oldShares()) != 0)
+        boolean perBlock = kind == ActionKind.DIVIDEND
+                && command.oldShares() == CorporateAction.DIVIDEND_BLOCK
+                && numbering.version.since(4);
+        if ((kind != ActionKind.SPLIT && (command.newShares() | (perBlock ? 0 : command.oldShares())) != 0)
                 || (!hasAmount && command.amount() != 0)
                 || (kind != ActionKind.SYMBOL_CHANGE && symbol != 0)) {
             return RejectReason.MALFORMED;
@@ -199,7 +202,10 @@ public final class CorporateActions {
         return (terms.kind() == ActionKind.SPLIT && own.kind() == ActionKind.SPLIT)
                 ? action.asset() == instrument.baseAssetId
                         && own.newShares() * terms.oldShares() == terms.newShares() * own.oldShares()
-                : action.instrument() == instrument.id && own.equals(terms);
+                : action.instrument() == instrument.id
+                        && own.kind() == terms.kind()
+                        && own.symbol().equals(terms.symbol())
+                        && own.perLot().compareTo(terms.perLot()) == 0;
     }
 
     /** Rejects duplicates, so that a repeated command does not apply a split twice. */
