@@ -59,6 +59,8 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
             new BotPair("guard", Map.of("fault", "manual-cancel", "nth", 2), Kind.LOST_STOP, List.of()),
             new BotPair("unwind", Map.of("fault", "manual-trade"), Kind.REFUSED_AGAIN, List.of()),
             new BotPair("track", Map.of("fault", "fill-before-answer", "duration", "3s"), Kind.ENDED, List.of()),
+            new BotPair("alpaca", "exit", Map.of("fault", "slow-cancel"), Kind.ENDED, List.of()),
+            new BotPair("alpaca", "confirm", Map.of("fault", "late-rejection"), Kind.HUNG, List.of()),
             new BotPair(
                     "alpaca",
                     "slices",

@@ -167,7 +167,8 @@ public record CrashTest(
                                 trial.seed(), rules.clockSpeed().orElse(1), trial.faults(), brokerage.isPresent())
                         : sandbox.reset(trial.seed()));
         // Whether a program's next request beats the default delay would depend on the machine's speed.
-sandbox.market().routeImmediately(); OptionalInt account = OptionalInt.of(sandbox.traders().getFirst().account());
+        sandbox.market().routeImmediately();
+        OptionalInt account = OptionalInt.of(sandbox.traders().getFirst().account());
         brokerage.ifPresent(known -> SandboxPool.await(sandbox.market().welcome(known, account)));
     }
 

@@ -86,7 +86,9 @@ final class TrialRun {
                 restarts.add(clock.micros());
                 life = new Life(network, files);
             }
-            Evidence evidence = evidence(sandbox.front().finalTranscript(trader.name()), files.keepsState());
+            // Requests that were pending at a broker must take effect before the time of the evidence.
+            Transcript last = await(sandbox.front().finalTranscript(trader.name()));
+            Evidence evidence = evidence(Future.succeededFuture(last), files.keepsState());
             TrialResult result =
                     referee.verdict(elapsed(), evidence.masked(sandbox.front().keys()::mask), life.exitCode);
             return life.flood.map(result::flooded).orElse(result);

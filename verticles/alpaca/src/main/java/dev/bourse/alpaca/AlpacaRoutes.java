@@ -1,7 +1,5 @@
 package dev.bourse.alpaca;
 
-import java.util.List;
-
 import dev.bourse.alpaca.protocol.AlpacaError;
 import dev.bourse.alpaca.protocol.AlpacaFields;
 import dev.bourse.alpaca.protocol.AlpacaFrames;
@@ -28,6 +26,7 @@ import io.vertx.core.http.HttpServerResponse;
 import io.vertx.core.json.Json;
 import io.vertx.ext.web.Router;
 import io.vertx.ext.web.RoutingContext;
+import java.util.List;
 import java.util.Objects;
 
 /** Admits each request by its key and the rate limits, and hands it to its call. */
@@ -114,18 +113,20 @@ final class AlpacaRoutes {
                 caller, found.variable(), AlpacaFields.ofQuery(http.query()), AlpacaFields.ofBody(body));
         venue.requireCurrent();
         return venue.listStocks(namedStocks(http.method(), path, request)).compose(_ -> run(context, found, request));
-}
+    }
 
-/** The symbols that a request needs as stocks. A filter of orders, positions or news lists nothing. */
-private static List<String> namedStocks(HttpMethod method, String path, AlpacaRequest request) {
- if (path.startsWith("/v2/stocks/") || path.startsWith("/v2/assets/")) {
-   return request.variable().isEmpty() ? request.query().list("symbols") : List.of(request.variable());
- }
- return method.equals(HttpMethod.POST) ? request.body().text("symbol").stream().toList() : List.of();
-}
+    /** The symbols that a request needs as stocks. A filter of orders, positions or news lists nothing. */
+    private static List<String> namedStocks(HttpMethod method, String path, AlpacaRequest request) {
+        if (path.startsWith("/v2/stocks/") || path.startsWith("/v2/assets/")) {
+            return request.variable().isEmpty() ? request.query().list("symbols") : List.of(request.variable());
+        }
+        return method.equals(HttpMethod.POST)
+                ? request.body().text("symbol").stream().toList()
+                : List.of();
+    }
 
-private Future<String> run(RoutingContext context, CallTable.Found found, AlpacaRequest request) {
-CallTable.Action action = found.call().read(request);
+    private Future<String> run(RoutingContext context, CallTable.Found found, AlpacaRequest request) {
+        CallTable.Action action = found.call().read(request);
         request.query().requireAllRead();
         request.body().requireAllRead();
         return action.run().map(result -> {

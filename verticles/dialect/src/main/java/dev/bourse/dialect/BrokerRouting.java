@@ -1,28 +1,17 @@
 package dev.bourse.dialect;
 
-import java.util.List;
-
-import io.vertx.core.Promise;
-
-import java.util.regex.Matcher;
-
-import java.util.LinkedHashSet;
-
-import java.util.function.IntPredicate;
-
-import java.time.Duration;
-
-import java.util.function.Supplier;
-
-import java.util.Set;
-
-import java.util.Optional;
-
-import io.vertx.core.Vertx;
-
-import java.util.regex.Pattern;
-
 import io.vertx.core.Future;
+import io.vertx.core.Promise;
+import io.vertx.core.Vertx;
+import java.time.Duration;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.IntPredicate;
+import java.util.function.Supplier;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * The time between a broker's response and the arrival of the request at the exchange. Only a sandbox simulates it.
@@ -49,8 +38,10 @@ public final class BrokerRouting {
         private static final Pattern FORMAT = Pattern.compile("(\\d{1,9}) (true|false)");
 
         static Optional<Transit> parse(String header) {
-            return Optional.of(FORMAT.matcher(header)).filter(Matcher::matches).map(parts -> new Transit(
-                Duration.ofMillis(Long.parseLong(parts.group(1))), Boolean.parseBoolean(parts.group(2))));
+            return Optional.of(FORMAT.matcher(header))
+                    .filter(Matcher::matches)
+                    .map(parts -> new Transit(
+                            Duration.ofMillis(Long.parseLong(parts.group(1))), Boolean.parseBoolean(parts.group(2))));
         }
 
         /** The value for {@link BrokerRouting#HEADER}. */
@@ -65,11 +56,10 @@ public final class BrokerRouting {
 
     private record Pending(int account, Promise<Void> due, Future<?> done) {}
 
-    BrokerRouting(Vertx vertx, Supplier<Duration> changeDelay) { this.changeDelay = changeDelay;
+    BrokerRouting(Vertx vertx, Supplier<Duration> changeDelay) {
+        this.changeDelay = changeDelay;
         this.vertx = vertx;
     }
-
-
 
     /** The transit of a cancel or a replace that no fault has hit. */
     Transit ofChange() {
@@ -90,7 +80,9 @@ public final class BrokerRouting {
 
     /** Delivers the pending requests of some accounts now, oldest first. */
     Future<Void> flush(IntPredicate accounts) {
-        List<Pending> flushed = pending.stream().filter(request -> accounts.test(request.account())).toList();
+        List<Pending> flushed = pending.stream()
+                .filter(request -> accounts.test(request.account()))
+                .toList();
         flushed.forEach(request -> request.due().tryComplete());
         return Future.join(flushed.stream().map(Pending::done).toList()).mapEmpty();
     }

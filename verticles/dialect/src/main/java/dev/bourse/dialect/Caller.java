@@ -1,7 +1,6 @@
 package dev.bourse.dialect;
 
 import dev.bourse.dialect.BrokerRouting.Transit;
-
 import dev.bourse.gateway.access.Principal;
 import dev.bourse.gateway.call.RateLimiter;
 import dev.bourse.gateway.identity.Signatures;
@@ -37,7 +36,9 @@ public final class Caller {
         principal = Principal.PUBLIC;
         front = venue.isSandbox()
                 ? new FrontHeaders(
-                        Objects.toString(headers.get(STAND_IN), ""), Objects.toString(headers.get(MACHINE), ""), Objects.toString(headers.get(BrokerRouting.HEADER), ""))
+                        Objects.toString(headers.get(STAND_IN), ""),
+                        Objects.toString(headers.get(MACHINE), ""),
+                        Objects.toString(headers.get(BrokerRouting.HEADER), ""))
                 : new FrontHeaders("", "", "");
     }
 
@@ -125,12 +126,16 @@ public final class Caller {
     }
 
     /** How a broker routes this request's new order to the exchange. */
-public Transit orderTransit() { return Transit.parse(front.transit()).orElse(Transit.IMMEDIATE); }
+    public Transit orderTransit() {
+        return Transit.parse(front.transit()).orElse(Transit.IMMEDIATE);
+    }
 
-/** How a broker routes this request's cancel or replace to the exchange. */
-public Transit changeTransit() { return Transit.parse(front.transit()).orElseGet(venue.routing()::ofChange); }
+    /** How a broker routes this request's cancel or replace to the exchange. */
+    public Transit changeTransit() {
+        return Transit.parse(front.transit()).orElseGet(venue.routing()::ofChange);
+    }
 
-/** The caller's account and orders. */
+    /** The caller's account and orders. */
     public AccountTrader trader() {
         return new AccountTrader(this, /* borrows= */ false);
     }

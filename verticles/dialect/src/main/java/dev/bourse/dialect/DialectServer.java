@@ -1,7 +1,5 @@
 package dev.bourse.dialect;
 
-import java.util.function.IntPredicate;
-
 import dev.bourse.dialect.market.MarketNews;
 import dev.bourse.dialect.market.PublicMarketHost;
 import dev.bourse.gateway.GatewayServices;
@@ -12,7 +10,7 @@ import io.vertx.core.http.HttpServer;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 
 /**
  * Serves dialects on a running gateway, with the gateway's users, rights and limits. They share one model of the market
@@ -48,12 +46,17 @@ public final class DialectServer {
     }
 
     /** Connects the dialects to a simulated market. */
-public Future<Void> onDemand(OnDemandMarket market) {
-return venue.gateway.call(() -> { venue.simulateWith(market); return Future.succeededFuture(); });
-}
+    public Future<Void> onDemand(OnDemandMarket market) {
+        return venue.gateway.call(() -> {
+            venue.simulateWith(market);
+            return Future.succeededFuture();
+        });
+    }
 
-/** Delivers the pending broker requests of some accounts now. Completes when the exchange has processed them. */
-public Future<Void> flushRouting(IntPredicate accounts) { return venue.gateway.call(() -> venue.routing().flush(accounts)); }
+    /** Delivers the pending broker requests of some accounts now. Completes when the exchange has processed them. */
+    public Future<Void> flushRouting(IntPredicate accounts) {
+        return venue.gateway.call(() -> venue.routing().flush(accounts));
+    }
 
     /** Takes the news that the dialects show. */
     public MarketNews news() {

@@ -32,7 +32,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Function;
-import java.util.function.Predicate;
 
 /**
  * The exchange as a dialect sees it. Public data is read here. The data of an account is read through a {@link Caller}
@@ -49,7 +48,8 @@ public final class TradingVenue {
     private final Clock clock;
     private final Telemetry telemetry;
     private final boolean sandbox;
-    private final VenueFacts facts; private final BrokerRouting routing;
+    private final VenueFacts facts;
+    private final BrokerRouting routing;
     private final MarketNews news = new MarketNews();
     private final List<Long> timers = new ArrayList<>();
     private Future<Void> synchronising = Future.succeededFuture();
@@ -65,7 +65,8 @@ public final class TradingVenue {
             Telemetry telemetry,
             boolean sandbox) {
         this.sandbox = sandbox;
-        this.facts = facts; routing = new BrokerRouting(gateway.context().owner(), () -> onDemand.routingDelay());
+        this.facts = facts;
+        routing = new BrokerRouting(gateway.context().owner(), () -> onDemand.routingDelay());
         this.gateway = gateway;
         this.market = market;
         this.clock = clock;
@@ -136,17 +137,24 @@ public final class TradingVenue {
         return instrument;
     }
 
-void simulateWith(OnDemandMarket simulated) { onDemand = simulated; }
+    void simulateWith(OnDemandMarket simulated) {
+        onDemand = simulated;
+    }
 
-/** Lets a sandbox list the unknown stocks among these symbols. Completes when the gateway knows them. */
-public Future<Void> listStocks(Collection<String> symbols) {
-  List<String> unknown = symbols.stream().filter(symbol -> sandbox && model().instrument(symbol).isEmpty()).toList();
-  return unknown.isEmpty() ? Future.succeededFuture()
-     : Future.fromCompletionStage(onDemand.listStocks(unknown).toCompletionStage(), gateway.context());
-}
+    /** Lets a sandbox list the unknown stocks among these symbols. Completes when the gateway knows them. */
+    public Future<Void> listStocks(Collection<String> symbols) {
+        List<String> unknown = symbols.stream()
+                .filter(symbol -> sandbox && model().instrument(symbol).isEmpty())
+                .toList();
+        return unknown.isEmpty()
+                ? Future.succeededFuture()
+                : Future.fromCompletionStage(onDemand.listStocks(unknown).toCompletionStage(), gateway.context());
+    }
 
-/** The requests that a broker has accepted, but not yet delivered to the exchange. */
-public BrokerRouting routing() { return routing; }
+    /** The requests that a broker has accepted, but not yet delivered to the exchange. */
+    public BrokerRouting routing() {
+        return routing;
+    }
 
     /** The filters that a sandbox's scenario gives to an instrument, by type. A real market has none. */
     public Map<String, JsonObject> filters(ListedInstrument instrument) {
@@ -243,7 +251,8 @@ public BrokerRouting routing() { return routing; }
     }
 
     Future<Void> close() {
-        timers.forEach(vertx()::cancelTimer); routing.close();
+        timers.forEach(vertx()::cancelTimer);
+        routing.close();
         return market.stop().mapEmpty();
     }
 

@@ -1,7 +1,5 @@
 package dev.bourse.sandbox;
 
-import java.util.function.IntPredicate;
-
 import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.DialectServer;
 import dev.bourse.dialect.Dialects;
@@ -46,6 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -71,7 +70,8 @@ final class Generation implements Backends {
     private final Map<Backend, Dialect.Brokerage> brokerages = new ConcurrentHashMap<>();
     private final Set<OptionalInt> welcomed = ConcurrentHashMap.newKeySet();
     private boolean stopping;
-    private @Nullable EmbeddedGateway gateway; private @Nullable DialectServer dialects;
+    private @Nullable EmbeddedGateway gateway;
+    private @Nullable DialectServer dialects;
     private @Nullable EmbeddedMarketData marketData;
 
     /** The resources that all generations of a sandbox share, because they are slow to create. */
@@ -200,7 +200,8 @@ final class Generation implements Backends {
                         market.limits().past(),
                         shared.blueprint().filters()),
                 telemetry);
-        dialects = server; stops.push(server::stop);
+        dialects = server;
+        stops.push(server::stop);
         AtomicLong stories = new AtomicLong();
         Future<Void> news = market.onNews(headline -> server.news()
                 .add(new MarketNews.Story(
@@ -231,7 +232,8 @@ final class Generation implements Backends {
 
     /** The present state, from which another generation can start. */
     Future<Saved> save() {
-        return flushRouting(_ -> true).compose(_ -> market.save())
+        return flushRouting(_ -> true)
+                .compose(_ -> market.save())
                 .compose(inputLog -> gateway()
                         .copyStores()
                         .map(stores -> new Saved(shared.blueprint(), inputLog, market.pace(), stores)));
@@ -258,9 +260,12 @@ final class Generation implements Backends {
                 : market.welcome(brokerage, account).onSuccess(_ -> welcomed.add(account));
     }
 
-    @Override public Future<Void> flushRouting(IntPredicate accounts) { return Objects.requireNonNull(dialects).flushRouting(accounts); }
+    @Override
+    public Future<Void> flushRouting(IntPredicate accounts) {
+        return Objects.requireNonNull(dialects).flushRouting(accounts);
+    }
 
-@Override
+    @Override
     public SandboxMarket market() {
         return market;
     }

@@ -168,8 +168,9 @@ public final class SimulatedExchange implements FlowCommands {
 
     /** Coins have more decimals, and money is what others are priced in. */
     private boolean isShare(int asset) {
-        boolean fractional = flow.instruments().stream().anyMatch(stock -> stock.shareLots() > 1 && stock.symbol().equals(view.assetSymbol(asset)));
-return (fractional || view.assetDecimals(asset) <= MAX_SHARE_DECIMALS)
+        boolean fractional = flow.instruments().stream()
+                .anyMatch(stock -> stock.shareLots() > 1 && stock.symbol().equals(view.assetSymbol(asset)));
+        return (fractional || view.assetDecimals(asset) <= MAX_SHARE_DECIMALS)
                 && IntStream.range(0, view.instrumentCount())
                         .noneMatch(index -> view.quoteAssetId(view.instrumentId(index)) == asset);
     }

@@ -66,7 +66,7 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
 
         private static final int UUID_LENGTH = 36;
 
-public boolean traded() {
+        public boolean traded() {
             return filled.signum() > 0;
         }
 
@@ -81,8 +81,9 @@ public boolean traded() {
 
         public List<String> ids() {
             // A broker that names an order before the core has it passes that UUID on as the client order id.
-Stream<String> ofBroker = Stream.of(clientOrderId).filter(name -> name.length() == UUID_LENGTH);
-return Stream.concat(Stream.concat(Stream.of(id), dialectIds.values().stream()), ofBroker).toList();
+            Stream<String> ofBroker = Stream.of(clientOrderId).filter(name -> name.length() == UUID_LENGTH);
+            return Stream.concat(Stream.concat(Stream.of(id), dialectIds.values().stream()), ofBroker)
+                    .toList();
         }
 
         /** The id by which the clients of an API know it. */

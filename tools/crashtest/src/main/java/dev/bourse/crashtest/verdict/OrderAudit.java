@@ -107,10 +107,13 @@ final class OrderAudit {
                         .mapToLong(Reported::micros)
                         .min()
                         .orElse(Long.MAX_VALUE);
-        long known = Math.min(ended, firstLook(order, first.micros()));
+        long known = firstLook(order, first.micros());
         return placements.entrySet().stream()
                 .filter(later -> later.getValue().micros() > first.micros()
                         && later.getValue().micros() < known)
+                // An SDK resends the identical request while the program is blocked, and has not read the report.
+                .filter(later -> later.getValue().micros() < ended
+                        || (!reusesIds && later.getValue().resends(first)))
                 .filter(later -> later.getValue().terms().equals(first.terms()))
                 // A request for an amount of money names no quantity.
                 .filter(later -> !first.request().quantity().isEmpty() || isAboutAsLarge(later.getKey(), order))

@@ -74,6 +74,11 @@ public record RecordedCall(
                 && faults.stream().noneMatch(kind -> kind.is(FaultTrait.FALSIFIES_RESPONSE));
     }
 
+    /** Whether it directly follows another request and is identical, including any client order id. */
+    boolean resends(RecordedCall earlier) {
+        return number == earlier.number + 1 && request.equals(earlier.request);
+    }
+
     boolean leftInDoubt() {
         return received == Outcome.UNKNOWN && !faults.isEmpty();
     }

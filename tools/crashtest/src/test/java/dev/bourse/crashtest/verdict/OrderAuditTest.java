@@ -36,6 +36,13 @@ class OrderAuditTest {
     }
 
     @Test
+    void aFillReportDoesNotExcuseResendingTheIdenticalRequest() {
+        run.buysAs("", "99", "lost-answer").hearsOfAFill("1").buysAs("", "99");
+
+        assertThat(audit().sentTwice(NO_HABITS)).isPresent();
+    }
+
+    @Test
     void aTwapMayGoOnWithItsNextSliceButNotSendOneTooMany() {
         Baseline twoSlices = new ScriptedRun().buys("").buys("").ends(0).baseline();
         run.buys("", "lost-answer").buys("");

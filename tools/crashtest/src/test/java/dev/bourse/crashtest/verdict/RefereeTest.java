@@ -156,11 +156,11 @@ class RefereeTest {
     }
 
     @Test
-    void aProgramThatIsSlowToTradeGetsUpToTwiceTheDurationAndHalfOfItAfterItsFirstOrder() {
+    void aProgramThatIsSlowToTradeGetsNineTimesTheDurationAndHalfOfItAfterItsFirstOrder() {
         Referee idle = referee(Lifetime.ENDLESS, false);
         Referee slow = referee(Lifetime.ENDLESS, false);
         run.asks("account");
-        assertThat(stages(idle, 0, 19, 20)).endsWith(Stage.TRADING, Stage.SETTLING);
+        assertThat(stages(idle, 0, 89, 90)).endsWith(Stage.TRADING, Stage.SETTLING);
         stages(slow, 0);
 
         run.idles(11).buys("99");

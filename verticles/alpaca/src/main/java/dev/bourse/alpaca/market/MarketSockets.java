@@ -203,15 +203,18 @@ final class MarketSockets {
             }
             venue.requireCurrent();
             confirm(changed);
-if (adds && !path.equals(NEWS_PATH)) { list(changed.values().stream().flatMap(Set::stream).distinct().toList()); }
-}
+            if (adds && !path.equals(NEWS_PATH)) {
+                list(changed.values().stream().flatMap(Set::stream).distinct().toList());
+            }
+        }
 
-/** A sandbox lists unknown tickers and starts trading them. Their streams are already open. */
-private void list(List<String> symbols) {
- venue.listStocks(symbols)
-   .onSuccess(_ -> symbols.forEach(symbol -> MarketDataCalls.listed(venue, symbol)))
-   .onFailure(full -> answer(error(405, "symbol limit exceeded").put("detail", AlpacaError.from(full).getMessage())));
-}
+        /** A sandbox lists unknown tickers and starts trading them. Their streams are already open. */
+        private void list(List<String> symbols) {
+            venue.listStocks(symbols)
+                    .onSuccess(_ -> symbols.forEach(symbol -> MarketDataCalls.listed(venue, symbol)))
+                    .onFailure(full -> answer(error(405, "symbol limit exceeded")
+                            .put("detail", AlpacaError.from(full).getMessage())));
+        }
 
         private void confirm(Map<String, Set<String>> changed) {
             channels = changed;

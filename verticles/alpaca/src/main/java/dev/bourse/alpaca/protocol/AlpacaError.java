@@ -45,9 +45,7 @@ public final class AlpacaError extends RuntimeException {
         return of(403, message);
     }
 
-    
-
-/** For a missing or wrong key. */
+    /** For a missing or wrong key. */
     public static AlpacaError unauthorized() {
         return of(401, "unauthorized.");
     }

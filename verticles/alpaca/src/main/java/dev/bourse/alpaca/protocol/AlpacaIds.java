@@ -44,9 +44,11 @@ public record AlpacaIds(Kind kind, long number, long version) {
     }
 
     /** Whether the broker assigned this id before the exchange knew the order. The core's ids are positive. */
-public boolean isProvisional() { return number < 0; }
+    public boolean isProvisional() {
+        return number < 0;
+    }
 
-/** Empty for a text that is none of these ids. */
+    /** Empty for a text that is none of these ids. */
     public static Optional<AlpacaIds> parse(String id) {
         Matcher parts = FORM.matcher(id);
         if (!parts.matches()) {

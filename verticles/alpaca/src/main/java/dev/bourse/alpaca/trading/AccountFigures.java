@@ -1,9 +1,8 @@
 package dev.bourse.alpaca.trading;
 
-import dev.bourse.alpaca.protocol.AlpacaError;
-
 import static dev.bourse.alpaca.protocol.AlpacaValues.text;
 
+import dev.bourse.alpaca.protocol.AlpacaError;
 import dev.bourse.alpaca.protocol.AlpacaIds;
 import dev.bourse.alpaca.protocol.AlpacaValues;
 import dev.bourse.dialect.AccountTrader;
@@ -25,9 +24,11 @@ final class AccountFigures {
     private static final int RATIO_DECIMALS = 9;
 
     private final TradingVenue venue;
-    private final StockAssets assets; private final Blotters blotters;
+    private final StockAssets assets;
+    private final Blotters blotters;
 
-    AccountFigures(TradingVenue venue, StockAssets assets, Blotters blotters) { this.blotters = blotters;
+    AccountFigures(TradingVenue venue, StockAssets assets, Blotters blotters) {
+        this.blotters = blotters;
         this.venue = venue;
         this.assets = assets;
     }
@@ -52,15 +53,20 @@ final class AccountFigures {
                             .setScale(margin.asset().decimals(), RoundingMode.DOWN)
                             .min(available(account).add(dollars(credit)));
                 })
-                .orElseGet(() -> available(account)).subtract(blotters.costInTransit(account).setScale(2, RoundingMode.UP)).max(BigDecimal.ZERO); }
+                .orElseGet(() -> available(account))
+                .subtract(blotters.costInTransit(account).setScale(2, RoundingMode.UP))
+                .max(BigDecimal.ZERO);
+    }
 
-/** The broker's own check of a cost in dollars, for when the exchange cannot check it before the response. */
-void requireBuyingPower(Account account, BigDecimal cost) {
- BigDecimal available = buyingPower(account);
- if (cost.compareTo(available) > 0) {
-  throw AlpacaError.forbidden("insufficient buying power").with("buying_power", text(available)).with("cost_basis", text(cost));
- }
-}
+    /** The broker's own check of a cost in dollars, for when the exchange cannot check it before the response. */
+    void requireBuyingPower(Account account, BigDecimal cost) {
+        BigDecimal available = buyingPower(account);
+        if (cost.compareTo(available) > 0) {
+            throw AlpacaError.forbidden("insufficient buying power")
+                    .with("buying_power", text(available))
+                    .with("cost_basis", text(cost));
+        }
+    }
 
     JsonObject account(Account account, boolean mayTrade) {
         BigDecimal longValue =

@@ -4,7 +4,6 @@ import static dev.bourse.alpaca.protocol.AlpacaValues.text;
 import static dev.bourse.alpaca.protocol.AlpacaValues.time;
 
 import dev.bourse.alpaca.protocol.AlpacaIds;
-import dev.bourse.gateway.model.AccountEvent;
 import io.vertx.core.json.JsonObject;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
@@ -52,18 +51,19 @@ final class AlpacaOrder {
     String replacedBy;
 
     /** Whether the exchange has yet to receive it. The exchange's order then takes its place and its id. */
-boolean inTransit;
+    boolean inTransit;
 
-/** Whether a cancel is on its way to the exchange. The order still trades, and holds its shares. */
-boolean cancelPending;
+    /** Whether a cancel is on its way to the exchange. The order still trades, and holds its shares. */
+    boolean cancelPending;
 
-/** The order in transit that is to replace it. */
-@Nullable AlpacaOrder replacement;
+    /** The order in transit that is to replace it. */
+    @Nullable
+    AlpacaOrder replacement;
 
-/** Why the exchange rejected it, or empty. */
-String rejection = "";
+    /** Why the exchange rejected it, or empty. */
+    String rejection = "";
 
-/** The first five are those of an open order. */
+    /** The first five are those of an open order. */
     enum Status {
         PENDING_NEW,
         /** It waits for the market to open. */
@@ -74,7 +74,9 @@ String rejection = "";
         PARTIALLY_FILLED,
         FILLED,
         CANCELED,
-        EXPIRED, REJECTED, REPLACED;
+        EXPIRED,
+        REJECTED,
+        REPLACED;
 
         String wireName() {
             return name().toLowerCase(Locale.ROOT);
@@ -95,7 +97,8 @@ String rejection = "";
 
     /** The order that replaces this one. It takes over what has been filled. */
     AlpacaOrder successor(AlpacaTerms changed, long version, long micros) {
-AlpacaOrder next = new AlpacaOrder(group, new AlpacaIds(key.kind(), key.number(), version), buy, closes, changed, micros);
+        AlpacaOrder next =
+                new AlpacaOrder(group, new AlpacaIds(key.kind(), key.number(), version), buy, closes, changed, micros);
         next.timeInForce = timeInForce;
         next.extendedHours = extendedHours;
         next.notional = notional;
@@ -121,20 +124,24 @@ AlpacaOrder next = new AlpacaOrder(group, new AlpacaIds(key.kind(), key.number()
     }
 
     /** The status that clients see. As in FIX, a pending change takes precedence. */
-String shownStatus() {
- if (isOpen() && cancelPending) { return "pending_cancel"; }
- return isOpen() && replacement != null ? "pending_replace" : status.wireName();
-}
+    String shownStatus() {
+        if (isOpen() && cancelPending) {
+            return "pending_cancel";
+        }
+        return isOpen() && replacement != null ? "pending_replace" : status.wireName();
+    }
 
-/** Whether it waits to replace an order that is still working. */
-boolean isPendingReplacement() { return inTransit && replaces != null; }
+    /** Whether it waits to replace an order that is still working. */
+    boolean isPendingReplacement() {
+        return inTransit && replaces != null;
+    }
 
-/** The estimated buying power in dollars that it would hold with these terms. */
-BigDecimal cost(AlpacaTerms with) {
- return closes ? BigDecimal.ZERO : with.quantity().subtract(filled).multiply(with.likelyPrice(group.stock));
-}
+    /** The estimated buying power in dollars that it would hold with these terms. */
+    BigDecimal cost(AlpacaTerms with) {
+        return closes ? BigDecimal.ZERO : with.quantity().subtract(filled).multiply(with.likelyPrice(group.stock));
+    }
 
-BigDecimal remaining() {
+    BigDecimal remaining() {
         return terms.quantity().subtract(filled);
     }
 

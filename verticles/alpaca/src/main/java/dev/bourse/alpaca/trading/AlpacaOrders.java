@@ -44,9 +44,9 @@ final class AlpacaOrders {
     private static final Pattern CORE_CLIENT_ID = Pattern.compile("[ -~]{1,36}");
 
     /** The versions of replacements in transit begin here, far above any output number. */
-private static final long PROVISIONAL_VERSIONS = 1L << 48;
+    private static final long PROVISIONAL_VERSIONS = 1L << 48;
 
-private final MarketHours hours;
+    private final MarketHours hours;
     private final AccountLedger ledger;
     private final Consumer<Supplier<JsonObject>> updates;
     private final NavigableMap<Long, AlpacaOrder> all = new TreeMap<>();
@@ -59,7 +59,8 @@ private final MarketHours hours;
     private final Queue<AlpacaOrder> ended = new ArrayDeque<>();
     private final List<AlpacaOrder> awaitingOpen = new ArrayList<>();
     private long nextOpenMicros;
-    private long serials; private long lowestNumber;
+    private long serials;
+    private long lowestNumber;
     private long sequence;
     private long micros;
     private int updatesOfOutput;
@@ -72,16 +73,19 @@ private final MarketHours hours;
      * @param order the id that the order has at first. For a replace, that of the replaced one
      * @param clientId empty if the request has none
      */
-    record SentTerms(
-            AlpacaIds order, String clientId, String timeInForce, boolean extendedHours, BigDecimal notional) {
-static SentTerms of(AlpacaIds order, OrderTicket ticket) { return new SentTerms(order, ticket.clientId(), ticket.timeInForce(), ticket.extendedHours(), ticket.notional()); }
+    record SentTerms(AlpacaIds order, String clientId, String timeInForce, boolean extendedHours, BigDecimal notional) {
+        static SentTerms of(AlpacaIds order, OrderTicket ticket) {
+            return new SentTerms(
+                    order, ticket.clientId(), ticket.timeInForce(), ticket.extendedHours(), ticket.notional());
+        }
 
-private void applyTo(AlpacaOrder target) {
-target.clientId = clientId.isEmpty() ? target.clientId : clientId;
-target.timeInForce = timeInForce;
-target.extendedHours = extendedHours;
-target.notional = notional;
-}}
+        private void applyTo(AlpacaOrder target) {
+            target.clientId = clientId.isEmpty() ? target.clientId : clientId;
+            target.timeInForce = timeInForce;
+            target.extendedHours = extendedHours;
+            target.notional = notional;
+        }
+    }
 
     /** @param updates gets the data of each message, which it must create at once or not at all */
     AlpacaOrders(MarketHours hours, AccountLedger ledger, Consumer<Supplier<JsonObject>> updates) {
@@ -92,34 +96,40 @@ target.notional = notional;
 
     /** The client order id that the core gets for one of Alpaca's. */
     static String coreClientId(String clientId) {
-        return CORE_CLIENT_ID.matcher(clientId).matches() && provisionalId(clientId).isEmpty()
+        return CORE_CLIENT_ID.matcher(clientId).matches()
+                        && provisionalId(clientId).isEmpty()
                 ? clientId
                 : UUID.nameUUIDFromBytes(clientId.getBytes(StandardCharsets.UTF_8))
                         .toString();
     }
 
     /** The id that an order had in transit, if the core's client order id is one. */
-private static Optional<AlpacaIds> provisionalId(String coreClientId) {
- return AlpacaIds.parse(coreClientId).filter(id -> id.isProvisional() && id.version() == 0);
-}
+    private static Optional<AlpacaIds> provisionalId(String coreClientId) {
+        return AlpacaIds.parse(coreClientId).filter(id -> id.isProvisional() && id.version() == 0);
+    }
 
-/** All orders or only the open ones, by their serial numbers. */
+    /** All orders or only the open ones, by their serial numbers. */
     NavigableMap<Long, AlpacaOrder> orders(boolean onlyOpen) {
         return onlyOpen ? open : all;
     }
 
     List<AlpacaOrder> working(ListedInstrument stock) {
         return open.values().stream()
-                .filter(order -> order.isWorking() && !order.isPendingReplacement() && order.group.stock.id() == stock.id())
+                .filter(order ->
+                        order.isWorking() && !order.isPendingReplacement() && order.group.stock.id() == stock.id())
                 .toList();
     }
 
-    /** The versions of an adopted order are unknown, and so are provisional ones after a restore. The latest stands in. */
-Optional<AlpacaOrder> find(AlpacaIds id) {
-Optional<AlpacaOrder> first = Optional.ofNullable(byId.get(new AlpacaIds(id.kind(), id.number(), 0)));
-return Optional.ofNullable(byId.get(id))
-.or(() -> id.version() >= PROVISIONAL_VERSIONS ? first.map(order -> order.group.members.get(id.kind())) : first.filter(order -> order.adopted));
-}
+    /**
+     * The versions of an adopted order are unknown, and so are provisional ones after a restore. The latest stands in.
+     */
+    Optional<AlpacaOrder> find(AlpacaIds id) {
+        Optional<AlpacaOrder> first = Optional.ofNullable(byId.get(new AlpacaIds(id.kind(), id.number(), 0)));
+        return Optional.ofNullable(byId.get(id))
+                .or(() -> id.version() >= PROVISIONAL_VERSIONS
+                        ? first.map(order -> order.group.members.get(id.kind()))
+                        : first.filter(order -> order.adopted));
+    }
 
     Optional<AlpacaOrder> ofClient(String clientId) {
         return Optional.ofNullable(byClientId.get(coreClientId(clientId)));
@@ -140,82 +150,87 @@ return Optional.ofNullable(byId.get(id))
     }
 
     /** Adds a new order with its legs before the exchange has it. The core must get its id as the client order id. */
-AlpacaOrder addInTransit(OrderTicket ticket, boolean closes) {
- OrderGroup group = new OrderGroup(--lowestNumber, ticket.stock(), ticket.orderClass());
- ticket.members().forEach((kind, terms) -> {
-   boolean follows = kind != Kind.ORDER && !ticket.orderClass().equals("oco");
-   AlpacaOrder member = new AlpacaOrder(group, new AlpacaIds(kind, group.id, 0), ticket.buy() != follows, closes || follows, terms, micros);
-   member.inTransit = true;
-   member.status = Status.HELD;
-   if (member.isMain()) {
-     member.status = hours.isOpen() ? Status.PENDING_NEW : Status.ACCEPTED;
-     SentTerms.of(member.key, ticket).applyTo(member);
-   }
-   add(member);
- });
- group.open().forEach(this::publishStatus);
- return group.open().getFirst();
-}
+    AlpacaOrder addInTransit(OrderTicket ticket, boolean closes) {
+        OrderGroup group = new OrderGroup(--lowestNumber, ticket.stock(), ticket.orderClass());
+        ticket.members().forEach((kind, terms) -> {
+            boolean follows = kind != Kind.ORDER && !ticket.orderClass().equals("oco");
+            AlpacaOrder member = new AlpacaOrder(
+                    group, new AlpacaIds(kind, group.id, 0), ticket.buy() != follows, closes || follows, terms, micros);
+            member.inTransit = true;
+            member.status = Status.HELD;
+            if (member.isMain()) {
+                member.status = hours.isOpen() ? Status.PENDING_NEW : Status.ACCEPTED;
+                SentTerms.of(member.key, ticket).applyTo(member);
+            }
+            add(member);
+        });
+        group.open().forEach(this::publishStatus);
+        return group.open().getFirst();
+    }
 
-/** Makes an order {@code pending_replace}, and returns its replacement. */
-AlpacaOrder beginReplace(AlpacaOrder old, AlpacaTerms terms, String clientId) {
- AlpacaOrder next = old.successor(terms, PROVISIONAL_VERSIONS + serials, micros);
- next.inTransit = true;
- next.status = Status.PENDING_NEW;
- next.clientId = clientId.isEmpty() ? next.clientId : clientId;
- add(next);
- old.replacement = next;
- publishStatus(old);
- return next;
-}
+    /** Makes an order {@code pending_replace}, and returns its replacement. */
+    AlpacaOrder beginReplace(AlpacaOrder old, AlpacaTerms terms, String clientId) {
+        AlpacaOrder next = old.successor(terms, PROVISIONAL_VERSIONS + serials, micros);
+        next.inTransit = true;
+        next.status = Status.PENDING_NEW;
+        next.clientId = clientId.isEmpty() ? next.clientId : clientId;
+        add(next);
+        old.replacement = next;
+        publishStatus(old);
+        return next;
+    }
 
-void rejectReplace(AlpacaOrder old, String reason) {
- AlpacaOrder next = Objects.requireNonNull(old.replacement);
- old.replacement = null;
- // The fills stay with the original order.
- next.filled = BigDecimal.ZERO;
- next.value = BigDecimal.ZERO;
- reject(next, reason);
- publish("order_replace_rejected", old, JsonObject::of);
-}
+    void rejectReplace(AlpacaOrder old, String reason) {
+        AlpacaOrder next = Objects.requireNonNull(old.replacement);
+        old.replacement = null;
+        // The fills stay with the original order.
+        next.filled = BigDecimal.ZERO;
+        next.value = BigDecimal.ZERO;
+        reject(next, reason);
+        publish("order_replace_rejected", old, JsonObject::of);
+    }
 
-/** Rejects an order in transit. The legs of a new order end with it. */
-void reject(AlpacaOrder order, String reason) {
- order.rejection = reason;
- change(order, Status.REJECTED);
- cancelInTransit(order.group);
-}
+    /** Rejects an order in transit. The legs of a new order end with it. */
+    void reject(AlpacaOrder order, String reason) {
+        order.rejection = reason;
+        change(order, Status.REJECTED);
+        cancelInTransit(order.group);
+    }
 
-/** Cancels the orders of a group that the exchange has not received. */
-void cancelInTransit(OrderGroup group) {
- group.open().stream().filter(order -> order.inTransit).forEach(order -> change(order, Status.CANCELED));
-}
+    /** Cancels the orders of a group that the exchange has not received. */
+    void cancelInTransit(OrderGroup group) {
+        group.open().stream().filter(order -> order.inTransit).forEach(order -> change(order, Status.CANCELED));
+    }
 
-void beginCancel(AlpacaOrder order) {
- order.cancelPending = true;
- publishStatus(order);
-}
+    void beginCancel(AlpacaOrder order) {
+        order.cancelPending = true;
+        publishStatus(order);
+    }
 
-/** Call it when the exchange has processed the cancel, which a fill may have beaten. */
-void endCancel(AlpacaOrder order) {
- order.cancelPending = false;
- if (order.status != Status.CANCELED) { publish("order_cancel_rejected", order, JsonObject::of); }
-}
+    /** Call it when the exchange has processed the cancel, which a fill may have beaten. */
+    void endCancel(AlpacaOrder order) {
+        order.cancelPending = false;
+        if (order.status != Status.CANCELED) {
+            publish("order_cancel_rejected", order, JsonObject::of);
+        }
+    }
 
-/** The buying power in dollars that orders in transit need, beyond what the exchange already holds. */
-BigDecimal costInTransit() {
- BigDecimal cost = BigDecimal.ZERO;
- for (AlpacaOrder order : open.values()) {
-   if (order.replacement != null) {
-     cost = cost.add(order.cost(order.replacement.terms).subtract(order.cost(order.terms)).max(BigDecimal.ZERO));
-   } else if (order.inTransit && !order.isPendingReplacement()) {
-     cost = cost.add(order.cost(order.terms));
-   }
- }
- return cost;
-}
+    /** The buying power in dollars that orders in transit need, beyond what the exchange already holds. */
+    BigDecimal costInTransit() {
+        BigDecimal cost = BigDecimal.ZERO;
+        for (AlpacaOrder order : open.values()) {
+            if (order.replacement != null) {
+                cost = cost.add(order.cost(order.replacement.terms)
+                        .subtract(order.cost(order.terms))
+                        .max(BigDecimal.ZERO));
+            } else if (order.inTransit && !order.isPendingReplacement()) {
+                cost = cost.add(order.cost(order.terms));
+            }
+        }
+        return cost;
+    }
 
-void apply(AccountEvent event) {
+    void apply(AccountEvent event) {
         Order order = event.order();
         advance(event.timeMicros());
         sequence = event.sequence();
@@ -274,7 +289,8 @@ void apply(AccountEvent event) {
                 }
             }
             awaitingOpen.clear();
-        } micros = nowMicros;
+        }
+        micros = nowMicros;
     }
 
     /** Drops the orders that have ended up to an output. */
@@ -304,7 +320,8 @@ void apply(AccountEvent event) {
         String orderClass = placed.isOco() ? "oco" : hasBoth ? "bracket" : placed.isBracket() ? "oto" : "";
         // The exit of an adopted bracket can be known before its entry.
         OrderGroup group = groups.computeIfAbsent(order.id(), id -> new OrderGroup(id, order.instrument(), orderClass));
-        provisionalId(order.clientOrderId()).ifPresent(id -> group.number = id.number()); List<AlpacaOrder> added = new ArrayList<>();
+        provisionalId(order.clientOrderId()).ifPresent(id -> group.number = id.number());
+        List<AlpacaOrder> added = new ArrayList<>();
         boolean buy = placed.isBuy();
         boolean closes = buy ? ledger.quantity(order.instrument()).signum() < 0 : !placed.sellsShort();
         Interval session = hours.session(AlpacaValues.instant(micros));
@@ -329,8 +346,8 @@ void apply(AccountEvent event) {
         main.notional = group.stock.quote().step().times(placed.amount());
         takeSentTerms(main.key, main);
         boolean announced = byId.containsKey(main.key);
-added.forEach(this::add);
-added.stream().filter(_ -> !announced).forEach(this::publishStatus);
+        added.forEach(this::add);
+        added.stream().filter(_ -> !announced).forEach(this::publishStatus);
         if (main.status == Status.PENDING_NEW) {
             change(main, Status.NEW);
         }
@@ -462,12 +479,16 @@ added.stream().filter(_ -> !announced).forEach(this::publishStatus);
             return old;
         }
         AlpacaOrder announced = sent != null && sent.order().equals(old.key) ? old.replacement : null;
-AlpacaOrder next = old.successor(terms, announced == null ? cause.sequence() : announced.key.version(), micros);
+        AlpacaOrder next = old.successor(terms, announced == null ? cause.sequence() : announced.key.version(), micros);
         old.group.members.put(old.key.kind(), next);
         takeSentTerms(old.key, next);
         add(next);
         old.replacedBy = next.id;
-        change(old, Status.REPLACED); if (announced != null) { old.replacement = null; publish(next.status == Status.HELD ? "held" : "new", next, JsonObject::of); }
+        change(old, Status.REPLACED);
+        if (announced != null) {
+            old.replacement = null;
+            publish(next.status == Status.HELD ? "held" : "new", next, JsonObject::of);
+        }
         return next;
     }
 
@@ -482,19 +503,23 @@ AlpacaOrder next = old.successor(terms, announced == null ? cause.sequence() : a
 
     private void add(AlpacaOrder order) {
         AlpacaOrder announced = byId.get(order.key);
-if (announced != null && announced.inTransit) {
- order.serial = announced.serial;
- order.createdMicros = announced.createdMicros;
- order.clientId = announced.clientId;
-} else { order.serial = ++serials; }
-lowestNumber = Math.min(lowestNumber, order.key.number());
-if (!order.isPendingReplacement()) { order.group.members.put(order.key.kind(), order); }
+        if (announced != null && announced.inTransit) {
+            order.serial = announced.serial;
+            order.createdMicros = announced.createdMicros;
+            order.clientId = announced.clientId;
+        } else {
+            order.serial = ++serials;
+        }
+        lowestNumber = Math.min(lowestNumber, order.key.number());
+        if (!order.isPendingReplacement()) {
+            order.group.members.put(order.key.kind(), order);
+        }
         all.put(order.serial, order);
         open.put(order.serial, order);
         byId.put(order.key, order);
         byClientId.put(coreClientId(order.clientId), order);
         if (order.status == Status.ACCEPTED && !order.inTransit) {
-// Otherwise, a night of orders that are cancelled again would fill it.
+            // Otherwise, a night of orders that are cancelled again would fill it.
             awaitingOpen.removeIf(waiting -> !waiting.isOpen());
             awaitingOpen.add(order);
         }
@@ -506,11 +531,11 @@ if (!order.isPendingReplacement()) { order.group.members.put(order.key.kind(), o
     }
 
     private void publishStatus(AlpacaOrder order) {
-order.updatedMicros = micros;
-publish(order.shownStatus(), order, JsonObject::of);
-}
+        order.updatedMicros = micros;
+        publish(order.shownStatus(), order, JsonObject::of);
+    }
 
-private void set(AlpacaOrder order, Status status) {
+    private void set(AlpacaOrder order, Status status) {
         order.status = status;
         order.updatedMicros = micros;
         if (!order.isOpen()) {

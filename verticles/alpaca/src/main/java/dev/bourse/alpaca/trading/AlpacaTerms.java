@@ -1,10 +1,8 @@
 package dev.bourse.alpaca.trading;
 
-import java.util.stream.Stream;
-
 import dev.bourse.gateway.model.ListedInstrument;
-
 import java.math.BigDecimal;
+import java.util.stream.Stream;
 
 /** What a replace can change in an order, in shares, dollars and percent. A number is 0 if the order lacks it. */
 record AlpacaTerms(
@@ -38,11 +36,14 @@ record AlpacaTerms(
     }
 
     /** The limit, or else the stop price, or else the stock's last price. */
-BigDecimal likelyPrice(ListedInstrument stock) {
-return Stream.of(limit, stop).filter(price -> price.signum() != 0).findFirst().orElse(StockAssets.lastPrice(stock));
-}
+    BigDecimal likelyPrice(ListedInstrument stock) {
+        return Stream.of(limit, stop)
+                .filter(price -> price.signum() != 0)
+                .findFirst()
+                .orElse(StockAssets.lastPrice(stock));
+    }
 
-boolean trails() {
+    boolean trails() {
         return trailPrice.signum() != 0 || trailPercent.signum() != 0;
     }
 

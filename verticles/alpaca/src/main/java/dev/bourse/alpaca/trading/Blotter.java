@@ -1,10 +1,9 @@
 package dev.bourse.alpaca.trading;
 
-import dev.bourse.dialect.BrokerRouting.Transit;
-
 import dev.bourse.alpaca.protocol.AlpacaError;
 import dev.bourse.alpaca.protocol.AlpacaIds;
 import dev.bourse.dialect.AccountTrader;
+import dev.bourse.dialect.BrokerRouting.Transit;
 import dev.bourse.dialect.TradingVenue;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -70,14 +69,15 @@ final class Blotter {
                     AlpacaError.tooManyRequests().because(MAX_WAITING + " requests are not answered yet"));
         }
         return enqueue(task);
-}
+    }
 
-/** Runs a task in its turn after a routing delay. The task's request was accepted, so no limit applies. */
-void afterTransit(Transit transit, Supplier<Future<Void>> arrival) {
- venue.routing().schedule(account.id(), transit.delay(), () -> enqueue(arrival));
-}
+    /** Runs a task in its turn after a routing delay. The task's request was accepted, so no limit applies. */
+    void afterTransit(Transit transit, Supplier<Future<Void>> arrival) {
+        venue.routing().schedule(account.id(), transit.delay(), () -> enqueue(arrival));
+    }
 
-private <T> Future<T> enqueue(Supplier<Future<T>> task) { waiting++;
+    private <T> Future<T> enqueue(Supplier<Future<T>> task) {
+        waiting++;
         Future<T> result = turns.transform(_ -> inDoubt ? synchronise().onSuccess(_ -> inDoubt = false) : catchUp())
                 .compose(_ -> task.get());
         turns = result.andThen(ended -> {

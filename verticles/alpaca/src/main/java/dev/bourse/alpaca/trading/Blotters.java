@@ -1,13 +1,12 @@
 package dev.bourse.alpaca.trading;
 
-import java.math.BigDecimal;
-
 import dev.bourse.alpaca.protocol.AlpacaRequest;
 import dev.bourse.alpaca.protocol.CallTable.Action;
 import dev.bourse.dialect.AccountTrader;
 import dev.bourse.dialect.TradingVenue;
 import dev.bourse.gateway.model.Account;
 import io.vertx.core.Future;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -44,12 +43,12 @@ final class Blotters {
     }
 
     /** See {@link AlpacaOrders#costInTransit}. */
-BigDecimal costInTransit(Account account) {
- Blotter known = byAccount.get(account.id());
- return known == null ? BigDecimal.ZERO : known.orders.costInTransit();
-}
+    BigDecimal costInTransit(Account account) {
+        Blotter known = byAccount.get(account.id());
+        return known == null ? BigDecimal.ZERO : known.orders.costInTransit();
+    }
 
-/** The action of a query, which needs the right to read the account. */
+    /** The action of a query, which needs the right to read the account. */
     Action reading(AlpacaRequest request, Function<Blotter, Future<?>> query) {
         return () -> request.trader().read(this::of).compose(blotter -> blotter.inTurn(() -> query.apply(blotter)));
     }

@@ -1,8 +1,5 @@
 package dev.bourse.alpaca.trading;
 
-import dev.bourse.dialect.BrokerRouting.Transit;
-import dev.bourse.dialect.Caller;
-
 import static dev.bourse.alpaca.trading.OrderPlacement.put;
 import static dev.bourse.alpaca.trading.OrderTicket.rule;
 
@@ -14,6 +11,8 @@ import dev.bourse.alpaca.protocol.CallTable.Action;
 import dev.bourse.alpaca.trading.AlpacaOrder.Status;
 import dev.bourse.dialect.AccountTrader;
 import dev.bourse.dialect.AccountTrader.Operation;
+import dev.bourse.dialect.BrokerRouting.Transit;
+import dev.bourse.dialect.Caller;
 import dev.bourse.exchange.protocol.OrderType;
 import dev.bourse.gateway.model.Order;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -28,7 +27,8 @@ import java.util.Optional;
 
 /** Replaces and cancels orders. In a sandbox, the response can precede the effect, as it does at Alpaca. */
 final class OrderChanges {
-    private final Blotters blotters; private final AccountFigures figures;
+    private final Blotters blotters;
+    private final AccountFigures figures;
 
     /** The fields of a replace. A number is 0 if it is absent. */
     private record Patch(AlpacaTerms terms, BigDecimal trail, Optional<String> timeInForce, String clientId) {
@@ -46,7 +46,8 @@ final class OrderChanges {
         }
     }
 
-    OrderChanges(Blotters blotters, AccountFigures figures) { this.figures = figures;
+    OrderChanges(Blotters blotters, AccountFigures figures) {
+        this.figures = figures;
         this.blotters = blotters;
     }
 
@@ -77,19 +78,30 @@ final class OrderChanges {
 
     Action cancelAll(AlpacaRequest request) {
         return blotters.trading(request, Operation.CANCEL_ALL, blotter -> {
- if (request.caller().changeTransit().isImmediate()) { return cancelAll(request.trader(), blotter); }
- List<AlpacaOrder> open = List.copyOf(blotter.orders.orders(/* onlyOpen= */ true).values());
- for (AlpacaOrder order : open) {
-   if (order.isOpen() && !order.cancelPending && order.replacement == null && !order.isPendingReplacement()) { cancelLater(request.caller(), blotter, order); }
- }
- return Future.succeededFuture(open.stream().map(OrderChanges::result).toList());
-}); }
+            if (request.caller().changeTransit().isImmediate()) {
+                return cancelAll(request.trader(), blotter);
+            }
+            List<AlpacaOrder> open =
+                    List.copyOf(blotter.orders.orders(/* onlyOpen= */ true).values());
+            for (AlpacaOrder order : open) {
+                if (order.isOpen()
+                        && !order.cancelPending
+                        && order.replacement == null
+                        && !order.isPendingReplacement()) {
+                    cancelLater(request.caller(), blotter, order);
+                }
+            }
+            return Future.succeededFuture(
+                    open.stream().map(OrderChanges::result).toList());
+        });
+    }
 
     /** Cancels all orders without a routing delay. Call it during a turn. */
     Future<List<JsonObject>> cancelAll(AccountTrader trader, Blotter blotter) {
         List<AlpacaOrder> open =
                 List.copyOf(blotter.orders.orders(/* onlyOpen= */ true).values());
-        open.forEach(order -> blotter.orders.cancelInTransit(order.group)); return Future.all(open.stream()
+        open.forEach(order -> blotter.orders.cancelInTransit(order.group));
+        return Future.all(open.stream()
                         .map(order -> order.group.stock)
                         .distinct()
                         .map(stock -> trader.cancelAll(blotter.account, stock))
@@ -107,33 +119,47 @@ final class OrderChanges {
         }
     }
 
-private static void requireCancelled(AlpacaOrder order) {
-rule(order.status == Status.CANCELED || (order.isOpen() && order.cancelPending), "order is already in \"" + order.shownStatus() + "\" state");
-}
+    private static void requireCancelled(AlpacaOrder order) {
+        rule(
+                order.status == Status.CANCELED || (order.isOpen() && order.cancelPending),
+                "order is already in \"" + order.shownStatus() + "\" state");
+    }
 
-private Future<String> requestCancel(Caller caller, Blotter blotter, AlpacaOrder order) {
- Future<Void> requested = Future.succeededFuture();
- if (order.isOpen()) {
-   rule(!order.cancelPending, "order pending cancel");
-   rule(order.replacement == null && !order.isPendingReplacement(), "original order pending replacement");
-   if (caller.changeTransit().isImmediate() && !order.inTransit) {
-     requested = cancel(caller.trader(), blotter, order);
-   } else { cancelLater(caller, blotter, order); }
- }
- return requested.map(_ -> { requireCancelled(order); return order.id; });
-}
+    private Future<String> requestCancel(Caller caller, Blotter blotter, AlpacaOrder order) {
+        Future<Void> requested = Future.succeededFuture();
+        if (order.isOpen()) {
+            rule(!order.cancelPending, "order pending cancel");
+            rule(order.replacement == null && !order.isPendingReplacement(), "original order pending replacement");
+            if (caller.changeTransit().isImmediate() && !order.inTransit) {
+                requested = cancel(caller.trader(), blotter, order);
+            } else {
+                cancelLater(caller, blotter, order);
+            }
+        }
+        return requested.map(_ -> {
+            requireCancelled(order);
+            return order.id;
+        });
+    }
 
-/** Makes an order's group {@code pending_cancel}. The broker itself cancels what it has not delivered yet. */
-private void cancelLater(Caller caller, Blotter blotter, AlpacaOrder order) {
- blotter.orders.cancelInTransit(order.group);
- List<AlpacaOrder> pending = order.group.open();
- pending.forEach(blotter.orders::beginCancel);
- blotter.afterTransit(caller.changeTransit(), () -> Future.succeededFuture()
-    // A split may have replaced the order in the meantime.
-    .map(_ -> order.group.members.getOrDefault(order.key.kind(), order))
-    .compose(latest -> latest.isOpen() ? cancel(caller.trader(), blotter, latest) : Future.<Void>succeededFuture())
-    .transform(_ -> { pending.forEach(blotter.orders::endCancel); return Future.succeededFuture(); }));
-}
+    /** Makes an order's group {@code pending_cancel}. The broker itself cancels what it has not delivered yet. */
+    private void cancelLater(Caller caller, Blotter blotter, AlpacaOrder order) {
+        blotter.orders.cancelInTransit(order.group);
+        List<AlpacaOrder> pending = order.group.open();
+        pending.forEach(blotter.orders::beginCancel);
+        blotter.afterTransit(
+                caller.changeTransit(),
+                () -> Future.succeededFuture()
+                        // A split may have replaced the order in the meantime.
+                        .map(_ -> order.group.members.getOrDefault(order.key.kind(), order))
+                        .compose(latest -> latest.isOpen()
+                                ? cancel(caller.trader(), blotter, latest)
+                                : Future.<Void>succeededFuture())
+                        .transform(_ -> {
+                            pending.forEach(blotter.orders::endCancel);
+                            return Future.succeededFuture();
+                        }));
+    }
 
     /** Cancels an order, and then the others of its group. If a fill comes first, they stay. */
     private Future<Void> cancel(AccountTrader trader, Blotter blotter, AlpacaOrder order) {
@@ -154,21 +180,31 @@ private void cancelLater(Caller caller, Blotter blotter, AlpacaOrder order) {
     }
 
     private Future<JsonObject> replace(Caller caller, Blotter blotter, AlpacaOrder order, Patch patch) {
- AlpacaTerms terms = check(blotter, order, patch);
- Transit transit = caller.changeTransit();
- if (transit.isImmediate()) { return send(caller.trader(), blotter, order, patch); }
- // Terms that the core cannot express are rejected in the response.
- var _ = body(order, terms, blotter.account.order(order.group.coreId(order)).orElseThrow());
- figures.requireBuyingPower(blotter.account, order.cost(terms).subtract(order.cost(order.terms)));
- AlpacaOrder next = blotter.orders.beginReplace(order, terms, patch.clientId());
- blotter.afterTransit(transit, () -> OrderPlacement.deliver(transit, () -> send(caller.trader(), blotter, order, patch), reason -> blotter.orders.rejectReplace(order, reason)));
- return Future.succeededFuture(next.nested());
-}
+        AlpacaTerms terms = check(blotter, order, patch);
+        Transit transit = caller.changeTransit();
+        if (transit.isImmediate()) {
+            return send(caller.trader(), blotter, order, patch);
+        }
+        // Terms that the core cannot express are rejected in the response.
+        var _ = body(
+                order, terms, blotter.account.order(order.group.coreId(order)).orElseThrow());
+        figures.requireBuyingPower(blotter.account, order.cost(terms).subtract(order.cost(order.terms)));
+        AlpacaOrder next = blotter.orders.beginReplace(order, terms, patch.clientId());
+        blotter.afterTransit(
+                transit,
+                () -> OrderPlacement.deliver(
+                        transit,
+                        () -> send(caller.trader(), blotter, order, patch),
+                        reason -> blotter.orders.rejectReplace(order, reason)));
+        return Future.succeededFuture(next.nested());
+    }
 
-/** Applies Alpaca's rules to a replace, and returns the new terms. */
-private static AlpacaTerms check(Blotter blotter, AlpacaOrder order, Patch patch) {
-requireReplaceable(order);
-rule(!order.inTransit && !order.cancelPending && order.replacement == null, "cannot replace order in " + order.shownStatus() + " status");
+    /** Applies Alpaca's rules to a replace, and returns the new terms. */
+    private static AlpacaTerms check(Blotter blotter, AlpacaOrder order, Patch patch) {
+        requireReplaceable(order);
+        rule(
+                !order.inTransit && !order.cancelPending && order.replacement == null,
+                "cannot replace order in " + order.shownStatus() + " status");
         if (patch.timeInForce()
                 .filter(time -> !time.equals(order.timeInForce) && order.isMain())
                 .isPresent()) {
@@ -193,13 +229,13 @@ rule(!order.inTransit && !order.cancelPending && order.replacement == null, "can
             rules.checkStop(order.buy, terms);
         }
         return terms;
-}
+    }
 
-private static Future<JsonObject> send(AccountTrader trader, Blotter blotter, AlpacaOrder order, Patch patch) {
-requireReplaceable(order);
-AlpacaTerms terms = patch.applyTo(order);
-rule(terms.quantity().compareTo(order.filled) > 0, "qty must be > filled_qty");
-Order core = blotter.account.order(order.group.coreId(order)).orElseThrow();
+    private static Future<JsonObject> send(AccountTrader trader, Blotter blotter, AlpacaOrder order, Patch patch) {
+        requireReplaceable(order);
+        AlpacaTerms terms = patch.applyTo(order);
+        rule(terms.quantity().compareTo(order.filled) > 0, "qty must be > filled_qty");
+        Order core = blotter.account.order(order.group.coreId(order)).orElseThrow();
         return trader.onMargin()
                 .replace(core, body(order, terms, core))
                 .recover(failure -> hasEnded(failure)

@@ -15,9 +15,9 @@ final class OrderGroup {
     final long id;
 
     /** The number in the ids of its orders. It differs from the core's id if the order has been in transit. */
-long number;
+    long number;
 
-final ListedInstrument stock;
+    final ListedInstrument stock;
     /** Empty for a simple order, or else {@code bracket}, {@code oco} or {@code oto}. */
     final String orderClass;
 
@@ -26,7 +26,8 @@ final ListedInstrument stock;
     long exitId;
 
     OrderGroup(long id, ListedInstrument stock, String orderClass) {
-        this.id = id; number = id;
+        this.id = id;
+        number = id;
         this.stock = stock;
         this.orderClass = orderClass;
     }

@@ -1,15 +1,5 @@
 package dev.bourse.alpaca.trading;
 
-import java.util.function.Supplier;
-
-import java.util.function.Consumer;
-
-import dev.bourse.alpaca.trading.AlpacaOrders.SentTerms;
-import dev.bourse.gateway.model.Order;
-
-import dev.bourse.dialect.BrokerRouting.Transit;
-import dev.bourse.dialect.Caller;
-
 import static dev.bourse.alpaca.protocol.AlpacaValues.text;
 import static dev.bourse.alpaca.trading.OrderTicket.rule;
 
@@ -19,10 +9,14 @@ import dev.bourse.alpaca.protocol.AlpacaIds.Kind;
 import dev.bourse.alpaca.protocol.AlpacaRequest;
 import dev.bourse.alpaca.protocol.AlpacaValues;
 import dev.bourse.alpaca.protocol.CallTable.Action;
+import dev.bourse.alpaca.trading.AlpacaOrders.SentTerms;
 import dev.bourse.dialect.AccountTrader;
+import dev.bourse.dialect.BrokerRouting.Transit;
+import dev.bourse.dialect.Caller;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.gateway.model.ListedInstrument;
+import dev.bourse.gateway.model.Order;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import io.vertx.core.Future;
@@ -32,6 +26,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Checks a new order as Alpaca does, and places it as an order of the core. */
 final class OrderPlacement {
@@ -67,34 +63,47 @@ final class OrderPlacement {
         BrokerRules rules = BrokerRules.of(blotter, ticket.stock());
         rules.check(ticket);
         boolean closes = rules.closes(ticket.buy());
-Map<String, Object> body = body(ticket, closes);
-Transit transit = caller.orderTransit();
-if (!closes && (!transit.isImmediate() || blotter.orders.costInTransit().signum() > 0)) {
-  figures.requireBuyingPower(blotter.account, ticket.quantity().multiply(ticket.likelyPrice()));
-}
-Supplier<Future<Order>> send = () -> caller.trader().onMargin().place(body, Map.of())
-  .recover(failure -> Future.failedFuture(explain(failure, blotter.account, ticket)));
-if (transit.isImmediate()) {
-  return send.get().compose(order -> blotter.answer(SentTerms.of(new AlpacaIds(Kind.ORDER, order.id(), 0), ticket)));
-}
-AlpacaOrder order = blotter.orders.addInTransit(ticket, closes);
-body.put("clientOrderId", order.id);
-blotter.afterTransit(transit, () -> !order.isOpen() ? Future.succeededFuture() : deliver(transit,
-   () -> send.get().compose(_ -> blotter.answer(SentTerms.of(order.key, ticket))),
-   reason -> blotter.orders.reject(order, reason)));
-return Future.succeededFuture(order.nested());
-}
+        Map<String, Object> body = body(ticket, closes);
+        Transit transit = caller.orderTransit();
+        if (!closes && (!transit.isImmediate() || blotter.orders.costInTransit().signum() > 0)) {
+            figures.requireBuyingPower(blotter.account, ticket.quantity().multiply(ticket.likelyPrice()));
+        }
+        Supplier<Future<Order>> send = () -> caller.trader()
+                .onMargin()
+                .place(body, Map.of())
+                .recover(failure -> Future.failedFuture(explain(failure, blotter.account, ticket)));
+        if (transit.isImmediate()) {
+            return send.get()
+                    .compose(order -> blotter.answer(SentTerms.of(new AlpacaIds(Kind.ORDER, order.id(), 0), ticket)));
+        }
+        AlpacaOrder order = blotter.orders.addInTransit(ticket, closes);
+        body.put("clientOrderId", order.id);
+        blotter.afterTransit(
+                transit,
+                () -> !order.isOpen()
+                        ? Future.succeededFuture()
+                        : deliver(
+                                transit,
+                                () -> send.get().compose(_ -> blotter.answer(SentTerms.of(order.key, ticket))),
+                                reason -> blotter.orders.reject(order, reason)));
+        return Future.succeededFuture(order.nested());
+    }
 
-/** Sends a request whose transit has ended. The client already has its response, so a failure goes to {@code reject}. */
-static Future<Void> deliver(Transit transit, Supplier<Future<JsonObject>> send, Consumer<String> reject) {
- return Future.succeededFuture()
-   .compose(_ -> transit.rejected() ? Future.<JsonObject>failedFuture(AlpacaError.unprocessable("rejected by the execution venue")) : send.get())
-   .<Void>mapEmpty()
-   .recover(failure -> {
-     reject.accept(String.valueOf(AlpacaError.from(failure).getMessage()));
-     return Future.succeededFuture();
-   });
-}
+    /**
+     * Sends a request whose transit has ended. The client already has its response, so a failure goes to
+     * {@code reject}.
+     */
+    static Future<Void> deliver(Transit transit, Supplier<Future<JsonObject>> send, Consumer<String> reject) {
+        return Future.succeededFuture()
+                .compose(_ -> transit.rejected()
+                        ? Future.<JsonObject>failedFuture(AlpacaError.unprocessable("rejected by the execution venue"))
+                        : send.get())
+                .<Void>mapEmpty()
+                .recover(failure -> {
+                    reject.accept(String.valueOf(AlpacaError.from(failure).getMessage()));
+                    return Future.succeededFuture();
+                });
+    }
 
     static void requireUnused(Blotter blotter, String clientId) {
         if (!clientId.isEmpty() && blotter.orders.ofClient(clientId).isPresent()) {

@@ -1,17 +1,13 @@
 package dev.bourse.alpaca.trading;
 
-import java.util.Map;
-
-import java.util.EnumMap;
-
-import dev.bourse.alpaca.protocol.AlpacaIds;
-
 import dev.bourse.alpaca.protocol.AlpacaError;
 import dev.bourse.alpaca.protocol.AlpacaFields;
+import dev.bourse.alpaca.protocol.AlpacaIds;
 import dev.bourse.gateway.model.ListedInstrument;
 import java.math.BigDecimal;
+import java.util.EnumMap;
+import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * A new order as a request has it. Its fields fit together, whatever the market and the account are like.
@@ -34,7 +30,8 @@ record OrderTicket(
         AlpacaTerms stopLoss,
         Optional<String> intent) {
     private static final int MAX_CLIENT_ID = 128;
-    private static final BigDecimal FINE_LOT = new BigDecimal("0.000001"); private static final BigDecimal ZERO = BigDecimal.ZERO;
+    private static final BigDecimal FINE_LOT = new BigDecimal("0.000001");
+    private static final BigDecimal ZERO = BigDecimal.ZERO;
     private static final AlpacaTerms NO_LEG = AlpacaTerms.of(ZERO, ZERO, ZERO);
 
     /** A market order for the day. */
@@ -112,16 +109,20 @@ record OrderTicket(
         return number.orElse(ZERO);
     }
 
-    /** The field {@code qty}, or 0 if absent. Alpaca allows nine decimals, so those beyond a fine lot are rounded down. */
-static BigDecimal quantity(AlpacaFields fields, ListedInstrument stock) {
- BigDecimal sent = positive(fields, "qty");
- BigDecimal lot = stock.lot().size();
- if (sent.signum() == 0 || lot.compareTo(FINE_LOT) > 0) { return sent; }
- rule(sent.compareTo(lot) >= 0, "qty must be >= " + lot.toPlainString() + ", but is " + sent.toPlainString());
- return inLots(stock, sent);
-}
+    /**
+     * The field {@code qty}, or 0 if absent. Alpaca allows nine decimals, so those beyond a fine lot are rounded down.
+     */
+    static BigDecimal quantity(AlpacaFields fields, ListedInstrument stock) {
+        BigDecimal sent = positive(fields, "qty");
+        BigDecimal lot = stock.lot().size();
+        if (sent.signum() == 0 || lot.compareTo(FINE_LOT) > 0) {
+            return sent;
+        }
+        rule(sent.compareTo(lot) >= 0, "qty must be >= " + lot.toPlainString() + ", but is " + sent.toPlainString());
+        return inLots(stock, sent);
+    }
 
-/** A price by rule 612 of Regulation NMS, or 0 if it is absent. */
+    /** A price by rule 612 of Regulation NMS, or 0 if it is absent. */
     static BigDecimal price(AlpacaFields fields, String prefix, String name) {
         BigDecimal price = positive(fields, name);
         rule(
@@ -145,16 +146,22 @@ static BigDecimal quantity(AlpacaFields fields, ListedInstrument stock) {
         return notional.signum() == 0 ? terms.quantity() : inLots(stock, AccountFigures.ratio(notional, likelyPrice()));
     }
 
-BigDecimal likelyPrice() { return terms.likelyPrice(stock); }
+    BigDecimal likelyPrice() {
+        return terms.likelyPrice(stock);
+    }
 
-/** The terms of the order and of each of its legs. */
-Map<AlpacaIds.Kind, AlpacaTerms> members() {
- Map<AlpacaIds.Kind, AlpacaTerms> members = new EnumMap<>(AlpacaIds.Kind.class);
- members.put(AlpacaIds.Kind.ORDER, terms.withQuantity(quantity()));
- if (takeProfit.signum() != 0 && !orderClass.equals("oco")) { members.put(AlpacaIds.Kind.TAKE_PROFIT, AlpacaTerms.of(quantity(), takeProfit, ZERO)); }
- if (stopLoss.stop().signum() != 0) { members.put(AlpacaIds.Kind.STOP_LOSS, stopLoss.withQuantity(quantity())); }
- return members;
-}
+    /** The terms of the order and of each of its legs. */
+    Map<AlpacaIds.Kind, AlpacaTerms> members() {
+        Map<AlpacaIds.Kind, AlpacaTerms> members = new EnumMap<>(AlpacaIds.Kind.class);
+        members.put(AlpacaIds.Kind.ORDER, terms.withQuantity(quantity()));
+        if (takeProfit.signum() != 0 && !orderClass.equals("oco")) {
+            members.put(AlpacaIds.Kind.TAKE_PROFIT, AlpacaTerms.of(quantity(), takeProfit, ZERO));
+        }
+        if (stopLoss.stop().signum() != 0) {
+            members.put(AlpacaIds.Kind.STOP_LOSS, stopLoss.withQuantity(quantity()));
+        }
+        return members;
+    }
 
     /** Rounds a quantity down to whole lots. */
     static BigDecimal inLots(ListedInstrument stock, BigDecimal quantity) {

@@ -56,7 +56,8 @@ final class PositionCalls {
     }
 
     Action close(AlpacaRequest request) {
-        ListedInstrument stock = assets.find(request.variable(), notFound(request.variable())); BigDecimal quantity = OrderTicket.quantity(request.query(), stock);
+        ListedInstrument stock = assets.find(request.variable(), notFound(request.variable()));
+        BigDecimal quantity = OrderTicket.quantity(request.query(), stock);
         BigDecimal percent = OrderTicket.positive(request.query(), "percentage");
         if (percent.compareTo(ALL_PERCENT) > 0) {
             throw AlpacaError.invalid("percentage must be between 0 and 100, but is " + percent.toPlainString());
@@ -64,7 +65,7 @@ final class PositionCalls {
         if (quantity.signum() != 0 && percent.signum() != 0) {
             throw AlpacaError.invalid("only one of qty or percentage is accepted");
         }
-        
+
         return blotters.trading(
                 request,
                 AccountTrader.Operation.PLACE,

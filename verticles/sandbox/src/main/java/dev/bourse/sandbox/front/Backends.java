@@ -3,6 +3,7 @@ package dev.bourse.sandbox.front;
 import dev.bourse.sandbox.market.SandboxMarket;
 import io.vertx.core.Future;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 
 /** One generation of the groups behind the front. Its futures may complete on any thread. */
 public interface Backends {
@@ -25,9 +26,11 @@ public interface Backends {
     }
 
     /** Delivers the requests of some accounts that are pending at a broker, and waits for the exchange. */
-default Future<Void> flushRouting(IntPredicate accounts) { return Future.succeededFuture(); }
+    default Future<Void> flushRouting(IntPredicate accounts) {
+        return Future.succeededFuture();
+    }
 
-/** Where the faults happen that need a trade or a halt. */
+    /** Where the faults happen that need a trade or a halt. */
     SandboxMarket market();
 
     /** Whether its accounts come from a save, and so have their past already. */

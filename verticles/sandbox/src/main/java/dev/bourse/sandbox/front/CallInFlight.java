@@ -37,6 +37,7 @@ public final class CallInFlight {
     private final FaultSchedule.Due due;
     private final long arrivedNanos;
     private final Promise<String> concluded = Promise.promise();
+    private final Promise<Optional<VenueAnswer>> acceptance = Promise.promise();
     private Future<Void> fillReported;
 
     CallInFlight(FaultInjector venue, long number, ParsedRequest parsed, ClientCall call, String symbol) {
@@ -65,6 +66,7 @@ public final class CallInFlight {
     }
 
     private void forward() {
+        concluded().onComplete(_ -> acceptance.tryComplete(Optional.empty()));
         fillReported = venue.nextFill();
         concluded()
                 .onComplete(_ -> untilHandled(fault -> InjectedFault.of(fault).afterResponse(fault, this)));
@@ -85,6 +87,7 @@ public final class CallInFlight {
             concluded.complete("");
             return;
         }
+        acceptance.complete(Optional.of(answer));
         inTurn(fault -> InjectedFault.of(fault).afterExecution(fault, this, answer))
                 .andThen(_ -> {
                     if (!untilHandled(fault -> InjectedFault.of(fault).respond(fault, this, answer))) {
@@ -144,6 +147,11 @@ public final class CallInFlight {
     /** Completes after the response to a forwarded request, with the accepted order's id or an empty string. */
     public Future<String> concluded() {
         return concluded.future();
+    }
+
+    /** Completes with the venue's response if it accepts the forwarded request, and otherwise empty. */
+    public Future<Optional<VenueAnswer>> acceptance() {
+        return acceptance.future();
     }
 
     /** Completes with the first fill report after the request was forwarded. */

@@ -1,5 +1,6 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.dialect.BrokerRouting.Transit;
 import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueError;
 import io.vertx.core.Future;
@@ -10,6 +11,11 @@ import java.util.Optional;
 public interface ClientCall {
     /** Sends the request to the venue. Fails if the connection ends before the answer. */
     Future<VenueAnswer> forward();
+
+    /** Sets how a broker routes the request. False if the venue is not a broker, or another fault has set it. */
+    default boolean route(Transit transit) {
+        return false;
+    }
 
     /** The venue will never get the request. */
     default void withhold() {}

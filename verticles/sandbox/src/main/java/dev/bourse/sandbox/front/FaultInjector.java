@@ -104,7 +104,7 @@ public final class FaultInjector {
         return past.compose(applied -> {
             inject(script);
             applied.forEach(fault -> recorder.add(new TranscriptEntry.Fired(micros, 0, fault)));
-            return Future.succeededFuture();
+            return flushRouting();
         });
     }
 
@@ -132,10 +132,15 @@ public final class FaultInjector {
     /** Cuts the delays short, and waits until it is known whether the faults that are under way have had an effect. */
     Future<Transcript> finalTranscript() {
         List.copyOf(delays).forEach(Promise::tryComplete);
-        return attempts.isEmpty()
-                ? Future.succeededFuture(transcript())
-                : Future.any(Future.join(List.copyOf(attempts)), after(MAX_WAIT_FOR_ATTEMPTS))
-                        .map(known -> transcript());
+        Future<?> known = attempts.isEmpty()
+                ? Future.succeededFuture()
+                : Future.any(Future.join(List.copyOf(attempts)), after(MAX_WAIT_FOR_ATTEMPTS));
+        return known.compose(_ -> flushRouting()).map(_ -> transcript());
+    }
+
+    private Future<Void> flushRouting() {
+        return Future.fromCompletionStage(
+                backends.flushRouting(id -> id == account).toCompletionStage(), context);
     }
 
     /** How much longer the venue is unavailable to this trader. No stream can be opened in that time. */

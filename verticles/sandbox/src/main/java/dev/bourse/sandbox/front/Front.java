@@ -1,7 +1,6 @@
 package dev.bourse.sandbox.front;
 
 import dev.bourse.dialect.BrokerRouting;
-
 import dev.bourse.dialect.Caller;
 import dev.bourse.dialect.Dialect;
 import dev.bourse.dialect.Dialects;
@@ -362,7 +361,8 @@ public final class Front extends VerticleBase {
                 .errorHandler(400, request -> Responses.fail(request, Problem.of(ErrorCode.MALFORMED_REQUEST)));
         control.accept(router);
         router.route().handler(routing -> {
-            MultiMap headers = routing.request().headers().remove(Caller.STAND_IN).remove(BrokerRouting.HEADER);
+            MultiMap headers =
+                    routing.request().headers().remove(Caller.STAND_IN).remove(BrokerRouting.HEADER);
             standIn.filter(_ -> !formatOf(routing).equals(bourse)).ifPresent(key -> headers.set(Caller.STAND_IN, key));
             route(routing, trader, connectors);
         });

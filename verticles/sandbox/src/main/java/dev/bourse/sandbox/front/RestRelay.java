@@ -1,5 +1,7 @@
 package dev.bourse.sandbox.front;
 
+import dev.bourse.dialect.BrokerRouting;
+import dev.bourse.dialect.BrokerRouting.Transit;
 import dev.bourse.dialect.WireFormat;
 import dev.bourse.dialect.wire.VenueAnswer;
 import dev.bourse.dialect.wire.VenueError;
@@ -114,6 +116,16 @@ final class RestRelay implements ClientCall {
         return SafeRequests.isSafe(options.getMethod())
                 ? SafeRequests.send(context.vertx(), () -> send(options))
                 : send(options);
+    }
+
+    @Override
+    public boolean route(Transit transit) {
+        MultiMap headers = context.request().headers();
+        boolean routes = format.rest().ofBroker() && !headers.contains(BrokerRouting.HEADER);
+        if (routes) {
+            headers.set(BrokerRouting.HEADER, transit.header());
+        }
+        return routes;
     }
 
     private Future<VenueAnswer> send(RequestOptions options) {

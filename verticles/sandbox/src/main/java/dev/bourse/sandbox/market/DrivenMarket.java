@@ -1,7 +1,5 @@
 package dev.bourse.sandbox.market;
 
-import dev.bourse.simulator.FlowInstrument;
-
 import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.message.CommandWriter;
@@ -23,6 +21,7 @@ import dev.bourse.market.simulation.Simulation;
 import dev.bourse.platform.http.problem.ErrorCode;
 import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.platform.time.Clock;
+import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.FlowStart;
 import dev.bourse.simulator.Headline;
 import dev.bourse.simulator.OrderFlow;
@@ -59,9 +58,9 @@ public final class DrivenMarket {
     /** The most actions of the flow that run while a client's command waits. */
     private static final int SLICE = 100;
     /** How long watched instruments stay busy without a renewal. It keeps a step of days cheap. */
-private static final long WATCH_MICROS = 15 * 60_000_000L;
+    private static final long WATCH_MICROS = 15 * 60_000_000L;
 
-/** The gateway counts its own correlation ids from 1. */
+    /** The gateway counts its own correlation ids from 1. */
     static final long CORRELATION = 1L << 62;
 
     private final byte[] written = new byte[CommandWriter.LONGEST];
@@ -85,7 +84,8 @@ private static final long WATCH_MICROS = 15 * 60_000_000L;
     /** The steps that happen only once, and have happened. */
     private final Set<String> done = new HashSet<>();
 
-    private boolean remembers; private long watchedUntil = OrderFlow.NEVER;
+    private boolean remembers;
+    private long watchedUntil = OrderFlow.NEVER;
 
     /** Lists the instruments and opens the accounts. The flow waits for {@link #begin}. */
     DrivenMarket(
@@ -243,19 +243,29 @@ private static final long WATCH_MICROS = 15 * 60_000_000L;
     }
 
     /** Makes an instrument that a client has asked for trade as often as a liquid one. */
-void watch(int instrument) {
- activate(instrument);
- if (flow instanceof Crowd crowd) { remember(market -> market.watch(instrument)); crowd.watch(instrument); extendWatch(crowd); }
-}
+    void watch(int instrument) {
+        activate(instrument);
+        if (flow instanceof Crowd crowd) {
+            remember(market -> market.watch(instrument));
+            crowd.watch(instrument);
+            extendWatch(crowd);
+        }
+    }
 
-/** Keeps the watched instruments busy. Call it regularly while the market runs. */
-void renewWatch() {
- if (now() > watchedUntil - WATCH_MICROS / 2 && flow instanceof Crowd crowd) { remember(DrivenMarket::renewWatch); extendWatch(crowd); }
-}
+    /** Keeps the watched instruments busy. Call it regularly while the market runs. */
+    void renewWatch() {
+        if (now() > watchedUntil - WATCH_MICROS / 2 && flow instanceof Crowd crowd) {
+            remember(DrivenMarket::renewWatch);
+            extendWatch(crowd);
+        }
+    }
 
-private void extendWatch(Crowd crowd) { watchedUntil = now() + WATCH_MICROS; crowd.tradeWatchedUntil(now(), watchedUntil); }
+    private void extendWatch(Crowd crowd) {
+        watchedUntil = now() + WATCH_MICROS;
+        crowd.tradeWatchedUntil(now(), watchedUntil);
+    }
 
-/** Lets the instruments that nobody has asked for so far be idle until somebody does. */
+    /** Lets the instruments that nobody has asked for so far be idle until somebody does. */
     void tradeOnDemand() {
         if (flow instanceof Crowd crowd) {
             remember(DrivenMarket::tradeOnDemand);
@@ -394,15 +404,19 @@ private void extendWatch(Crowd crowd) { watchedUntil = now() + WATCH_MICROS; cro
     }
 
     /** Lists the broker's stocks if a test names one before any client has. After that, it lists any other ticker. */
-void listIfBrokers(String symbol) {
-StockBroker broker = new StockBroker(this);
-if (blueprint.brokerStocks().stream().anyMatch(stock -> stock.symbol().equals(symbol))) {
-broker.listStocks();
-} else if (done.contains(StockBroker.LISTING) && broker.assetId(symbol) < 0) { broker.listTickers(List.of(symbol)); }
-}
+    public void listIfBrokers(String symbol) {
+        StockBroker broker = new StockBroker(this);
+        if (blueprint.brokerStocks().stream().anyMatch(stock -> stock.symbol().equals(symbol))) {
+            broker.listStocks();
+        } else if (done.contains(StockBroker.LISTING) && broker.assetId(symbol) < 0) {
+            broker.listTickers(List.of(symbol));
+        }
+    }
 
-/** A live, thread-safe view of the blueprint's instruments and the tickers listed on demand. */
-List<FlowInstrument> instruments() { return past.instruments(); }
+    /** A live, thread-safe view of the blueprint's instruments and the tickers listed on demand. */
+    public List<FlowInstrument> instruments() {
+        return past.instruments();
+    }
 
     /** The number of an instrument. Throws a {@link Problem} if there is none with this symbol. */
     public int instrument(String symbol) {

@@ -1,11 +1,10 @@
 package dev.bourse.sandbox.market;
 
-import dev.bourse.exchange.matching.OrderRequest;
-
 import dev.bourse.dialect.Dialects;
 import dev.bourse.dialect.wire.ClientRequest;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
+import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.protocol.Phase;
 import dev.bourse.exchange.protocol.TimeInForce;

@@ -236,15 +236,20 @@ public final class MarketBlueprint {
         return onDemand;
     }
 
-    /** Whether a client's interest makes a symbol busier. A scenario's own instruments keep their configured activity. */
-boolean followsDemand(String symbol) { return onDemand.contains(symbol) || (hasCrowd() && (scenario.hasUsualInstruments() || !scenario.hasMarket())); }
+    /**
+     * Whether a client's interest makes a symbol busier. A scenario's own instruments keep their configured activity.
+     */
+    boolean followsDemand(String symbol) {
+        return onDemand.contains(symbol) || (hasCrowd() && (scenario.hasUsualInstruments() || !scenario.hasMarket()));
+    }
 
     List<byte[]> listing() {
         return listing;
     }
 
     /** The first of some instruments in which an asset is traded. */
-Optional<FlowInstrument> instrumentOf(String asset, List<FlowInstrument> among) { return among.stream()
+    Optional<FlowInstrument> instrumentOf(String asset, List<FlowInstrument> among) {
+        return among.stream()
                 .filter(each -> scenario.termsOf(each).base().equals(asset))
                 .findFirst();
     }

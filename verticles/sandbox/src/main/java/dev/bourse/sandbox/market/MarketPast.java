@@ -1,15 +1,12 @@
 package dev.bourse.sandbox.market;
 
-import dev.bourse.simulator.crowd.CrowdStock;
-
-import dev.bourse.simulator.FlowInstrument;
-
-import java.util.Collections;
-
 import dev.bourse.market.bar.Bar;
 import dev.bourse.market.bar.BarSize;
 import dev.bourse.market.instrument.Company;
 import dev.bourse.market.simulation.Simulation;
+import dev.bourse.simulator.FlowInstrument;
+import dev.bourse.simulator.crowd.CrowdStock;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -19,19 +16,25 @@ final class MarketPast implements Simulation {
 
     private final List<Simulation> parts = new CopyOnWriteArrayList<>();
 
-    private final CopyOnWriteArrayList<FlowInstrument> instruments; private final MarketBlueprint blueprint;
+    private final CopyOnWriteArrayList<FlowInstrument> instruments;
+    private final MarketBlueprint blueprint;
     private final long joining;
 
     MarketPast(MarketBlueprint blueprint, MarketInputLog origin) {
-        this.blueprint = blueprint; instruments = new CopyOnWriteArrayList<>(blueprint.instruments());
+        this.blueprint = blueprint;
+        instruments = new CopyOnWriteArrayList<>(blueprint.instruments());
         joining = blueprint.joining(origin.start());
         parts.add(blueprint.simulation(origin.seed(), origin.start()));
     }
 
-void add(List<CrowdStock> stocks, Simulation part) { parts.add(part);
-instruments.addAllAbsent(stocks.stream().map(CrowdStock::instrument).toList()); }
+    void add(List<CrowdStock> stocks, Simulation part) {
+        parts.add(part);
+        instruments.addAllAbsent(stocks.stream().map(CrowdStock::instrument).toList());
+    }
 
-List<FlowInstrument> instruments() { return Collections.unmodifiableList(instruments); }
+    List<FlowInstrument> instruments() {
+        return Collections.unmodifiableList(instruments);
+    }
 
     @Override
     public List<Company> companies() {

@@ -1,8 +1,7 @@
 package dev.bourse.sandbox.market;
 
-import dev.bourse.dialect.OnDemandMarket;
-
 import dev.bourse.dialect.Dialect;
+import dev.bourse.dialect.OnDemandMarket;
 import dev.bourse.exchange.output.FollowedOutputs;
 import dev.bourse.exchange.output.NumberedOutputConsumer;
 import dev.bourse.exchange.state.ExchangeState;
@@ -63,7 +62,8 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, On
     private static final int MAX_UNREAD_OUTPUTS = 4_096;
     private static final int MAX_WAITING = 4_096;
     private static final int STORED_HEADLINES = 100;
-    private static final long ROUND_MILLIS = 10; private static final Duration ROUTING_DELAY = Duration.ofMillis(250);
+    private static final long ROUND_MILLIS = 10;
+    private static final Duration ROUTING_DELAY = Duration.ofMillis(250);
     private static final Duration TURN_TIMEOUT = Duration.ofSeconds(30);
     /** A market that falls further behind its pace than this does not catch up. */
     private static final long MAX_LAG_NANOS = TimeUnit.SECONDS.toNanos(5);
@@ -72,9 +72,9 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, On
     private static final long MAX_SHARED_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(30);
 
     /** In a faster market, the usual trades already come several times per wall-clock second. */
-private static final int MAX_WATCHED_SPEED = 20;
+    private static final int MAX_WATCHED_SPEED = 20;
 
-private static final long SKIP_STEP = TimeUnit.SECONDS.toMicros(20);
+    private static final long SKIP_STEP = TimeUnit.SECONDS.toMicros(20);
     private static final int MAX_SKIP_STEPS = 100;
 
     /** Each step moves all books, while the program's orders wait. */
@@ -101,7 +101,8 @@ private static final long SKIP_STEP = TimeUnit.SECONDS.toMicros(20);
     private volatile MarketPace pace = new MarketPace(true, BigDecimal.ONE);
     private volatile @Nullable SandboxClock shared;
     private volatile long now;
-    private volatile boolean closed; private volatile boolean routesImmediately;
+    private volatile boolean closed;
+    private volatile boolean routesImmediately;
     private @Nullable FastForward fastForward;
     /** The market's time at the monotonic time {@code anchorNanos}. The pace is measured from there. */
     private long anchorMicros;
@@ -121,7 +122,7 @@ private static final long SKIP_STEP = TimeUnit.SECONDS.toMicros(20);
         anchorNanos = wall.monotonicNanos();
         log = new OutputStore(Math.max(
                 STORED_OUTPUTS, STORED_FOR_INSTRUMENT * blueprint.instruments().size()));
-        
+
         try {
             market = new DrivenMarket(blueprint, inputLog, log, wall, this::tell);
         } catch (RuntimeException refused) {
@@ -269,7 +270,8 @@ private static final long SKIP_STEP = TimeUnit.SECONDS.toMicros(20);
     }
 
     /** Lets the crowd trade a pair in earnest, before any later command. Returns false if there is nothing to do. */
-    @Override public boolean activate(String symbol) {
+    @Override
+    public boolean activate(String symbol) {
         boolean first = market.blueprint().followsDemand(symbol) && requested.add(symbol);
         if (first) {
             execute(() -> market.watch(market.instrument(symbol))).onFailure(_ -> requested.remove(symbol));
@@ -277,17 +279,26 @@ private static final long SKIP_STEP = TimeUnit.SECONDS.toMicros(20);
         return first;
     }
 
-    @Override public Future<Void> listStocks(List<String> symbols) { return change(() -> new StockBroker(market).listTickers(symbols)); }
+    @Override
+    public Future<Void> listStocks(List<String> symbols) {
+        return change(() -> new StockBroker(market).listTickers(symbols));
+    }
 
-/** A paused market has no delay, so that a test that steps it is reproducible. */
-@Override public Duration routingDelay() {
- return routesImmediately || pace.paused() ? Duration.ZERO : Duration.ofMillis((long) (ROUTING_DELAY.toMillis() / Math.max(1, pace.speed().doubleValue())));
-}
+    /** A paused market has no delay, so that a test that steps it is reproducible. */
+    @Override
+    public Duration routingDelay() {
+        return routesImmediately || pace.paused()
+                ? Duration.ZERO
+                : Duration.ofMillis((long)
+                        (ROUTING_DELAY.toMillis() / Math.max(1, pace.speed().doubleValue())));
+    }
 
-/** Removes the default delay of a broker's cancels and replaces, so that only faults keep them pending. */
-public void routeImmediately() { routesImmediately = true; }
+    /** Removes the default delay of a broker's cancels and replaces, so that only faults keep them pending. */
+    public void routeImmediately() {
+        routesImmediately = true;
+    }
 
-/** Lists a broker's stocks, and makes the account, if there is one, like a new one at that broker. Only once. */
+    /** Lists a broker's stocks, and makes the account, if there is one, like a new one at that broker. Only once. */
     public Future<Void> welcome(Dialect.Brokerage brokerage, OptionalInt account) {
         return change(() -> new StockBroker(market).welcome(brokerage, account));
     }
@@ -501,7 +512,10 @@ public void routeImmediately() { routesImmediately = true; }
         }
         SandboxClock clock = shared;
         long due = clock != null ? clock.micros() : anchorMicros + pace.micros(wall.monotonicNanos() - anchorNanos);
-        if (pace.speed().doubleValue() <= MAX_WATCHED_SPEED) { market.renewWatch(); } market.advance(due);
+        if (pace.speed().doubleValue() <= MAX_WATCHED_SPEED) {
+            market.renewWatch();
+        }
+        market.advance(due);
         long lag = due - market.now();
         if (clock != null
                 && lag > pace.micros(MAX_SHARED_LAG_NANOS)

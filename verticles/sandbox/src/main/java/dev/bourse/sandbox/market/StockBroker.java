@@ -1,9 +1,5 @@
 package dev.bourse.sandbox.market;
 
-import dev.bourse.platform.http.problem.Problem;
-
-import dev.bourse.platform.http.problem.ErrorCode;
-
 import static dev.bourse.exchange.message.CommandWriter.KEEP;
 import static dev.bourse.exchange.message.CommandWriter.KEEP_INT;
 
@@ -12,6 +8,8 @@ import dev.bourse.exchange.account.FeeSchedule;
 import dev.bourse.exchange.core.CoreView;
 import dev.bourse.exchange.message.CommandWriter;
 import dev.bourse.exchange.risk.Bounds;
+import dev.bourse.platform.http.problem.ErrorCode;
+import dev.bourse.platform.http.problem.Problem;
 import dev.bourse.sandbox.scenario.UsStocks;
 import dev.bourse.simulator.FlowInstrument;
 import dev.bourse.simulator.crowd.CrowdStock;
@@ -23,10 +21,8 @@ import java.util.stream.IntStream;
 
 /** Sets a running market up for the clients of a stock broker. Each step does nothing the second time. */
 final class StockBroker {
-/** The step in which a market gets the broker's stocks. */
-static final String LISTING = "stocks";
-
-
+    /** The step in which a market gets the broker's stocks. */
+    static final String LISTING = "stocks";
 
     /** More than margin allows an account that has not grown a hundredfold. */
     private static final BigDecimal CREDIT = BigDecimal.valueOf(20_000_000);
@@ -34,8 +30,8 @@ static final String LISTING = "stocks";
     /** What the house and each account of the crowd get of a stock. It leaves room for many splits. */
     private static final long SHARES = 100_000_000;
 
-/** How many tickers a market lists on demand. */
-private static final int MAX_TICKERS = 1_000;
+    /** How many tickers a market lists on demand. */
+    private static final int MAX_TICKERS = 1_000;
 
     /** Changes only {@link Bounds#queueOrders}. */
     private static final Bounds QUEUEING = new Bounds(KEEP, KEEP_INT, KEEP_INT, KEEP_INT, KEEP_INT, 0, 0, 0, 0, 0, 1);
@@ -62,36 +58,49 @@ private static final int MAX_TICKERS = 1_000;
                 .filter(stock -> view.instrumentId(stock.symbol()) < 0 && assetId(stock.symbol()) < 0)
                 .toList();
         list(stocks);
-IntStream.of(stocks()).forEach(stock -> market.execute(writer.setBounds(0, stock, QUEUEING)));
-}
+        IntStream.of(stocks()).forEach(stock -> market.execute(writer.setBounds(0, stock, QUEUEING)));
+    }
 
-/** Lists the plausible tickers among some symbols, unless the user has chosen the instruments. */
-void listTickers(List<String> symbols) {
- List<CrowdStock> stocks = symbols.stream().distinct().flatMap(symbol -> UsStocks.ofTicker(symbol).stream())
-    .filter(stock -> view.instrumentId(stock.symbol()) < 0).toList();
- if (stocks.isEmpty() || market.blueprint().brokerStocks().isEmpty()) { return; }
- int total = market.instruments().size() - market.blueprint().instruments().size() + stocks.size();
- if (total > MAX_TICKERS) {
-   throw Problem.of(ErrorCode.CONFLICT, "A sandbox lists at most " + MAX_TICKERS + " tickers on demand, but " + stocks.getLast().symbol() + " would be number " + total);
- }
- list(stocks);
- stocks.forEach(stock -> market.execute(writer.setBounds(0, view.instrumentId(stock.symbol()), QUEUEING)));
- interventions.fundLoans();
-}
+    /** Lists the plausible tickers among some symbols, unless the user has chosen the instruments. */
+    void listTickers(List<String> symbols) {
+        List<CrowdStock> stocks = symbols.stream()
+                .distinct()
+                .flatMap(symbol -> UsStocks.ofTicker(symbol).stream())
+                .filter(stock -> view.instrumentId(stock.symbol()) < 0)
+                .toList();
+        if (stocks.isEmpty() || market.blueprint().brokerStocks().isEmpty()) {
+            return;
+        }
+        int total =
+                market.instruments().size() - market.blueprint().instruments().size() + stocks.size();
+        if (total > MAX_TICKERS) {
+            throw Problem.of(
+                    ErrorCode.CONFLICT,
+                    "A sandbox lists at most " + MAX_TICKERS + " tickers on demand, but "
+                            + stocks.getLast().symbol() + " would be number " + total);
+        }
+        list(stocks);
+        stocks.forEach(stock -> market.execute(writer.setBounds(0, view.instrumentId(stock.symbol()), QUEUEING)));
+        interventions.fundLoans();
+    }
 
-private void list(List<CrowdStock> stocks) {
-stocks.forEach(stock -> list(stock.instrument()));
-if (!stocks.isEmpty()) { market.admit(stocks); }
-if (market.blueprint().hasCrowd()) { stocks.forEach(stock -> interventions.tradeFirstLot(stock.instrument())); }
-}
+    private void list(List<CrowdStock> stocks) {
+        stocks.forEach(stock -> list(stock.instrument()));
+        if (!stocks.isEmpty()) {
+            market.admit(stocks);
+        }
+        if (market.blueprint().hasCrowd()) {
+            stocks.forEach(stock -> interventions.tradeFirstLot(stock.instrument()));
+        }
+    }
 
     private void list(FlowInstrument stock) {
         int dollar = assetId(stock.currency());
         BigDecimal step = stock.tick().multiply(stock.lot()).movePointRight(view.assetDecimals(dollar));
         // Tickers such as LTC and SOL are also the names of coins.
-String asset = assetId(stock.symbol()) < 0 ? stock.symbol() : stock.symbol() + ".US";
-market.execute(writer.addAsset(0, CommandWriter.NEXT_ID, stock.lot().scale(), asset));
-int shares = assetId(asset);
+        String asset = assetId(stock.symbol()) < 0 ? stock.symbol() : stock.symbol() + ".US";
+        market.execute(writer.addAsset(0, CommandWriter.NEXT_ID, stock.lot().scale(), asset));
+        int shares = assetId(asset);
         market.execute(writer.lengthOf(writer.addInstrument(0)
                 .instrumentId(CommandWriter.NEXT_ID)
                 .baseAssetId(shares)

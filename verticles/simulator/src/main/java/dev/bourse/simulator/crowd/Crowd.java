@@ -61,7 +61,8 @@ public final class Crowd extends OrderFlow implements BookListener {
     private final Long2ObjectHashMap<QuoteSlot> quotes = new Long2ObjectHashMap<>();
     private @Nullable StockCrowd[] byId = {};
     private @Nullable Economy economy;
-    private @Nullable RetailFlow retail; private double speed = 1;
+    private @Nullable RetailFlow retail;
+    private double speed = 1;
     private long acted;
     private long eventsFrom;
     private boolean timeless;
@@ -145,20 +146,27 @@ public final class Crowd extends OrderFlow implements BookListener {
     }
 
     /** Adds frequent small trades to a stock while {@link #tradeWatchedUntil} allows. Call it between two actions. */
-public void watch(int instrumentId) {
- StockCrowd crowd = find(instrumentId);
- if (crowd != null) { retail().watch(crowd); }
-}
+    public void watch(int instrumentId) {
+        StockCrowd crowd = find(instrumentId);
+        if (crowd != null) {
+            retail().watch(crowd);
+        }
+    }
 
-/** Keeps the watched stocks busy until a time in microseconds since 1970. Call it between two actions. */
-public void tradeWatchedUntil(long now, long end) { actors.wake(retail(), retail().runUntil(now, end)); }
+    /** Keeps the watched stocks busy until a time in microseconds since 1970. Call it between two actions. */
+    public void tradeWatchedUntil(long now, long end) {
+        actors.wake(retail(), retail().runUntil(now, end));
+    }
 
-private RetailFlow retail() {
- if (retail == null) { retail = new RetailFlow(Objects.requireNonNull(economy).random("retail")); actors.add(retail, NEVER); }
- return retail;
-}
+    private RetailFlow retail() {
+        if (retail == null) {
+            retail = new RetailFlow(Objects.requireNonNull(economy).random("retail"));
+            actors.add(retail, NEVER);
+        }
+        return retail;
+    }
 
-/** From now on, all stocks are traded on demand. Call it between two actions. */
+    /** From now on, all stocks are traded on demand. Call it between two actions. */
     public void tradeOnDemand(long now) {
         stocks.forEach(crowd -> crowd.idleUnlessDemanded(now));
     }

@@ -1,13 +1,9 @@
 package dev.bourse.simulator.crowd;
 
 import dev.bourse.simulator.FlowCommands;
-
-import java.util.List;
-
 import dev.bourse.simulator.OrderFlow;
-
 import java.util.ArrayList;
-
+import java.util.List;
 
 /**
  * Frequent small orders in the stocks that a client watches, so that their tape is as busy as that of a liquid stock.
@@ -26,12 +22,21 @@ final class RetailFlow extends ActorQueue.Actor {
     private final SeededRandom random;
     private long until;
 
-    RetailFlow(SeededRandom random) { this.random = random; }
+    RetailFlow(SeededRandom random) {
+        this.random = random;
+    }
 
-    void watch(StockCrowd stock) { if (!watched.contains(stock)) { watched.add(stock); } }
+    void watch(StockCrowd stock) {
+        if (!watched.contains(stock)) {
+            watched.add(stock);
+        }
+    }
 
     /** Sets when the flow stops, and returns the time of its next order. Times are in microseconds. */
-    long runUntil(long now, long end) { until = end; return next(now); }
+    long runUntil(long now, long end) {
+        until = end;
+        return next(now);
+    }
 
     @Override
     long act(long now, FlowCommands commands) {
@@ -40,6 +45,8 @@ final class RetailFlow extends ActorQueue.Actor {
     }
 
     private long next(long now) {
-        return watched.isEmpty() || now >= until ? OrderFlow.NEVER : now + random.delay(ORDERS_PER_SECOND * Math.min(watched.size(), MAX_AT_FULL_RATE));
+        return watched.isEmpty() || now >= until
+                ? OrderFlow.NEVER
+                : now + random.delay(ORDERS_PER_SECOND * Math.min(watched.size(), MAX_AT_FULL_RATE));
     }
 }

@@ -122,11 +122,13 @@ final class StockCrowd extends ActorQueue.Actor {
     }
 
     /** Takes a fraction of the common order size at the best price, during continuous trading. */
-void tradeAtTouch(FlowCommands commands, int side, double fraction) {
- if (venue.phase == Phase.CONTINUOUS) { takers.send(commands, side, stock.instrument().whole((long) Math.ceil(fraction * stock.orderSize()))); }
-}
+    void tradeAtTouch(FlowCommands commands, int side, double fraction) {
+        if (venue.phase == Phase.CONTINUOUS) {
+            takers.send(commands, side, stock.instrument().whole((long) Math.ceil(fraction * stock.orderSize())));
+        }
+    }
 
-private long tradePause() {
+    private long tradePause() {
         return idle
                 ? (long) (timing.between(0.1, 1.9) * IDLE_PAUSE * economy.idleStocks)
                 : slowed(takers.delay(economy));

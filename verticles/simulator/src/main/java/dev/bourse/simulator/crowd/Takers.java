@@ -171,16 +171,17 @@ final class Takers {
     }
 
     /** Sends an immediate-or-cancel order. The side is 1 to buy, and -1 to sell. */
-void send(FlowCommands commands, int side, long lots) {long limit = makers.best(-side) + (lots < SWEEPING_SIZE * stock.orderSize() ? 0 : side * makers.unitTicks());
+    void send(FlowCommands commands, int side, long lots) {
+        long limit = makers.best(-side) + (lots < SWEEPING_SIZE * stock.orderSize() ? 0 : side * makers.unitTicks());
         long own = makers.best(side);
         long allowed = venue.collar(side, side > 0 ? Math.max(venue.lastPrice, own) : Math.min(venue.lastPrice, own));
         long price = venue.valid(side, side > 0 ? Math.min(limit, allowed) : Math.max(limit, allowed));
         if (price > 0) {
             venue.place(commands, venue.takerAccount(side), side, price, lots, TimeInForce.IOC);
         }
-        }
+    }
 
-/** Odd lots, round lots, and now and then a block. */
+    /** Odd lots, round lots, and now and then a block. */
     private long size() {
         double kind = random.uniform();
         double within = random.uniform();

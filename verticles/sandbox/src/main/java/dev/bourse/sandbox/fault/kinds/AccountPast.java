@@ -36,7 +36,8 @@ final class AccountPast {
         this.fault = fault;
         this.path = path;
         interventions = new Interventions(market);
-        listed = market.blueprint().instruments().stream()
+        market.listIfBrokers(fault.symbol());
+        listed = market.instruments().stream()
                 .filter(each -> each.symbol().equals(fault.symbol()))
                 .findFirst()
                 .orElseThrow(() -> invalid("symbol", "an instrument of this market", fault.symbol()));

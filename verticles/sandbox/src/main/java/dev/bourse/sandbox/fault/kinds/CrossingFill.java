@@ -25,7 +25,7 @@ abstract class CrossingFill extends InjectedFault {
         return call.attempt(fault, () -> cross(fault, call));
     }
 
-    private static Future<Boolean> cross(Fault fault, CallInFlight call) {
+    static Future<Boolean> cross(Fault fault, CallInFlight call) {
         ClientRequest request = call.request();
         if (!request.orderId().isEmpty()) {
             return call.fill(request.orderId(), fault);

@@ -26,11 +26,11 @@ public final class DividendFault extends MarketClosure {
     @Override
     boolean beforeJump(Fault fault, DrivenMarket market, String symbol, TimeJump jump) {
         PricedInstrument priced = market.view().priced(market.instrument(symbol));
-        long perLot = BigDecimal.valueOf(priced.marketPrice())
+        long perBlock = BigDecimal.valueOf(priced.marketPrice())
                 .multiply(BigDecimal.valueOf(priced.tickQuoteUnits() * fault.percent()))
-                .multiply(BigDecimal.valueOf(CorporateAction.DIVIDEND_SCALE))
+                .multiply(BigDecimal.valueOf(CorporateAction.DIVIDEND_SCALE * CorporateAction.DIVIDEND_BLOCK))
                 .divide(BigDecimal.valueOf(100L * priced.tickDivisor()), 0, RoundingMode.UP)
                 .longValue();
-        return schedule(market, symbol, jump, CorporateAction.Terms.dividend(perLot));
+        return schedule(market, symbol, jump, CorporateAction.Terms.blockDividend(perBlock));
     }
 }

@@ -1,0 +1,20 @@
+package dev.bourse.sandbox.fault.kinds;
+
+import dev.bourse.sandbox.fault.FaultSite;
+import dev.bourse.sandbox.fault.FaultTrigger;
+
+/** The exchange rejects an order or a replace that the broker has accepted. */
+public final class LateRejectionFault extends RoutingFault {
+    public LateRejectionFault() {
+        super(
+                fault("late-rejection")
+                        .on(FaultTrigger.ORDER, FaultTrigger.REPLACE)
+                        .field("duration", "200ms")
+                        .priority(8)
+                        .aimsAt(FaultSite::trades)
+                        .phrase(fault -> fault.subject() + " was accepted and then rejected")
+                        .remedy(_ -> "It follows each order to a final status, which can be rejected even after a"
+                                + " successful response. After a rejected replace, the old order still works."),
+                /* rejects= */ true);
+    }
+}
