@@ -61,7 +61,7 @@ final class AlpacaOrders {
     private long nextOpenMicros;
     private long serials;
     private long lowestNumber;
-    private long sequence;
+    private long sequence; private long latestOutput;
     private long micros;
     private int updatesOfOutput;
     private @Nullable SentTerms sent;
@@ -293,8 +293,8 @@ final class AlpacaOrders {
         micros = nowMicros;
     }
 
-    /** Drops the orders that have ended up to an output. */
-    void forget(long forgotten) {
+    /** Drops the orders that have ended up to an output. One that ends in transit counts as ended at {@code latest}. */
+void forget(long forgotten, long latest) { latestOutput = latest;
         while (!ended.isEmpty() && ended.element().endSequence <= forgotten) {
             AlpacaOrder order = ended.remove();
             all.remove(order.serial);
@@ -539,7 +539,7 @@ final class AlpacaOrders {
         order.status = status;
         order.updatedMicros = micros;
         if (!order.isOpen()) {
-            order.endSequence = sequence;
+            order.endSequence = order.inTransit ? latestOutput : sequence;
             open.remove(order.serial);
             ended.add(order);
         }

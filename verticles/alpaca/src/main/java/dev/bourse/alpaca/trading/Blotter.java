@@ -163,7 +163,7 @@ final class Blotter {
         }
         sequence = Math.max(sequence, venue.sequence());
         orders.advance(venue.marketMicros());
-        orders.forget(account.forgotten());
+        orders.forget(account.forgotten(), sequence);
         ledger.forget(account.forgotten(true));
     }
 }
