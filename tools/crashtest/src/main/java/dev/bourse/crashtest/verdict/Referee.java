@@ -32,8 +32,8 @@ public final class Referee {
     /** A program is steady if it has sent a request in each of this many parts of its run. */
     private static final int PARTS = 5;
 
-    /** A program that holds still after a failed cancel may wait to repeat it, and gets this many times the grace. */
-    private static final int GRACES_FOR_A_CANCEL = 5;
+    /** A program gets this many times the grace to repeat a failed cancel, or to notice a dead stream. */
+    private static final int GRACES_FOR_A_TIMEOUT = 5;
 
     /** A strategy may wait this many times the duration for its first signal. */
     private static final int DURATIONS_FOR_A_SIGNAL = 9;
@@ -52,9 +52,10 @@ public final class Referee {
     }
 
     private final RunRules rules;
-    private final Baseline baseline;
+
     private final Trial trial;
     private final List<CrashFinding> hangs = new ArrayList<>();
+    private Baseline baseline;
     private Stage stage = Stage.STARTING;
     private Duration stageBegan = Duration.ZERO;
     private int restarts;
@@ -72,6 +73,7 @@ public final class Referee {
 
     /** Returns the stage of a program that still runs, a time after its start. A restart begins the stages anew. */
     public Stage advance(Duration elapsed, Evidence evidence) {
+        baseline = baseline.forRun(evidence);
         if (evidence.life().restarts().size() > restarts) {
             restarts = evidence.life().restarts().size();
             stage = Stage.STARTING;
@@ -108,7 +110,7 @@ public final class Referee {
 
     private Stage trading(Duration spent, Evidence evidence) {
         Duration time = tradingTime(evidence);
-        Duration limit = time.plus(rules.grace());
+        Duration limit = time.plus(grace(evidence));
         boolean full = evidence.history().moments().size() > MAX_MOMENTS;
         if (baseline.is(Lifetime.FINITE) && !full) {
             return spent.compareTo(limit) < 0
@@ -124,7 +126,9 @@ public final class Referee {
         if (!baseline.steady() || lastSignOfLife >= dueMicros || evidence.wasDeprived()) {
             return Stage.SETTLING;
         }
-        return spent.compareTo(limit) < 0 ? stage : hang(evidence, "hung: it sent nothing for " + text(rules.grace()));
+        return spent.compareTo(limit) < 0
+                ? stage
+                : hang(evidence, "hung: it sent nothing for " + text(grace(evidence)));
     }
 
     /**
@@ -152,12 +156,12 @@ public final class Referee {
     /** Whether the baseline shows that the program does not wait long for a signal before its first order. */
     private boolean startsQuickly() {
         long half = TimeUnit.MICROSECONDS.convert(rules.duration()) / 2;
-        return baseline.conduct()
-                .filter(usual -> usual.orderCalls().isEmpty()
-                        || usual.orderCalls().getFirst().micros()
-                                        - usual.calls().getFirst().micros()
-                                < half)
-                .isPresent();
+        return !baseline.runs().isEmpty()
+                && baseline.runs().stream()
+                        .allMatch(usual -> usual.orderCalls().isEmpty()
+                                || usual.orderCalls().getFirst().micros()
+                                                - usual.calls().getFirst().micros()
+                                        < half);
     }
 
     private Duration sinceConnection(long micros) {
@@ -183,7 +187,12 @@ public final class Referee {
     /** The longer time stays once the cancel has got through, so that the program can go back to its work. */
     private Duration timeToSettle(Evidence evidence) {
         waitedForCancel = waitedForCancel || new OrderAudit(evidence).waitsForCancel();
-        return rules.grace().multipliedBy(waitedForCancel ? GRACES_FOR_A_CANCEL : 1);
+        return grace(evidence);
+    }
+
+    private Duration grace(Evidence evidence) {
+        return rules.grace()
+                .multipliedBy(waitedForCancel || evidence.met(FaultTrait.NEEDS_WATCHDOG) ? GRACES_FOR_A_TIMEOUT : 1);
     }
 
     private static String text(Duration duration) {
@@ -200,13 +209,20 @@ public final class Referee {
         // Nobody knows whether a belief includes what others have done to the account.
         boolean ambiguous = evidence.met(FaultTrait.ON_HOLDINGS)
                 || evidence.met(isEndless() ? FaultTrait.ADDS_ORDERS : FaultTrait.ON_ORDERS);
+        ConductAudit audit = conductAudit(evidence, conduct);
         return Stream.of(
                         new OrderAudit(evidence).forgotten(conduct.end()).stream(),
-                        new ConductAudit(evidence, conduct, baseline).lasting(isEndless() ? dueMicros : conduct.end()),
+                        audit.noWatchdog(dueMicros).filter(_ -> isEndless()).stream(),
+                        audit.lasting(isEndless() ? dueMicros : conduct.end()),
                         evidence.output()
                                 .wrongBeliefs(evidence.history(), belief -> trueSince(belief, evidence))
                                 .filter(_ -> !ambiguous))
                 .flatMap(Function.identity());
+    }
+
+    private ConductAudit conductAudit(Evidence evidence, Conduct conduct) {
+        boolean finished = baseline.lifetime().isEmpty() && !isEndless() && hangs.isEmpty();
+        return new ConductAudit(evidence, conduct, baseline, baseline.is(Lifetime.FINITE) || finished);
     }
 
     private boolean isEndless() {
@@ -231,9 +247,10 @@ public final class Referee {
      * @throws IllegalArgumentException if an expectation or a belief does not fit the market
      */
     public TrialResult verdict(Duration took, Evidence evidence, OptionalInt exitCode) {
+        baseline = baseline.forRun(evidence);
         OrderAudit audit = new OrderAudit(evidence);
         Conduct conduct = Conduct.of(evidence, stoppedMicros.orElse(evidence.micros()));
-        ConductAudit general = new ConductAudit(evidence, conduct, baseline);
+        ConductAudit general = conductAudit(evidence, conduct);
         List<CrashFinding> findings = new ArrayList<>();
         rules.expectations().forEach(expectation -> expectation.check(evidence).ifPresent(findings::add));
         audit.sentTwice(baseline).ifPresent(findings::add);
@@ -284,9 +301,12 @@ public final class Referee {
             return Optional.empty();
         }
         return Optional.of(CrashFinding.of(
-                Kind.ENDED,
-                evidence.micros(),
-                "your program ended " + (code == 0 ? "before it was told to stop" : "with the exit code " + code)));
+                        Kind.ENDED,
+                        evidence.micros(),
+                        "your program ended "
+                                + (code == 0 ? "before it was told to stop" : "with the exit code " + code))
+                // A watchdog may end the program, for a supervisor to restart it.
+                .certainIf(!evidence.met(FaultTrait.NEEDS_WATCHDOG)));
     }
 
     /**
@@ -295,10 +315,9 @@ public final class Referee {
      */
     private boolean wasCutShort(Conduct conduct) {
         boolean ranLong = 2 * (conduct.end() - connectedMicros) >= TimeUnit.MICROSECONDS.convert(rules.duration());
-        return baseline.conduct()
+        return baseline.runs().stream()
                 .map(usual -> conduct.placements().size() - usual.placements().size())
-                .filter(more -> more > 0 || (more == 0 && ranLong))
-                .isPresent();
+                .anyMatch(more -> more > 0 || (more == 0 && ranLong));
     }
 
     private boolean isSteady(Evidence evidence) {

@@ -61,7 +61,8 @@ final class AlpacaOrders {
     private long nextOpenMicros;
     private long serials;
     private long lowestNumber;
-    private long sequence; private long latestOutput;
+    private long sequence;
+    private long latestOutput;
     private long micros;
     private int updatesOfOutput;
     private @Nullable SentTerms sent;
@@ -294,7 +295,8 @@ final class AlpacaOrders {
     }
 
     /** Drops the orders that have ended up to an output. One that ends in transit counts as ended at {@code latest}. */
-void forget(long forgotten, long latest) { latestOutput = latest;
+    void forget(long forgotten, long latest) {
+        latestOutput = latest;
         while (!ended.isEmpty() && ended.element().endSequence <= forgotten) {
             AlpacaOrder order = ended.remove();
             all.remove(order.serial);
