@@ -63,6 +63,8 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
             new BotPair("listen", Map.of("fault", "dead-stream"), Kind.HUNG, List.of()),
             new BotPair("fees", Map.of("fault", "empty-wallet"), Kind.ENDED, List.of()),
             new BotPair("track", Map.of("fault", "fill-before-answer", "duration", "3s"), Kind.ENDED, List.of()),
+            new BotPair("alpaca", "exit", Map.of("fault", "slow-cancel"), Kind.ENDED, List.of()),
+            new BotPair("alpaca", "confirm", Map.of("fault", "late-rejection"), Kind.HUNG, List.of()),
             new BotPair(
                     "alpaca",
                     "slices",

@@ -10,7 +10,7 @@ import io.vertx.core.http.HttpServer;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Predicate;
+import java.util.function.IntPredicate;
 
 /**
  * Serves dialects on a running gateway, with the gateway's users, rights and limits. They share one model of the market
@@ -45,17 +45,17 @@ public final class DialectServer {
         return server;
     }
 
-    /**
-     * Lets a simulated market trade an instrument only once a client has named it.
-     *
-     * @param activate gets each symbol that a client names. Returns true if it has sent the exchange commands for it,
-     *     whose outputs the client must see
-     */
-    public Future<Void> onDemand(Predicate<String> activate) {
+    /** Connects the dialects to a simulated market. */
+    public Future<Void> onDemand(OnDemandMarket market) {
         return venue.gateway.call(() -> {
-            venue.activateWith(activate);
+            venue.simulateWith(market);
             return Future.succeededFuture();
         });
+    }
+
+    /** Delivers the pending broker requests of some accounts now. Completes when the exchange has processed them. */
+    public Future<Void> flushRouting(IntPredicate accounts) {
+        return venue.gateway.call(() -> venue.routing().flush(accounts));
     }
 
     /** Takes the news that the dialects show. */

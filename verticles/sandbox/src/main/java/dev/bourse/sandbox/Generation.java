@@ -44,6 +44,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -70,6 +71,7 @@ final class Generation implements Backends {
     private final Set<OptionalInt> welcomed = ConcurrentHashMap.newKeySet();
     private boolean stopping;
     private @Nullable EmbeddedGateway gateway;
+    private @Nullable DialectServer dialects;
     private @Nullable EmbeddedMarketData marketData;
 
     /** The resources that all generations of a sandbox share, because they are slow to create. */
@@ -198,6 +200,7 @@ final class Generation implements Backends {
                         market.limits().past(),
                         shared.blueprint().filters()),
                 telemetry);
+        dialects = server;
         stops.push(server::stop);
         AtomicLong stories = new AtomicLong();
         Future<Void> news = market.onNews(headline -> server.news()
@@ -209,7 +212,7 @@ final class Generation implements Backends {
                         headline.text(),
                         "",
                         "")));
-        return news.compose(_ -> server.onDemand(market::activate))
+        return news.compose(_ -> server.onDemand(market))
                 .compose(_ -> Future.all(apis.keySet().stream()
                         .map(name -> server.port(name).map(port -> ports.put(new Backend(name), port)))
                         .toList()));
@@ -229,7 +232,8 @@ final class Generation implements Backends {
 
     /** The present state, from which another generation can start. */
     Future<Saved> save() {
-        return market.save()
+        return flushRouting(_ -> true)
+                .compose(_ -> market.save())
                 .compose(inputLog -> gateway()
                         .copyStores()
                         .map(stores -> new Saved(shared.blueprint(), inputLog, market.pace(), stores)));
@@ -254,6 +258,11 @@ final class Generation implements Backends {
         return brokerage == null || welcomed.contains(account)
                 ? Future.succeededFuture()
                 : market.welcome(brokerage, account).onSuccess(_ -> welcomed.add(account));
+    }
+
+    @Override
+    public Future<Void> flushRouting(IntPredicate accounts) {
+        return Objects.requireNonNull(dialects).flushRouting(accounts);
     }
 
     @Override

@@ -2,6 +2,7 @@ package dev.bourse.alpaca.trading;
 
 import static dev.bourse.alpaca.protocol.AlpacaValues.text;
 
+import dev.bourse.alpaca.protocol.AlpacaError;
 import dev.bourse.alpaca.protocol.AlpacaIds;
 import dev.bourse.alpaca.protocol.AlpacaValues;
 import dev.bourse.dialect.AccountTrader;
@@ -24,8 +25,10 @@ final class AccountFigures {
 
     private final TradingVenue venue;
     private final StockAssets assets;
+    private final Blotters blotters;
 
-    AccountFigures(TradingVenue venue, StockAssets assets) {
+    AccountFigures(TradingVenue venue, StockAssets assets, Blotters blotters) {
+        this.blotters = blotters;
         this.venue = venue;
         this.assets = assets;
     }
@@ -50,7 +53,19 @@ final class AccountFigures {
                             .setScale(margin.asset().decimals(), RoundingMode.DOWN)
                             .min(available(account).add(dollars(credit)));
                 })
-                .orElseGet(() -> available(account));
+                .orElseGet(() -> available(account))
+                .subtract(blotters.costInTransit(account).setScale(2, RoundingMode.UP))
+                .max(BigDecimal.ZERO);
+    }
+
+    /** The broker's own check of a cost in dollars, for when the exchange cannot check it before the response. */
+    void requireBuyingPower(Account account, BigDecimal cost) {
+        BigDecimal available = buyingPower(account);
+        if (cost.compareTo(available) > 0) {
+            throw AlpacaError.forbidden("insufficient buying power")
+                    .with("buying_power", text(available))
+                    .with("cost_basis", text(cost));
+        }
     }
 
     JsonObject account(Account account, boolean mayTrade) {

@@ -1,6 +1,8 @@
 package dev.bourse.alpaca.trading;
 
+import dev.bourse.gateway.model.ListedInstrument;
 import java.math.BigDecimal;
+import java.util.stream.Stream;
 
 /** What a replace can change in an order, in shares, dollars and percent. A number is 0 if the order lacks it. */
 record AlpacaTerms(
@@ -31,6 +33,14 @@ record AlpacaTerms(
         return price.signum() == 0 && percent.signum() == 0
                 ? this
                 : new AlpacaTerms(quantity, limit, stop, price, percent);
+    }
+
+    /** The limit, or else the stop price, or else the stock's last price. */
+    BigDecimal likelyPrice(ListedInstrument stock) {
+        return Stream.of(limit, stop)
+                .filter(price -> price.signum() != 0)
+                .findFirst()
+                .orElse(StockAssets.lastPrice(stock));
     }
 
     boolean trails() {

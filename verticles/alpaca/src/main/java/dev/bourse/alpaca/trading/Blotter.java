@@ -3,6 +3,7 @@ package dev.bourse.alpaca.trading;
 import dev.bourse.alpaca.protocol.AlpacaError;
 import dev.bourse.alpaca.protocol.AlpacaIds;
 import dev.bourse.dialect.AccountTrader;
+import dev.bourse.dialect.BrokerRouting.Transit;
 import dev.bourse.dialect.TradingVenue;
 import dev.bourse.gateway.model.Account;
 import dev.bourse.platform.http.problem.ErrorCode;
@@ -67,6 +68,15 @@ final class Blotter {
             return Future.failedFuture(
                     AlpacaError.tooManyRequests().because(MAX_WAITING + " requests are not answered yet"));
         }
+        return enqueue(task);
+    }
+
+    /** Runs a task in its turn after a routing delay. The task's request was accepted, so no limit applies. */
+    void afterTransit(Transit transit, Supplier<Future<Void>> arrival) {
+        venue.routing().schedule(account.id(), transit.delay(), () -> enqueue(arrival));
+    }
+
+    private <T> Future<T> enqueue(Supplier<Future<T>> task) {
         waiting++;
         Future<T> result = turns.transform(_ -> inDoubt ? synchronise().onSuccess(_ -> inDoubt = false) : catchUp())
                 .compose(_ -> task.get());
@@ -153,7 +163,7 @@ final class Blotter {
         }
         sequence = Math.max(sequence, venue.sequence());
         orders.advance(venue.marketMicros());
-        orders.forget(account.forgotten());
+        orders.forget(account.forgotten(), sequence);
         ledger.forget(account.forgotten(true));
     }
 }

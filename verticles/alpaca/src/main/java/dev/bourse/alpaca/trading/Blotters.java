@@ -6,6 +6,7 @@ import dev.bourse.dialect.AccountTrader;
 import dev.bourse.dialect.TradingVenue;
 import dev.bourse.gateway.model.Account;
 import io.vertx.core.Future;
+import java.math.BigDecimal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,6 +40,12 @@ final class Blotters {
             List.copyOf(known.listeners()).forEach(Blotter.Listener::interrupt);
         }
         return fresh;
+    }
+
+    /** See {@link AlpacaOrders#costInTransit}. */
+    BigDecimal costInTransit(Account account) {
+        Blotter known = byAccount.get(account.id());
+        return known == null ? BigDecimal.ZERO : known.orders.costInTransit();
     }
 
     /** The action of a query, which needs the right to read the account. */

@@ -14,6 +14,9 @@ final class OrderGroup {
     /** The core's id of the first order. */
     final long id;
 
+    /** The number in the ids of its orders. It differs from the core's id if the order has been in transit. */
+    long number;
+
     final ListedInstrument stock;
     /** Empty for a simple order, or else {@code bracket}, {@code oco} or {@code oto}. */
     final String orderClass;
@@ -24,6 +27,7 @@ final class OrderGroup {
 
     OrderGroup(long id, ListedInstrument stock, String orderClass) {
         this.id = id;
+        number = id;
         this.stock = stock;
         this.orderClass = orderClass;
     }

@@ -3,6 +3,7 @@ package dev.bourse.sandbox.front;
 import dev.bourse.sandbox.market.SandboxMarket;
 import io.vertx.core.Future;
 import java.util.OptionalInt;
+import java.util.function.IntPredicate;
 
 /** One generation of the groups behind the front. Its futures may complete on any thread. */
 public interface Backends {
@@ -21,6 +22,11 @@ public interface Backends {
      * @param account that of the request's key, if it has a known one
      */
     default Future<Void> welcome(Backend backend, OptionalInt account) {
+        return Future.succeededFuture();
+    }
+
+    /** Delivers the requests of some accounts that are pending at a broker, and waits for the exchange. */
+    default Future<Void> flushRouting(IntPredicate accounts) {
         return Future.succeededFuture();
     }
 

@@ -58,6 +58,9 @@ public final class DrivenMarket {
     private static final long MAX_REPLAYED_COMMANDS = 20_000_000;
     /** The most actions of the flow that run while a client's command waits. */
     private static final int SLICE = 100;
+    /** How long watched instruments stay busy without a renewal. It keeps a step of days cheap. */
+    private static final long WATCH_MICROS = 15 * 60_000_000L;
+
     /** The gateway counts its own correlation ids from 1. */
     static final long CORRELATION = 1L << 62;
 
@@ -84,6 +87,7 @@ public final class DrivenMarket {
 
     private final Set<OrderHook> orderHooks = new LinkedHashSet<>();
     private boolean remembers;
+    private long watchedUntil = OrderFlow.NEVER;
 
     /** Changes the market around a trader's order, with no action of the crowd in between. */
     public interface OrderHook {
@@ -249,6 +253,29 @@ public final class DrivenMarket {
         }
     }
 
+    /** Makes an instrument that a client has asked for trade as often as a liquid one. */
+    void watch(int instrument) {
+        activate(instrument);
+        if (flow instanceof Crowd crowd) {
+            remember(market -> market.watch(instrument));
+            crowd.watch(instrument);
+            extendWatch(crowd);
+        }
+    }
+
+    /** Keeps the watched instruments busy. Call it regularly while the market runs. */
+    void renewWatch() {
+        if (now() > watchedUntil - WATCH_MICROS / 2 && flow instanceof Crowd crowd) {
+            remember(DrivenMarket::renewWatch);
+            extendWatch(crowd);
+        }
+    }
+
+    private void extendWatch(Crowd crowd) {
+        watchedUntil = now() + WATCH_MICROS;
+        crowd.tradeWatchedUntil(now(), watchedUntil);
+    }
+
     /** Lets the instruments that nobody has asked for so far be idle until somebody does. */
     void tradeOnDemand() {
         if (flow instanceof Crowd crowd) {
@@ -270,7 +297,7 @@ public final class DrivenMarket {
     /** Gives stocks that were just listed their past and their crowd. */
     void admit(List<CrowdStock> stocks) {
         remember(market -> market.admit(stocks));
-        past.add(blueprint.simulation(stocks, origin.seed(), now()));
+        past.add(stocks, blueprint.simulation(stocks, origin.seed(), now()));
         if (flow instanceof Crowd crowd) {
             List<FlowStart.Listed> listed = stocks.stream()
                     .map(stock -> {
@@ -387,11 +414,19 @@ public final class DrivenMarket {
         return IntStream.rangeClosed(house() - flow.accounts(), house()).boxed().toList();
     }
 
-    /** Lists the broker's stocks if a test names one before the broker's first client has come. */
-    void listIfBrokers(String symbol) {
+    /** Lists the broker's stocks if a test names one before any client has. After that, it lists any other ticker. */
+    public void listIfBrokers(String symbol) {
+        StockBroker broker = new StockBroker(this);
         if (blueprint.brokerStocks().stream().anyMatch(stock -> stock.symbol().equals(symbol))) {
-            new StockBroker(this).listStocks();
+            broker.listStocks();
+        } else if (done.contains(StockBroker.LISTING) && broker.assetId(symbol) < 0) {
+            broker.listTickers(List.of(symbol));
         }
+    }
+
+    /** A live, thread-safe view of the blueprint's instruments and the tickers listed on demand. */
+    public List<FlowInstrument> instruments() {
+        return past.instruments();
     }
 
     /** The number of an instrument. Throws a {@link Problem} if there is none with this symbol. */
@@ -465,7 +500,7 @@ public final class DrivenMarket {
     /** The terms of a listed instrument. */
     public FlowInstrument listing(int instrument) {
         String symbol = view().instrumentSymbol(instrument);
-        return blueprint().instruments().stream()
+        return instruments().stream()
                 .filter(each -> each.symbol().equals(symbol))
                 .findFirst()
                 .orElseThrow();

@@ -165,7 +165,13 @@ final class Takers {
 
     /** Sends the order that was decided on. Most orders take only what the best price offers. */
     void trade(FlowCommands commands, boolean mayGoOn) {
-        long lots = size();
+        send(commands, side, size());
+        sent++;
+        sent = random.uniform() < Math.min(MAX_GOING_ON, sent / (sent + BURST_END)) && mayGoOn ? sent : 0;
+    }
+
+    /** Sends an immediate-or-cancel order. The side is 1 to buy, and -1 to sell. */
+    void send(FlowCommands commands, int side, long lots) {
         long limit = makers.best(-side) + (lots < SWEEPING_SIZE * stock.orderSize() ? 0 : side * makers.unitTicks());
         long own = makers.best(side);
         long allowed = venue.collar(side, side > 0 ? Math.max(venue.lastPrice, own) : Math.min(venue.lastPrice, own));
@@ -173,8 +179,6 @@ final class Takers {
         if (price > 0) {
             venue.place(commands, venue.takerAccount(side), side, price, lots, TimeInForce.IOC);
         }
-        sent++;
-        sent = random.uniform() < Math.min(MAX_GOING_ON, sent / (sent + BURST_END)) && mayGoOn ? sent : 0;
     }
 
     /** Odd lots, round lots, and now and then a block. */
