@@ -224,7 +224,7 @@ public final class CrashTestCommand implements Callable<Integer> {
         Trial trial = new Trial(Objects.requireNonNullElse(seed, 1L), List.of(), paused);
         List<Fault> given = script.map(FaultScript::faults).orElse(List.of());
         boolean asksForClock = speed > 1 || trial.with(given).movesClock();
-        if (asksForClock) {
+        if (asksForClock || script.isEmpty()) {
             ProgramClock.provideLibrary(note -> print("bourse: " + note));
         }
         print("Running the program without faults, to learn its habits.");
