@@ -29,7 +29,9 @@ public record SeedResult(
         return new SeedResult(
                 run.trial().seed(),
                 run.took(),
-                run.evidence().traded() || run.evidence().met(FaultTrait.ON_HOLDINGS),
+                run.evidence().traded()
+                        || run.evidence().met(FaultTrait.ON_HOLDINGS)
+                        || run.evidence().met(FaultTrait.REJECTS_LATE),
                 run.trial().faults(),
                 run.evidence().faultsMet(),
                 found.stream().filter(each -> each.finding().certain()).findFirst(),

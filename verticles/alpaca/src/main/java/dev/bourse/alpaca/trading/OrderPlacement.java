@@ -32,6 +32,7 @@ import java.util.function.Supplier;
 /** Checks a new order as Alpaca does, and places it as an order of the core. */
 final class OrderPlacement {
     private static final Duration GTC_LIFETIME = Duration.ofDays(90);
+    private static final BigDecimal OVERSIZED_SHARES = BigDecimal.valueOf(1_000_000);
     /** From this price on, a buy stop may pay 2.5 % more than its stop price. Below, it is 4 %. */
     private static final BigDecimal HIGH_PRICE = BigDecimal.valueOf(50);
 
@@ -65,7 +66,12 @@ final class OrderPlacement {
         boolean closes = rules.closes(ticket.buy());
         Map<String, Object> body = body(ticket, closes);
         Transit transit = caller.orderTransit();
-        if (!closes && (!transit.isImmediate() || blotter.orders.costInTransit().signum() > 0)) {
+        // The core may reject an oversized order for its quantity, before it looks at the funds.
+        boolean oversized = ticket.quantity().compareTo(OVERSIZED_SHARES) > 0;
+        if (!closes
+                && (!transit.isImmediate()
+                        || oversized
+                        || blotter.orders.costInTransit().signum() > 0)) {
             figures.requireBuyingPower(blotter.account, ticket.quantity().multiply(ticket.likelyPrice()));
         }
         Supplier<Future<Order>> send = () -> caller.trader()

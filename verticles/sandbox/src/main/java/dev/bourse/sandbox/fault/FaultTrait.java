@@ -36,6 +36,8 @@ public enum FaultTrait {
     ENDS_TRADING,
     /** The response to the affected request looks valid, but is not true. */
     FALSIFIES_RESPONSE,
+    /** The broker accepts the affected order, but the exchange never does. */
+    REJECTS_LATE,
     /** Queries do not show the affected order for its duration. */
     HIDES_ORDER,
     /** It also causes the rejection of the request that follows the affected one. */

@@ -79,6 +79,7 @@ class AlpacaOrdersIT {
             'side':'sell','type':'stop','stop_price':100        | 422 42210000 stop price must be less than current
             'side':'sell','position_intent':'sell_to_close'     | 422 42210000 position intent mismatch
             'qty':5000,'type':'limit','limit_price':99          | 403 40310000 insufficient buying power
+            'qty':2000000000                                    | 403 40310000 insufficient buying power
             'order_class':'bracket'                             | 422 40010001 bracket orders require take_profit
             'order_class':'oto','stop_loss':{'stop_price':100}  | 422 42210000 stop_loss.stop_price must be <=
             """)

@@ -1,6 +1,7 @@
 package dev.bourse.sandbox.fault.kinds;
 
 import dev.bourse.sandbox.fault.FaultSite;
+import dev.bourse.sandbox.fault.FaultTrait;
 import dev.bourse.sandbox.fault.FaultTrigger;
 
 /** The exchange rejects an order or a replace that the broker has accepted. */
@@ -11,6 +12,7 @@ public final class LateRejectionFault extends RoutingFault {
                         .on(FaultTrigger.ORDER, FaultTrigger.REPLACE)
                         .field("duration", "200ms")
                         .priority(8)
+                        .traits(FaultTrait.REJECTS_LATE)
                         .aimsAt(FaultSite::trades)
                         .phrase(fault -> fault.subject() + " was accepted and then rejected")
                         .remedy(_ -> "It follows each order to a final status, which can be rejected even after a"
