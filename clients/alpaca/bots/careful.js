@@ -55,5 +55,7 @@ export async function cancel(order) {
   await patiently(() => orders.deleteOrderByOrderID({ orderId: order.id })).catch((error) => {
     if (error.status !== 422) throw error;
   });
+  const { replacedBy } = await refresh(order); // A split replaces an open order.
+  if (replacedBy) return cancel(await patiently(() => orders.getOrderByOrderID({ orderId: replacedBy })));
   return ended(order);
 }

@@ -122,7 +122,7 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
         int jobs = context.size().choose(JOBS, 1);
         CrashTest bot = test(sandboxes, ".js", RunRules.DEFAULTS, jobs);
         TrialResult rehearsal = rehearse(bot, context);
-        Optional<ShrunkFailure> found = search(bot, rehearsal, chosen(context, faultKind())).seeds().stream()
+        Optional<ShrunkFailure> found = search(bot, rehearsal, context, faultKind()).seeds().stream()
                 .flatMap(seed -> seed.failure().stream())
                 .findFirst();
         if (found.isEmpty()) {
@@ -136,7 +136,7 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
         }
         FaultKind caughtBy = found.get().run().trial().faults().getFirst().kind();
         CrashTest fixed = test(sandboxes, "-fixed.js", RunRules.DEFAULTS, jobs);
-        CrashReport twin = search(fixed, rehearse(fixed, context), chosen(context, caughtBy));
+        CrashReport twin = search(fixed, rehearse(fixed, context), context, caughtBy);
         Files.writeString(context.folder().resolve(name + "-fixed.html"), twin.html());
         context.report(name + "-fixed.js: " + twin.summary());
         twin.findings().forEach(each -> context.report(twin.text(each)));
@@ -191,13 +191,13 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
         return !shrunk.faults().isEmpty() && shrunk.faults().size() <= MAX_FAULTS && recurred >= repeats - 1;
     }
 
-    private static CrashReport search(CrashTest test, TrialResult rehearsal, Predicate<Trial> chosen) {
+    private static CrashReport search(CrashTest test, TrialResult rehearsal, RunContext context, FaultKind kind) {
         String program = String.join(" ", test.command());
         SearchPlan plan = SearchPlan.of(rehearsal, test.rules());
-        long first = rehearsal.trial().seed();
+        long first = context.seed();
         Stream<Trial> trials = IntStream.range(0, SEEDS)
                 .mapToObj(index -> new Trial(first + index, plan.faults(index, first + index), false))
-                .filter(chosen);
+                .filter(chosen(context, kind));
         return new CrashReport(
                 program,
                 test.search(trials, plan, rehearsal.baseline(), 1, _ -> {}),

@@ -91,13 +91,23 @@ public record CrashTest(
                 .map(SearchPlan.Single::fault)
                 .filter(fault -> fault.kind().is(FaultTrait.BASELINE))
                 .map(fault -> trial.with(List.of(fault)));
-        TrialResult all = first;
-        for (TrialResult run : runAll(Stream.concat(markets, fills), Baseline.unknown(lifetime))
-                .toList()) {
-            if (run.failed() && run.trial().faults().isEmpty()) {
-                return run;
-            }
-            all = all.alsoCovering(run);
+        List<TrialResult> runs = Stream.concat(
+                        Stream.of(first), runAll(Stream.concat(markets, fills), Baseline.unknown(lifetime)))
+                .toList();
+        return runs.stream()
+                .filter(run -> run.failed() && run.trial().faults().isEmpty())
+                .findFirst()
+                .orElseGet(() -> merge(runs));
+    }
+
+    /** The run that shows the most kinds of action leads, because the search is planned from it. */
+    private TrialResult merge(List<TrialResult> runs) {
+        TrialResult richest = Collections.max(
+                runs.stream().filter(run -> run.trial().faults().isEmpty()).toList(),
+                Comparator.comparingInt(run -> SearchPlan.of(run, rules).size()));
+        TrialResult all = richest;
+        for (TrialResult run : runs) {
+            all = run.trial().equals(richest.trial()) ? all : all.alsoCovering(run);
         }
         return all;
     }

@@ -221,7 +221,7 @@ public final class CrashTestCommand implements Callable<Integer> {
     }
 
     private ClockCheck rehearse(CrashTest test, double speed, Optional<FaultScript> script) {
-        Trial trial = new Trial(Objects.requireNonNullElse(seed, 1L), List.of(), paused);
+        Trial trial = new Trial(firstSeed(), List.of(), paused);
         List<Fault> given = script.map(FaultScript::faults).orElse(List.of());
         boolean asksForClock = speed > 1 || trial.with(given).movesClock();
         if (asksForClock || script.isEmpty()) {
@@ -257,7 +257,7 @@ public final class CrashTestCommand implements Callable<Integer> {
             SearchCheckpoint earlier,
             SearchTimer timer)
             throws IOException {
-        long first = rehearsal.trial().seed();
+        long first = firstSeed();
         print(CrashReport.baseline(rehearsal));
         Baseline baseline = rehearsal.failed() ? Baseline.unknown(Optional.ofNullable(lifetime)) : rehearsal.baseline();
         SearchPlan plan =
@@ -350,6 +350,10 @@ public final class CrashTestCommand implements Callable<Integer> {
         }
         words.addAll(optionsExcept(replaced));
         return forShell(words);
+    }
+
+    private long firstSeed() {
+        return Objects.requireNonNullElse(seed, 1L);
     }
 
     private RunRules rules() {

@@ -79,6 +79,7 @@ public record AccountHistory(Set<String> symbols, List<Moment> moments, List<Tru
             return side.equals("buy") ? 1 : -1;
         }
 
+        /** Every ID by which a response or a report can refer to it. */
         public List<String> ids() {
             // A broker that names an order before the core has it passes that UUID on as the client order id.
             Stream<String> ofBroker = Stream.of(clientOrderId).filter(name -> name.length() == UUID_LENGTH);

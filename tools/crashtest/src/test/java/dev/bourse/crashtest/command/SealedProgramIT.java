@@ -40,6 +40,31 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code bourse sandbox -- PROGRAM} and {@code bourse crashtest -- PROGRAM}, as a user runs them. */
 class SealedProgramIT {
+    private static final String PROBED = """
+                    foreign key: 2
+                    own key: 4
+                    foreign key at BOURSE_URL: 2
+                    allowed: hello
+                    loopback: fails
+                    machine: fails
+                    internet: fails
+                    other venue: fails
+                    other venue again: fails
+                    udp to loopback: fails
+                    udp to the internet: fails
+                    child: fails
+                    child that unmounts: fails
+                    child that leaves: fails
+                    unix socket: fails
+                    own unix socket: true
+                    unknown call: 4
+                    signal to an outsider: fails
+                    outsider in /proc: fails
+                    files of PID 1: fails
+                    own process: works
+                    unmounting an overlay: fails
+                    """;
+
     private static final boolean ROOT = Program.runOrThrow("id", "-u").equals("0");
 
     @TempDir
@@ -94,30 +119,7 @@ class SealedProgramIT {
             Program.Result result = run(command);
 
             assertThat(result.code()).as(result.text()).isEqualTo(7);
-            assertThat(folder.resolve("result")).hasContent("user " + user + "\n" + """
-                    foreign key: 2
-                    own key: 4
-                    foreign key at BOURSE_URL: 2
-                    allowed: hello
-                    loopback: fails
-                    machine: fails
-                    internet: fails
-                    other venue: fails
-                    other venue again: fails
-                    udp to loopback: fails
-                    udp to the internet: fails
-                    child: fails
-                    child that unmounts: fails
-                    child that leaves: fails
-                    unix socket: fails
-                    own unix socket: true
-                    unknown call: 4
-                    signal to an outsider: fails
-                    outsider in /proc: fails
-                    files of PID 1: fails
-                    own process: works
-                    unmounting an overlay: fails
-                    """);
+            assertThat(folder.resolve("result")).hasContent("user " + user + "\n" + PROBED);
             assertThat(result.text())
                     .containsOnlyOnce("api.venue.example")
                     .contains("will write invented trades", "Not supported: GET /bapi/none")
