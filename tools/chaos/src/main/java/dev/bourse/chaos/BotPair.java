@@ -176,7 +176,8 @@ record BotPair(String venue, String name, Map<String, Object> fault, Kind findin
     /** All seeds, or in a short run those that have a single fault of this kind. */
     private static Predicate<Trial> chosen(RunContext context, FaultKind kind) {
         return trial -> !context.size().isShort()
-                || (trial.faults().size() == 1 && trial.faults().getFirst().kind() == kind);
+                || (trial.faults().size() == 1
+                        && trial.faults().getFirst().kind().equals(kind));
     }
 
     private boolean isReliable(ShrunkFailure failure, CrashTest test, Baseline baseline, RunContext context) {

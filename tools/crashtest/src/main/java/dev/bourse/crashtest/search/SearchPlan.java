@@ -44,7 +44,7 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
             return NONE;
         }
         record Ranked(int round, int priority, Single single) {
-            /** Every kind gets one seed first. Productive kinds are then repeated at more actions than others. */
+            // Every kind gets one seed first. Productive kinds are then repeated at more actions than others.
             int cost() {
                 return round * priority;
             }
@@ -141,7 +141,7 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
             Single single = choices.get(random.nextInt(choices.size()));
             ProgramAction action = single.action();
             faults.add(single.fault().withNth(Math.min(action.total(), action.nth() + random.nextInt(MAX_LATER))));
-            choices.removeIf(other -> other.fault().kind() == single.fault().kind());
+            choices.removeIf(other -> other.fault().kind().equals(single.fault().kind()));
         }
         return faults;
     }

@@ -44,7 +44,7 @@ class SearchPlanTest {
     @Test
     void aProgramWithRestingOrdersIsAlsoKilledWhileTheyStayOpen() {
         assertThat(plan.singles())
-                .filteredOn(single -> single.fault().kind() == FaultKind.named("kill")
+                .filteredOn(single -> single.fault().kind().equals(FaultKind.named("kill"))
                         && single.fault().percent() == 0)
                 .extracting(single -> single.action().name())
                 .containsExactly("limit sell while nothing trades", "cancel of a limit sell while nothing trades");
@@ -92,7 +92,7 @@ class SearchPlanTest {
 
     private static List<String> actions(SearchPlan plan, FaultKind kind) {
         return plan.singles().stream()
-                .filter(single -> single.fault().kind() == kind)
+                .filter(single -> single.fault().kind().equals(kind))
                 .map(single -> single.action().name() + " " + single.fault().nth())
                 .toList();
     }
