@@ -236,9 +236,12 @@ public record CrashTest(
         return trials.gather(Gatherers.mapConcurrent(jobs, trial -> run(trial, baseline)));
     }
 
-    /** Runs the program once. */
+    /** Runs the program once, or again after a false start. */
     public TrialResult run(Trial trial, Baseline baseline) {
-        return sandboxes.lend(trial, member -> run(member, trial, baseline));
+        return sandboxes.lend(trial, member -> {
+            TrialResult run = run(member, trial, baseline);
+            return run.isFalseStart() ? run(member, trial, baseline) : run;
+        });
     }
 
     /** Runs the program once in a sandbox of the caller, which is reset first. */

@@ -83,7 +83,7 @@ record SearchCoverage(SearchAgenda agenda, SearchCheckpoint reached, List<SeedRe
             lines.add("Never tried: " + String.join(", ", reached.untried()) + ".");
         }
         Set<FaultKind> partly = reached.pending().stream()
-                .map(step -> step.faults().getFirst().kind())
+                .map(step -> step.faults().getLast().kind())
                 .filter(kind -> reached.met().contains(kind.wireName()))
                 .collect(Collectors.toSet());
         if (!partly.isEmpty()) {

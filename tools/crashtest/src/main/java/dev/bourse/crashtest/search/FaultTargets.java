@@ -21,11 +21,13 @@ final class FaultTargets {
     private final RunRules rules;
     private final List<ProgramAction> actions;
     private final ProgramProfile program;
+    private final List<Fault> setup;
 
-    /** @param rehearsal a run without faults in which the program has placed an order */
+    /** @param rehearsal a baseline run in which the program has placed an order */
     FaultTargets(TrialResult rehearsal, RunRules rules) {
 
         this.rules = rules;
+        setup = rehearsal.trial().faults();
         actions = ProgramAction.allOf(
                 rehearsal.evidence(), rehearsal.baseline().runs().getFirst());
         TrueOrder firstOrder = rehearsal.evidence().history().orders().getFirst();
@@ -59,10 +61,10 @@ final class FaultTargets {
             FaultSite site = new FaultSite(action.on(), action.traits(), program);
             if (kind.canHit(site)) {
                 Fault fault = kind.at(action.on(), action.nth(), program);
-                singles.add(new SearchPlan.Single(fault, action));
+                singles.add(new SearchPlan.Single(fault, action, setup));
                 new TreeMap<>(kind.variants(fault, site))
                         .forEach((difference, variant) ->
-                                singles.add(new SearchPlan.Single(variant, action.with(difference))));
+                                singles.add(new SearchPlan.Single(variant, action.with(difference), setup)));
             }
         }
         return singles;

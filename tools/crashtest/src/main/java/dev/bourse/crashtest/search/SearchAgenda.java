@@ -33,7 +33,7 @@ public record SearchAgenda(SearchPlan plan, SearchCheckpoint earlier, List<Step>
      */
     public record Step(String name, long seed, List<Fault> faults, boolean single) {
         String faultName() {
-            return faults.getFirst().kind().wireName();
+            return faults.getLast().kind().wireName();
         }
     }
 
@@ -72,7 +72,7 @@ public record SearchAgenda(SearchPlan plan, SearchCheckpoint earlier, List<Step>
         for (Step step : earlier.pending()) {
             if (!planned.contains(step.name())
                     && !rules.timeObstacles()
-                            .containsKey(step.faults().getFirst().kind())) {
+                            .containsKey(step.faults().getLast().kind())) {
                 steps.add(new Step(step.name(), firstSeed + steps.size(), step.faults(), true));
             }
         }

@@ -9,9 +9,11 @@ import dev.bourse.sandbox.fault.FaultTrait;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import java.util.stream.Stream;
 
 /**
  * The faults of all seeds: each fault that can hit the program once, then at its other actions, then combinations.
@@ -27,14 +29,18 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
     private static final int MAX_COMBINED = 3;
     private static final int MAX_LATER = 3;
 
-    /** A fault at an action. */
-    public record Single(Fault fault, ProgramAction action) {
-        public String name() {
-            return fault.kind().wireName() + " at " + action.name();
+    /**
+     * A fault at an action.
+     *
+     * @param setup the fill without which the program does not take that action, or nothing
+     */
+    public record Single(Fault fault, ProgramAction action, List<Fault> setup) {
+        List<Fault> faults() {
+            return Stream.concat(setup.stream(), Stream.of(fault)).toList();
         }
 
-        boolean isLike(Single other) {
-            return fault.kind().equals(other.fault.kind()) && action.name().equals(other.action.name());
+        public String name() {
+            return fault.kind().wireName() + " at " + action.name();
         }
     }
 
@@ -50,10 +56,13 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
             }
         }
         FaultTargets targets = new FaultTargets(rehearsal, rules);
+        List<FaultTargets> afterFills = rehearsal.baseline().filled().stream()
+                .map(run -> new FaultTargets(run, rules))
+                .toList();
         List<Ranked> ranked = new ArrayList<>();
         Map<FaultKind, String> leftOut = new HashMap<>();
         for (FaultKind kind : FaultKind.all()) {
-            List<Single> hits = targets.obstacle(kind).isPresent() ? List.of() : targets.of(kind);
+            List<Single> hits = targets.obstacle(kind).isPresent() ? List.of() : hits(kind, targets, afterFills);
             for (int round = 0; round < hits.size(); round++) {
                 ranked.add(new Ranked(round, kind.priority(targets.program()), hits.get(round)));
             }
@@ -65,23 +74,16 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
                 .sorted(Comparator.comparingInt(Ranked::cost).thenComparingInt(Ranked::priority))
                 .map(Ranked::single)
                 .toList();
-        List<List<Fault>> pairs = pairs(singles, targets);
-        for (TrialResult filled : rehearsal.baseline().filled()) {
-            for (List<Fault> pair : afterFill(filled, singles, rules)) {
-                pairs.add(pair);
-                leftOut.remove(pair.getLast().kind());
-            }
-        }
-        return new SearchPlan(singles, pairs, leftOut);
+        return new SearchPlan(singles, pairs(singles, targets), leftOut);
     }
 
-    /** Faults in what the program does only after a resting order is filled, such as its exit. */
-    private static List<List<Fault>> afterFill(TrialResult filled, List<Single> known, RunRules rules) {
-        Fault fill = filled.trial().faults().getFirst();
-        return of(filled, rules).singles().stream()
-                .filter(single -> known.stream().noneMatch(single::isLike))
-                .map(single -> List.of(fill, single.fault()))
-                .toList();
+    /** Includes what the program does only after a resting order is filled, such as its exit. */
+    private static List<Single> hits(FaultKind kind, FaultTargets usual, List<FaultTargets> afterFills) {
+        Map<String, Single> byName = new LinkedHashMap<>();
+        Stream.concat(Stream.of(usual), afterFills.stream())
+                .flatMap(targets -> targets.of(kind).stream())
+                .forEach(single -> byName.putIfAbsent(single.name(), single));
+        return List.copyOf(byName.values());
     }
 
     /** Faults in the recovery from a fault, which the run without faults cannot show. */
@@ -91,7 +93,8 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
             Fault first = single.fault();
             first.kind().followUps(first, targets.program()).stream()
                     .filter(second -> targets.obstacle(second.kind()).isEmpty())
-                    .forEach(second -> pairs.add(List.of(first, second)));
+                    .forEach(second -> pairs.add(Stream.concat(single.faults().stream(), Stream.of(second))
+                            .toList()));
         }
         return pairs;
     }
@@ -108,7 +111,7 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
      */
     public List<Fault> faults(int index, long seed) {
         if (index < singles.size()) {
-            return List.of(singles.get(index).fault());
+            return singles.get(index).faults();
         }
         if (index < size()) {
             return pairs.get(index - singles.size());
@@ -126,7 +129,7 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
         }
         List<Fault> pair = pairs.get(index - singles.size());
         Single first = singles.stream()
-                .filter(single -> single.fault().equals(pair.getFirst()))
+                .filter(single -> single.faults().equals(pair.subList(0, pair.size() - 1)))
                 .findFirst()
                 .orElseThrow();
         return first.name() + ", then " + pair.getLast().kind().wireName();
@@ -135,7 +138,8 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
     /** Faults that excuse much are left out, because they would hide what the others cause. */
     private List<Fault> drawn(SplittableRandom random) {
         List<Single> choices = new ArrayList<>(singles);
-        choices.removeIf(single -> single.fault().kind().is(FaultTrait.DEPRIVING));
+        choices.removeIf(single -> single.fault().kind().is(FaultTrait.DEPRIVING)
+                || !single.setup().isEmpty());
         List<Fault> faults = new ArrayList<>();
         for (int left = random.nextInt(2, MAX_COMBINED + 1); left > 0 && !choices.isEmpty(); left--) {
             Single single = choices.get(random.nextInt(choices.size()));
@@ -148,6 +152,6 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
 
     /** Whether these faults are one of the singles, which cannot be made simpler. */
     public boolean hasSingle(List<Fault> faults) {
-        return singles.stream().anyMatch(single -> faults.equals(List.of(single.fault())));
+        return singles.stream().anyMatch(single -> faults.equals(single.faults()));
     }
 }

@@ -140,7 +140,11 @@ public final class Referee {
         Duration forOrders = evidence.history().orders().stream()
                 .findFirst()
                 .map(first -> sinceConnection(first.micros()).plus(half))
-                .orElse(rules.duration().multipliedBy(startsQuickly() ? 2 : DURATIONS_FOR_A_SIGNAL));
+                .orElse(rules.duration()
+                        .multipliedBy(
+                                startsQuickly() || evidence.met(FaultTrait.NEEDS_WATCHDOG)
+                                        ? 2
+                                        : DURATIONS_FOR_A_SIGNAL));
         Duration forFaults = evidence.transcript().fired().stream()
                 .map(fired -> sinceConnection(fired.micros())
                         .plus(

@@ -77,7 +77,10 @@ public record SeedResult(
         if (unconfirmed) {
             return Optional.of("its finding has not been confirmed");
         }
-        if (failure.isPresent() || (traded && (planned.isEmpty() || !met.isEmpty()))) {
+        if (failure.isPresent()
+                || (traded
+                        && (met.containsAll(planned)
+                                || met.stream().anyMatch(fault -> !fault.kind().is(FaultTrait.BASELINE))))) {
             return Optional.empty();
         }
         return Optional.of(traded ? "the program met no fault" : "the program placed no order that was accepted");

@@ -56,4 +56,12 @@ public record TrialResult(
                 byCertainty.getOrDefault(false, List.of()),
                 baseline);
     }
+
+    /** Whether it has exited before any order or fault. On a busy machine, a cold sandbox can let a request expire. */
+    public boolean isFalseStart() {
+        return evidence.connected()
+                && !evidence.traded()
+                && evidence.faultsMet().isEmpty()
+                && findings.stream().anyMatch(finding -> finding.kind() == CrashFinding.Kind.ENDED);
+    }
 }

@@ -6,6 +6,7 @@ import dev.bourse.crashtest.truth.AccountHistory.TrueType;
 import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.ScriptedRun;
+import dev.bourse.crashtest.verdict.TrialResult;
 import dev.bourse.sandbox.fault.FaultKind;
 import dev.bourse.sandbox.fault.FaultScript;
 import java.util.List;
@@ -25,6 +26,25 @@ class SearchPlanTest {
                     .cancels("4")
                     .isStopped(Baseline.unknown(Optional.empty()), _ -> {}),
             RunRules.DEFAULTS);
+
+    @Test
+    void anExitThatOnlyFollowsAFillIsTestedAfterThatFill() {
+        TrialResult filled = new ScriptedRun()
+                .buys("99", "early-fill")
+                .isFilled("1")
+                .sells(TrueType.MARKET)
+                .ends(0);
+        SearchPlan limitEntry =
+                SearchPlan.of(new ScriptedRun().buys("99").ends(0).alsoCovering(filled), RunRules.DEFAULTS);
+        SearchAgenda agenda = SearchAgenda.of(limitEntry, RunRules.DEFAULTS, SearchCheckpoint.START, 1, 0);
+
+        assertThat(agenda.steps())
+                .filteredOn(step -> step.name().equals("refusal at market sell"))
+                .flatMap(SearchAgenda.Step::faults)
+                .map(fault -> fault.kind() + " " + fault.nth())
+                .containsExactly("early-fill 1", "refusal 2");
+        assertThat(agenda.after(List.of(), List.of()).untried()).contains("empty-wallet");
+    }
 
     @Test
     void aFaultIsTriedOnceAtEachKindOfActionThatItCanHit() {

@@ -106,7 +106,7 @@ public final class ScriptedRun {
     }
 
     /** An order is filled behind the program's back. */
-    ScriptedRun isFilled(String id) {
+    public ScriptedRun isFilled(String id) {
         tick();
         return end(id, BigDecimal.TEN, Encounter.NONE);
     }
