@@ -195,6 +195,18 @@ class ProgramLifeIT {
     }
 
     @Test
+    void aClientWithoutKeepAliveIsRestartedToo() {
+        TrialResult result = runBot("{'fault':'restart'}", """
+                const { request } = await import('node:https');
+                request('https://api.binance.com/api/v3/order?symbol=ETHUSDT&type=MARKET&quantity=0.1&side=BUY'
+                    + `&timestamp=${Date.now()}&recvWindow=60000&signature=00`,
+                    { method: 'POST', headers: { 'X-MBX-APIKEY': 'made-up', Connection: 'close' } }).end();
+                """);
+
+        assertThat(result.evidence().life().restarts()).hasSize(1);
+    }
+
+    @Test
     void aProgramIsRestartedAsOftenAsTheScriptSaysAlsoIfItEndsJustThen() {
         String restart = "{'fault':'restart','percent':0}";
         TrialResult result = runBot(restart + "," + restart, """

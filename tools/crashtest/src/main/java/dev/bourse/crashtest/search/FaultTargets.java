@@ -1,6 +1,7 @@
 package dev.bourse.crashtest.search;
 
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
+import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.Lifetime;
 import dev.bourse.crashtest.verdict.RunRules;
 import dev.bourse.crashtest.verdict.TrialResult;
@@ -24,12 +25,12 @@ final class FaultTargets {
     private final List<Fault> setup;
 
     /** @param rehearsal a baseline run in which the program has placed an order */
-    FaultTargets(TrialResult rehearsal, RunRules rules) {
+    FaultTargets(TrialResult rehearsal, Baseline all, RunRules rules) {
 
         this.rules = rules;
         setup = rehearsal.trial().faults();
         actions = ProgramAction.allOf(
-                rehearsal.evidence(), rehearsal.baseline().runs().getFirst());
+                rehearsal.evidence(), rehearsal.baseline().runs().getFirst(), all);
         TrueOrder firstOrder = rehearsal.evidence().history().orders().getFirst();
         program = new ProgramProfile(
                 firstOrder.symbol(),

@@ -2,6 +2,7 @@ package dev.bourse.crashtest.search;
 
 import dev.bourse.crashtest.truth.AccountHistory.TrueOrder;
 import dev.bourse.crashtest.truth.AccountHistory.TrueType;
+import dev.bourse.crashtest.verdict.Baseline;
 import dev.bourse.crashtest.verdict.Conduct;
 import dev.bourse.crashtest.verdict.Conduct.Placement;
 import dev.bourse.crashtest.verdict.Evidence;
@@ -32,9 +33,10 @@ public record ProgramAction(String name, FaultTrigger on, int nth, int total, Se
     private static final int MAX_QUERIES = 3;
 
     /** The actions of a run: its start, its requests in the order of their first use, and what its streams bring. */
-    static List<ProgramAction> allOf(Evidence evidence, Conduct conduct) {
+    static List<ProgramAction> allOf(Evidence evidence, Conduct conduct, Baseline baseline) {
         List<RecordedCall> calls = RecordedCall.allOf(evidence);
-        Set<Trait> ofStart = conduct.sellsOnlyPurchases() ? Set.of(Trait.SELLS_ONLY_PURCHASES) : Set.of();
+        Set<Trait> ofStart =
+                conduct.sells() && !baseline.needsInventory() ? Set.of(Trait.SELLS_ONLY_PURCHASES) : Set.of();
         List<ProgramAction> actions =
                 new ArrayList<>(List.of(new ProgramAction("start", FaultTrigger.START, 1, 1, ofStart)));
         for (Action action : List.of(Action.ORDER, Action.CANCEL, Action.REPLACE, Action.QUERY, Action.MARKET_QUERY)) {

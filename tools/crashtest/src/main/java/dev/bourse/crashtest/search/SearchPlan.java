@@ -55,9 +55,9 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
                 return round * priority;
             }
         }
-        FaultTargets targets = new FaultTargets(rehearsal, rules);
+        FaultTargets targets = new FaultTargets(rehearsal, rehearsal.baseline(), rules);
         List<FaultTargets> afterFills = rehearsal.baseline().filled().stream()
-                .map(run -> new FaultTargets(run, rules))
+                .map(run -> new FaultTargets(run, rehearsal.baseline(), rules))
                 .toList();
         List<Ranked> ranked = new ArrayList<>();
         Map<FaultKind, String> leftOut = new HashMap<>();

@@ -96,4 +96,9 @@ public record Baseline(
                 : Stream.concat(runs.stream().filter(Conduct::hasFills), filledRuns().stream())
                         .toList();
     }
+
+    /** Whether the program sells what the account started with in any run, as a market maker does. */
+    public boolean needsInventory() {
+        return Stream.concat(runs.stream(), filledRuns().stream()).anyMatch(Conduct::needsInventory);
+    }
 }

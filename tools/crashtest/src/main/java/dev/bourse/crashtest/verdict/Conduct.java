@@ -134,15 +134,20 @@ public record Conduct(List<Placement> placements, List<Moment> moments, List<Rec
         return orderStates().anyMatch(TrueOrder::traded);
     }
 
-    /** Whether it sells, and has always bought that quantity first, give or take a fee. */
-    public boolean sellsOnlyPurchases() {
-        List<Placement> sales =
-                placements.stream().filter(each -> each.order().direction() < 0).toList();
-        return !sales.isEmpty()
-                && sales.stream()
-                        .allMatch(sale -> !isSignificant(
-                                sale.heldBefore().add(sale.order().quantity()),
-                                sale.order().quantity()));
+    /** Whether it has placed a sell order. */
+    public boolean sells() {
+        return placements.stream().anyMatch(each -> each.order().direction() < 0);
+    }
+
+    /** Whether its sell orders have ever exceeded its purchases by more than a fee. */
+    boolean needsInventory() {
+        return placements.stream()
+                .filter(each -> each.order().direction() < 0)
+                .anyMatch(sale -> isSignificant(
+                        sale.heldBefore()
+                                .add(sale.before().open(-1, _ -> true))
+                                .add(sale.order().quantity()),
+                        sale.order().quantity()));
     }
 
     static boolean isSignificant(BigDecimal part, BigDecimal whole) {

@@ -11,6 +11,8 @@ import dev.bourse.sandbox.fault.FaultTrait;
 import java.math.BigDecimal;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Positions and orders that a program leaves behind, although it cleans them up in a baseline run. */
@@ -29,30 +31,41 @@ record Leftovers(Evidence evidence, Conduct run, Conduct usual, boolean finite) 
     private Optional<CrashFinding> position(Exposure last, long sinceMicros) {
         String symbol = last.symbol();
         BigDecimal size = usual.largestPosition(symbol, 1).max(usual.largestPosition(symbol, -1));
-        List<Span> holds = Stream.of(1, -1)
-                .flatMap(direction -> usual.uncovered(symbol, direction, size, _ -> false).stream())
-                .toList();
-        long closed = holds.stream().filter(span -> span.to() < usual.end()).count();
-        if (closed == 0 || (finite && closed < holds.size())) {
+        OptionalLong untilFlat = longestHold(symbol, size, _ -> false);
+        OptionalLong untilExit = longestHold(symbol, size, _ -> true);
+        if (untilFlat.isEmpty() && untilExit.isEmpty()) {
             return Optional.empty();
         }
-        long longest = holds.stream().mapToLong(Span::length).max().orElseThrow();
+        long longest = untilFlat.orElseGet(untilExit::getAsLong);
+        boolean endsFlat = finite && untilFlat.isPresent();
         int direction = last.position().signum();
         boolean reversed = !Conduct.isSignificant(usual.largestPosition(symbol, direction), size);
         return run.uncovered(symbol, direction, size, _ -> true).stream()
                 .filter(span -> span.to() == run.end() && span.from() <= sinceMicros)
-                // An endless program may still be waiting for its exit signal.
-                .filter(span -> finite || failedExits(last, span) > 0)
+                // Any other program may still be waiting for its exit signal.
+                .filter(span -> endsFlat || failedExits(last, span) > 0)
                 .findFirst()
                 .map(span -> CrashFinding.of(
                                 CrashFinding.Kind.LEFTOVER_POSITION,
                                 run.end(),
                                 "you are left with a position of " + AccountHistory.text(last.position()) + " " + symbol
-                                        + ", although you " + (finite ? "end flat" : "close it") + " without faults")
+                                        + ", although you " + (endsFlat ? "end flat" : "place an exit order")
+                                        + " without faults")
                         .about(run.lastOrders(symbol))
                         .shownBy(refusals(symbol))
                         .certainIf(finite || span.length() > PATIENCE * longest)
                         .certainIf(reversed || !mayHoldOnPurpose(failedExits(last, span))));
+    }
+
+    /** How long a position usually waits to be closed or covered, at most. Empty if the program leaves it as it is. */
+    private OptionalLong longestHold(String symbol, BigDecimal size, Predicate<TrueOrder> covers) {
+        List<Span> holds = Stream.of(1, -1)
+                .flatMap(direction -> usual.uncovered(symbol, direction, size, covers).stream())
+                .toList();
+        long ended = holds.stream().filter(span -> span.to() < usual.end()).count();
+        return ended == 0 || (finite && ended < holds.size())
+                ? OptionalLong.empty()
+                : holds.stream().mapToLong(Span::length).max();
     }
 
     /** At a new price or time, a strategy may keep its position, or give up after several attempts to exit. */

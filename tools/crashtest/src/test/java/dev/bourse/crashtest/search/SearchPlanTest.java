@@ -28,6 +28,19 @@ class SearchPlanTest {
             RunRules.DEFAULTS);
 
     @Test
+    void aMarketMakerKeepsItsInventoryEvenIfAFillCoversItsOfferInOneBaseline() {
+        TrialResult filled = new ScriptedRun()
+                .buys("99", "early-fill")
+                .isFilled("1")
+                .sells(TrueType.LIMIT)
+                .ends(0);
+        TrialResult quotes = new ScriptedRun().buys("99").sells(TrueType.LIMIT).ends(0);
+
+        assertThat(SearchPlan.of(quotes.alsoCovering(filled), RunRules.DEFAULTS).leftOut())
+                .containsKey(FaultKind.named("empty-wallet"));
+    }
+
+    @Test
     void anExitThatOnlyFollowsAFillIsTestedAfterThatFill() {
         TrialResult filled = new ScriptedRun()
                 .buys("99", "early-fill")

@@ -286,6 +286,19 @@ class ConductAuditTest {
     }
 
     @Test
+    void aRejectedTakeProfitLeavesAPositionOverAlthoughNoBaselineEndsFlat() {
+        Baseline offers =
+                endless(new ScriptedRun().buys("").sells(TrueType.LIMIT).idles(8));
+
+        assertThat(run.buys("")
+                        .isRefusedAfter(1)
+                        .isStopped(offers, more -> more.idles(15))
+                        .findings())
+                .extracting(CrashFinding::kind)
+                .containsExactly(Kind.LEFTOVER_POSITION);
+    }
+
+    @Test
     void anOrderIsLeftOverEvenIfTheProgramHasSeenThatItsCancelFailed() {
         run.buys("99").cancels("1", "lost-request").asks("openOrders");
 

@@ -54,6 +54,7 @@ record BrokerRules(ListedInstrument stock, BigDecimal position, List<AlpacaOrder
             checkLegs(ticket);
         }
         checkQuantity(buy, ticket.quantity());
+        checkMinimum(ticket);
         checkAuction(ticket);
         if (!closes(buy) && working.stream().anyMatch(other -> other.buy != buy && !other.closes)) {
             throw AlpacaError.forbidden(
@@ -62,6 +63,20 @@ record BrokerRules(ListedInstrument stock, BigDecimal position, List<AlpacaOrder
                             : "cannot open a short sell while a long buy order is open");
         }
         rule(buy || closes(buy) || !ticket.isFractional(), "fractional orders cannot be sold short");
+    }
+
+    /** A fractional purchase must be worth a dollar. */
+    private void checkMinimum(OrderTicket ticket) {
+        BigDecimal limit = ticket.terms().limit();
+        BigDecimal cost = ticket.quantity()
+                .multiply(limit.signum() > 0 ? limit : stock.tick().times(stock.marketPrice()));
+        if (ticket.buy()
+                && !closes(true)
+                && ticket.isFractional()
+                && cost.signum() > 0
+                && cost.compareTo(BigDecimal.ONE) < 0) {
+            throw AlpacaError.forbidden("cost basis must be >= minimal amount of order 1");
+        }
     }
 
     /** No order may close more than the others leave of the position, so none crosses from long to short or back. */

@@ -73,6 +73,7 @@ class AlpacaOrdersIT {
             'qty':0.5,'symbol':'ROUND'                          | 403 40310000 asset "ROUND" is not fractionable
             'qty':0.5,'time_in_force':'gtc'                     | 422 42210000 fractional orders must be DAY orders
             'side':'sell','qty':0.5                             | 422 42210000 fractional orders cannot be sold short
+            'qty':0.009                                         | 403 40310000 cost basis must be >= minimal amount
             'notional':0.5                                      | 422 42210000 notional amount must be >= 1.00
             'extended_hours':true                               | 422 42210000 extended hours order must be DAY
             'time_in_force':'opg'                               | 403 40310000 opg orders must be submitted after 7:00pm

@@ -18,8 +18,10 @@ public final class RestartFault extends ProcessFault {
 
     @Override
     protected boolean respond(Fault fault, CallInFlight call, VenueAnswer answer) {
+        // Without keep-alive, the response closes the connection, so ask first.
+        boolean ends = canEnd(call);
         call.deliver(answer);
-        if (canEnd(call)) {
+        if (ends) {
             call.fire(fault);
             call.venue().endProgram(fault);
         }
