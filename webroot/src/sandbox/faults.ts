@@ -52,7 +52,7 @@ async function byKind(trader: string): Promise<Form> {
     ...arming(trader),
     title: 'Arm a fault',
     inputs: [
-      { name: 'fault', label: 'Fault', options: kinds },
+      { name: 'fault', label: 'Fault', options: kinds, value: 'lost-answer' },
       {
         name: 'nth',
         label: 'At which occasion',
