@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 class SimulateCrowdTest {
-    private static final Path GUIDE = Application.root().resolve("docs/guides/crowd.md");
+    private static final Path GUIDE = Application.root().resolve("docs/guides/simulated-markets.md");
     private static final Path EXAMPLE = Application.root().resolve("docs/examples/crash.yaml");
     private static final String THIN = "--calendar us-equities --symbols AERO03";
 

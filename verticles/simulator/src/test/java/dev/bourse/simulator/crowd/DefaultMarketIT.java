@@ -22,7 +22,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Checks and prints what docs/guides/crowd.md says about the default market as a whole. */
+/** Checks and prints what docs/guides/simulated-markets.md says about the default market as a whole. */
 @Tag("long")
 class DefaultMarketIT {
     private static final CrowdScenario ALL = CrowdScenario.standard(CrowdScenario.STANDARD_STOCKS);

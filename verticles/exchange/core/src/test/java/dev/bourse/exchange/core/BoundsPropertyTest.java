@@ -41,7 +41,7 @@ import net.jqwik.api.Property;
 import net.jqwik.api.ShrinkingMode;
 
 /**
- * Checks the table in docs/concepts/bounds.md. The instrument has a small budget, so that floods which are cheap to
+ * Checks the table in docs/concepts/resource-limits.md. The instrument has a small budget, so that floods which are cheap to
  * test are far larger than it.
  */
 class BoundsPropertyTest {

@@ -15,7 +15,7 @@ import java.util.Optional;
 
 /**
  * The worst that an operator can do with a call, from {@code x-worst-case} in the contract. The keys are explained in
- * docs/guides/add-a-rest-call.md.
+ * docs/guides/add-a-rest-endpoint.md.
  *
  * @param can completes the sentence "This call can"
  * @param factsCall reads the state on which the call is judged
