@@ -47,6 +47,7 @@ import dev.bourse.exchange.core.phase.Phases;
 import dev.bourse.exchange.core.phase.Timers;
 import dev.bourse.exchange.core.phase.TradingDays;
 import dev.bourse.exchange.core.sequence.VersionOffers;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.snapshot.StateHash;
 import dev.bourse.market.snapshot.Snapshot;
 
@@ -55,168 +56,49 @@ import dev.bourse.market.snapshot.Snapshot;
  * in this file, so there are no cycles. Only the classes of this package see the whole. Not thread-safe.
  */
 final class CoreState extends CoreTables {
+    private final CoreTables tables = this;
+
     // Money
-    final Fees fees = new Fees(numbering, assets, accounts, marginAccounts, orders);
-    final OrderMoney money = new OrderMoney(balances, exposures, store, orders, contingent, fees);
-    final KeyRisk keyRisk = new KeyRisk(numbering, accounts, capacities, orders);
+    final Fees fees = new Fees(tables);
+    final OrderMoney money = new OrderMoney(tables, fees);
+    final KeyRisk keyRisk = new KeyRisk(tables);
     final MarginOutputs marginOutputs = new MarginOutputs(numbering, marginAccounts);
-    final Credit credit = new Credit(
-            identity, accounts, balances, instruments, marginAccounts, store, orders, contingent, fees, marginOutputs);
-    final FirmRisk firmRisk = new FirmRisk(numbering, accounts, balances, exposures, rules, blockTrades, orders);
-    final BalanceAdjustments balanceAdjustments =
-            new BalanceAdjustments(numbering, assets, accounts, balances, exitPositions, credit);
-    final TransferCommands transferCommands = new TransferCommands(
-            numbering,
-            assets,
-            accounts,
-            balances,
-            daySums,
-            holdings,
-            markets,
-            announcements,
-            identity,
-            transfers,
-            credit,
-            balanceAdjustments);
-    final AllocationCommands allocationCommands = new AllocationCommands(
-            numbering,
-            accounts,
-            balances,
-            exposures,
-            blockTrades,
-            holdings,
-            instruments,
-            identity,
-            allocations,
-            exitPositions,
-            firmRisk,
-            credit,
-            balanceAdjustments);
+    final Credit credit = new Credit(tables, fees, marginOutputs);
+    final FirmRisk firmRisk = new FirmRisk(tables);
+    final BalanceAdjustments balanceAdjustments = new BalanceAdjustments(tables, credit);
+    final TransferCommands transferCommands = new TransferCommands(tables, credit, balanceAdjustments);
+    final AllocationCommands allocationCommands = new AllocationCommands(tables, firmRisk, credit, balanceAdjustments);
 
     // Orders
-    final TermChanges termChanges = new TermChanges(numbering, orders, expiries, contingent, violation);
-    final Settlement settlement = new Settlement(
-            numbering,
-            accounts,
-            balances,
-            accountLimits,
-            exposures,
-            holdings,
-            index,
-            markets,
-            phaseTimers,
-            store,
-            orders,
-            expiries,
-            exitPositions,
-            contingent,
-            fees,
-            money,
-            keyRisk,
-            credit,
-            marginOutputs,
-            firmRisk,
-            termChanges);
-    final Listings listings =
-            new Listings(assets, accounts, balances, instruments, phaseTimers, store, orders, settlement);
-    final ContingentStops stops = new ContingentStops(balances, store, orders, contingent, money, settlement);
-    final Exits exits = new Exits(
-            numbering,
-            accounts,
-            balances,
-            exposures,
-            backlog,
-            store,
-            orders,
-            exitPositions,
-            contingent,
-            credit,
-            settlement,
-            stops);
-    final Brackets brackets =
-            new Brackets(accounts, exposures, orders, contingent, fees, money, credit, settlement, exits);
-    final Matching matching = new Matching(backlog, exitPositions, contingent, settlement, stops, exits, brackets);
-    final ForcedOrders forced = new ForcedOrders(
-            accounts, balances, exposures, instruments, orders, contingent, fees, settlement, exits, matching);
-    final Liquidations liquidations =
-            new Liquidations(accounts, reviews, credit, transferCommands, forced, marginOutputs);
-    final MassCancels massCancels = new MassCancels(
-            numbering, accounts, exposures, instruments, store, orders, expiries, contingent, settlement);
-    final CancelTimers cancelTimers = new CancelTimers(numbering, accounts, capacities, massCancels);
+    final TermChanges termChanges = new TermChanges(tables);
+    final Settlement settlement =
+            new Settlement(tables, fees, money, keyRisk, credit, marginOutputs, firmRisk, termChanges);
+    final Listings listings = new Listings(tables, settlement);
+    final ContingentStops stops = new ContingentStops(tables, money, settlement);
+    final Exits exits = new Exits(tables, credit, settlement, stops);
+    final Brackets brackets = new Brackets(tables, fees, money, credit, settlement, exits);
+    final Matching matching = new Matching(tables, settlement, stops, exits, brackets);
+    final ForcedOrders forced = new ForcedOrders(tables, fees, settlement, exits, matching);
+    final Liquidations liquidations = new Liquidations(tables, credit, transferCommands, forced, marginOutputs);
+    final MassCancels massCancels = new MassCancels(tables, settlement);
+    final CancelTimers cancelTimers = new CancelTimers(tables, massCancels);
 
     // Admission
-    final MarginAdmission marginAdmission = new MarginAdmission(accounts, marginAccounts, credit, firmRisk, exits);
-    final BoundChecks bounds = new BoundChecks(accounts, exposures, balances, orders, termChanges, exits);
-    final OptionAdmission options = new OptionAdmission(accounts, fees, cancelTimers, violation);
-    final OrderAdmission admission = new OrderAdmission(
-            numbering,
-            accounts,
-            balances,
-            accountLimits,
-            exposures,
-            capacities,
-            rules,
-            holdings,
-            clientOrderIds,
-            orders,
-            contingent,
-            fees,
-            firmRisk,
-            exits,
-            marginAdmission,
-            bounds,
-            options,
-            violation);
-    final ReplaceAdmission change = new ReplaceAdmission(
-            numbering,
-            accounts,
-            balances,
-            exposures,
-            rules,
-            orders,
-            contingent,
-            fees,
-            money,
-            firmRisk,
-            termChanges,
-            exits,
-            marginAdmission,
-            bounds,
-            violation);
-    final KeyAdmission key = new KeyAdmission(identity, orders, keyRisk, termChanges, violation);
-    final DryRun dryRun = new DryRun(numbering, accounts, fees);
+    final MarginAdmission marginAdmission = new MarginAdmission(tables, credit, firmRisk, exits);
+    final BoundChecks bounds = new BoundChecks(tables, termChanges, exits);
+    final OptionAdmission options = new OptionAdmission(tables, fees, cancelTimers);
+    final OrderAdmission admission =
+            new OrderAdmission(tables, fees, firmRisk, exits, marginAdmission, bounds, options);
+    final ReplaceAdmission change =
+            new ReplaceAdmission(tables, fees, money, firmRisk, termChanges, exits, marginAdmission, bounds);
+    final KeyAdmission key = new KeyAdmission(tables, keyRisk, termChanges);
+    final DryRun dryRun = new DryRun(tables, fees);
     final OrderCommands orderCommands = new OrderCommands(
-            numbering,
-            accounts,
-            accountLimits,
-            instruments,
-            markets,
-            orders,
-            contingent,
-            keyRisk,
-            termChanges,
-            settlement,
-            exits,
-            admission,
-            change,
-            key,
-            marginAdmission,
-            dryRun);
+            tables, keyRisk, termChanges, settlement, exits, admission, change, key, marginAdmission, dryRun);
 
     // Corporate actions
     final Adjustments adjustments = new Adjustments(
-            numbering,
-            identity,
-            assets,
-            accounts,
-            balances,
-            exposures,
-            blockTrades,
-            instruments,
-            marginAccounts,
-            store,
-            orders,
-            contingent,
+            tables,
             money,
             keyRisk,
             marginOutputs,
@@ -224,81 +106,30 @@ final class CoreState extends CoreTables {
             transferCommands,
             allocationCommands,
             settlement);
-    final CorporateActions actions =
-            new CorporateActions(numbering, assets, instruments, markets, identity, adjustments);
+    final CorporateActions actions = new CorporateActions(tables, adjustments);
 
     // Trading phases
-    final Phases phases = new Phases(
-            numbering, instruments, markets, randomEnds, phaseTimers, store, settlement, exits, matching, massCancels);
-    final CircuitBreaker breaker = new CircuitBreaker(numbering, instruments, index, markets, phases);
-    final TradingDays days = new TradingDays(
-            numbering, instruments, markets, store, marginOutputs, settlement, massCancels, actions, phases, breaker);
-    final Timers timers = new Timers(
-            numbering,
-            markets,
-            phaseTimers,
-            backlog,
-            announcements,
-            expiries,
-            transferCommands,
-            reviews,
-            massCancels,
-            cancelTimers,
-            phases,
-            breaker,
-            days);
+    final Phases phases = new Phases(tables, settlement, exits, matching, massCancels);
+    final CircuitBreaker breaker = new CircuitBreaker(tables, phases);
+    final TradingDays days = new TradingDays(tables, marginOutputs, settlement, massCancels, actions, phases, breaker);
+    final Timers timers = new Timers(tables, transferCommands, massCancels, cancelTimers, phases, breaker, days);
 
     // Commands
-    final AccountCommands accountCommands =
-            new AccountCommands(numbering, assets, accounts, balances, accountLimits, capacities, marginAccounts);
-    final MarginCommands marginCommands = new MarginCommands(
-            assets, accounts, instruments, marginAccounts, orders, credit, exits, forced, marginOutputs);
-    final TickCommands tickCommands = new TickCommands(numbering, orders, contingent, money, settlement, marginOutputs);
-    final MarketCommands marketCommands = new MarketCommands(
-            numbering,
-            assets,
-            capacities,
-            instruments,
-            markets,
-            identity,
-            orderIdRetention,
-            store,
-            listings,
-            actions,
-            phases,
-            breaker,
-            tickCommands,
-            reviews,
-            marginOutputs);
-    final ScheduleCommands calendars = new ScheduleCommands(numbering, markets, days, timers);
-    final TimelineCommands timelineCommands =
-            new TimelineCommands(numbering, balances, identity, transfers, orders, settlement);
-    final Firms firms = new Firms(numbering, accounts, capacities, identity);
+    final AccountCommands accountCommands = new AccountCommands(tables);
+    final MarginCommands marginCommands = new MarginCommands(tables, credit, exits, forced, marginOutputs);
+    final TickCommands tickCommands = new TickCommands(tables, money, settlement, marginOutputs);
+    final MarketCommands marketCommands =
+            new MarketCommands(tables, listings, actions, phases, breaker, tickCommands, marginOutputs);
+    final ScheduleCommands calendars = new ScheduleCommands(tables, days, timers);
+    final TimelineCommands timelineCommands = new TimelineCommands(tables, settlement);
+    final Firms firms = new Firms(tables);
     final FixSessions fixSessions = new FixSessions(numbering);
     final TradeAmendments amendments = new TradeAmendments(
-            numbering,
-            accounts,
-            balances,
-            exposures,
-            blockTrades,
-            instruments,
-            identity,
-            fees,
-            marginAccounts,
-            transferCommands,
-            forced,
-            marginOutputs,
-            balanceAdjustments,
-            settlement,
-            stops,
-            breaker);
+            tables, fees, transferCommands, forced, marginOutputs, balanceAdjustments, settlement, stops, breaker);
     final VersionOffers offers = new VersionOffers(numbering, version);
     final CommandOutputs commandOutputs = new CommandOutputs(numbering, violation);
     final CommandReader commands = new CommandReader(
-            version,
-            numbering,
-            randomEnds,
-            identity,
+            tables,
             fees,
             transferCommands,
             allocationCommands,
@@ -319,7 +150,7 @@ final class CoreState extends CoreTables {
             offers,
             commandOutputs,
             this::hash);
-    final ReadAhead readAhead = new ReadAhead(accounts, exposures, instruments, clientOrderIds, store, orders);
+    final ReadAhead readAhead = new ReadAhead(tables);
 
     CoreState(int expectedOrders, int keptIds) {
         super(expectedOrders, keptIds);

@@ -15,10 +15,10 @@ import dev.bourse.exchange.core.order.Settlement;
 import dev.bourse.exchange.core.output.MarginOutputs;
 import dev.bourse.exchange.core.output.MarketOutputs;
 import dev.bourse.exchange.core.output.OrderOutputs;
-import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.MarginAccounts;
@@ -84,18 +84,7 @@ public final class Adjustments {
     private record Entitlement(int account, BigInteger units, BigInteger money) {}
 
     public Adjustments(
-            OutputNumbering numbering,
-            Identity identity,
-            Assets assets,
-            Accounts accounts,
-            Balances balances,
-            Exposures exposures,
-            BlockTrades blockTrades,
-            Instruments instruments,
-            MarginAccounts marginAccounts,
-            OrderStore store,
-            OrderRecords orders,
-            ContingentOrders contingent,
+            CoreTables tables,
             OrderMoney money,
             KeyRisk keyRisk,
             MarginOutputs marginOutputs,
@@ -103,18 +92,18 @@ public final class Adjustments {
             TransferCommands transferCommands,
             AllocationCommands allocationCommands,
             Settlement settlement) {
-        version = numbering.version;
-        this.identity = identity;
-        this.assets = assets;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.exposures = exposures;
-        this.blockTrades = blockTrades;
-        this.instruments = instruments;
-        this.marginAccounts = marginAccounts;
-        this.store = store;
-        this.orders = orders;
-        this.contingent = contingent;
+        this.identity = tables.identity;
+        this.assets = tables.assets;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.exposures = tables.exposures;
+        this.blockTrades = tables.blockTrades;
+        this.instruments = tables.instruments;
+        this.marginAccounts = tables.marginAccounts;
+        this.store = tables.store;
+        this.orders = tables.orders;
+        this.contingent = tables.contingent;
+        version = tables.numbering.version;
         this.money = money;
         this.keyRisk = keyRisk;
         this.marginOutputs = marginOutputs;
@@ -122,9 +111,9 @@ public final class Adjustments {
         this.transferCommands = transferCommands;
         this.allocationCommands = allocationCommands;
         this.settlement = settlement;
-        outputs = new ActionOutputs(numbering);
-        orderOutputs = new OrderOutputs(numbering, orders);
-        marketOutputs = new MarketOutputs(numbering);
+        outputs = new ActionOutputs(tables.numbering);
+        orderOutputs = new OrderOutputs(tables.numbering, orders);
+        marketOutputs = new MarketOutputs(tables.numbering);
     }
 
     /** Returns why a split or a dividend could not take effect now, or NULL_VAL. */

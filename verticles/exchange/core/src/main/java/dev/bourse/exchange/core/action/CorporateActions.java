@@ -4,6 +4,7 @@ import dev.bourse.exchange.account.Assets;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.Markets;
@@ -49,18 +50,12 @@ public final class CorporateActions {
     /** Maps each former symbol of an asset to that asset. */
     private final Map<String, Integer> formerAssets = new HashMap<>();
 
-    public CorporateActions(
-            OutputNumbering numbering,
-            Assets assets,
-            Instruments instruments,
-            Markets markets,
-            Identity identity,
-            Adjustments adjustments) {
-        this.numbering = numbering;
-        this.assets = assets;
-        this.instruments = instruments;
-        this.markets = markets;
-        this.identity = identity;
+    public CorporateActions(CoreTables tables, Adjustments adjustments) {
+        this.numbering = tables.numbering;
+        this.assets = tables.assets;
+        this.instruments = tables.instruments;
+        this.markets = tables.markets;
+        this.identity = tables.identity;
         this.adjustments = adjustments;
         outputs = new ActionOutputs(numbering);
     }

@@ -6,6 +6,7 @@ import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.order.Exits;
 import dev.bourse.exchange.core.order.TermChanges;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderTerms;
 import dev.bourse.exchange.matching.OrderType;
@@ -28,17 +29,11 @@ public final class BoundChecks {
 
     private long minPeak;
 
-    public BoundChecks(
-            Accounts accounts,
-            Exposures exposures,
-            Balances balances,
-            OrderRecords orders,
-            TermChanges termChanges,
-            Exits exits) {
-        this.accounts = accounts;
-        this.exposures = exposures;
-        this.balances = balances;
-        this.orders = orders;
+    public BoundChecks(CoreTables tables, TermChanges termChanges, Exits exits) {
+        this.accounts = tables.accounts;
+        this.exposures = tables.exposures;
+        this.balances = tables.balances;
+        this.orders = tables.orders;
         this.termChanges = termChanges;
         this.exits = exits;
     }

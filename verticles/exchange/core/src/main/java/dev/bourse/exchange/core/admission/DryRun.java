@@ -4,8 +4,8 @@ import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.core.money.Fees;
 import dev.bourse.exchange.core.order.ProtocolReasons;
 import dev.bourse.exchange.core.output.OptionOutputs;
-import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.matching.BookPreview;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.OrderType;
@@ -27,10 +27,10 @@ public final class DryRun {
     private final SweepEstimate trades = new SweepEstimate(LEVELS);
     private final SweepEstimate noTrades = new SweepEstimate();
 
-    public DryRun(OutputNumbering numbering, Accounts accounts, Fees fees) {
-        this.accounts = accounts;
+    public DryRun(CoreTables tables, Fees fees) {
+        this.accounts = tables.accounts;
         this.fees = fees;
-        outputs = new OptionOutputs(numbering);
+        outputs = new OptionOutputs(tables.numbering);
     }
 
     /** Returns why the book would reject the order, or NULL_VAL after it has written the outputs. */

@@ -4,6 +4,7 @@ import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.money.KeyRisk;
 import dev.bourse.exchange.core.order.TermChanges;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderBook;
@@ -42,11 +43,10 @@ public final class KeyAdmission {
     private long collarBps;
     private long allowed;
 
-    public KeyAdmission(
-            Identity identity, OrderRecords orders, KeyRisk keyRisk, TermChanges termChanges, Violation violation) {
-        this.violation = violation;
-        this.identity = identity;
-        this.orders = orders;
+    public KeyAdmission(CoreTables tables, KeyRisk keyRisk, TermChanges termChanges) {
+        this.violation = tables.violation;
+        this.identity = tables.identity;
+        this.orders = tables.orders;
         this.keyRisk = keyRisk;
         this.termChanges = termChanges;
     }

@@ -6,6 +6,7 @@ import dev.bourse.exchange.core.money.Credit;
 import dev.bourse.exchange.core.money.FirmRisk;
 import dev.bourse.exchange.core.order.Exits;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.MarginAccount;
 import dev.bourse.exchange.core.table.MarginAccounts;
 import dev.bourse.exchange.margin.Portfolio;
@@ -50,10 +51,9 @@ public final class MarginAdmission {
         long amount;
     }
 
-    public MarginAdmission(
-            Accounts accounts, MarginAccounts marginAccounts, Credit credit, FirmRisk firmRisk, Exits exits) {
-        this.accounts = accounts;
-        this.marginAccounts = marginAccounts;
+    public MarginAdmission(CoreTables tables, Credit credit, FirmRisk firmRisk, Exits exits) {
+        this.accounts = tables.accounts;
+        this.marginAccounts = tables.marginAccounts;
         this.credit = credit;
         this.firmRisk = firmRisk;
         this.exits = exits;

@@ -5,6 +5,7 @@ import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.money.Fees;
 import dev.bourse.exchange.core.order.CancelTimers;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderRequest;
 import dev.bourse.exchange.matching.SelfTradePrevention;
@@ -30,9 +31,9 @@ public final class OptionAdmission {
 
     private final SweepEstimate estimate = new SweepEstimate();
 
-    public OptionAdmission(Accounts accounts, Fees fees, CancelTimers cancelTimers, Violation violation) {
-        this.violation = violation;
-        this.accounts = accounts;
+    public OptionAdmission(CoreTables tables, Fees fees, CancelTimers cancelTimers) {
+        this.violation = tables.violation;
+        this.accounts = tables.accounts;
         this.fees = fees;
         this.cancelTimers = cancelTimers;
     }

@@ -12,6 +12,7 @@ import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.ClientIds;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Holdings;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderRequest;
@@ -73,36 +74,25 @@ public final class OrderAdmission {
     private int exposure;
 
     public OrderAdmission(
-            OutputNumbering numbering,
-            Accounts accounts,
-            Balances balances,
-            AccountLimits accountLimits,
-            Exposures exposures,
-            Capacities capacities,
-            RiskRules rules,
-            Holdings holdings,
-            ClientIds clientOrderIds,
-            OrderRecords orders,
-            ContingentOrders contingent,
+            CoreTables tables,
             Fees fees,
             FirmRisk firmRisk,
             Exits exits,
             MarginAdmission marginAdmission,
             BoundChecks bounds,
-            OptionAdmission options,
-            Violation violation) {
-        this.violation = violation;
-        this.numbering = numbering;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.accountLimits = accountLimits;
-        this.exposures = exposures;
-        this.capacities = capacities;
-        this.rules = rules;
-        this.holdings = holdings;
-        this.clientOrderIds = clientOrderIds;
-        this.orders = orders;
-        this.contingent = contingent;
+            OptionAdmission options) {
+        this.violation = tables.violation;
+        this.numbering = tables.numbering;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.accountLimits = tables.accountLimits;
+        this.exposures = tables.exposures;
+        this.capacities = tables.capacities;
+        this.rules = tables.rules;
+        this.holdings = tables.holdings;
+        this.clientOrderIds = tables.clientOrderIds;
+        this.orders = tables.orders;
+        this.contingent = tables.contingent;
         this.fees = fees;
         this.firmRisk = firmRisk;
         this.exits = exits;

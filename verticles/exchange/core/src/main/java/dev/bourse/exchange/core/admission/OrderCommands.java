@@ -10,6 +10,7 @@ import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.IncomingOrder;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.Markets;
@@ -66,13 +67,7 @@ public final class OrderCommands {
     private long readAhead;
 
     public OrderCommands(
-            OutputNumbering numbering,
-            Accounts accounts,
-            AccountLimits accountLimits,
-            Instruments instruments,
-            Markets markets,
-            OrderRecords orders,
-            ContingentOrders contingent,
+            CoreTables tables,
             KeyRisk keyRisk,
             TermChanges termChanges,
             Settlement settlement,
@@ -82,13 +77,13 @@ public final class OrderCommands {
             KeyAdmission key,
             MarginAdmission margin,
             DryRun dryRun) {
-        this.numbering = numbering;
-        this.accounts = accounts;
-        this.accountLimits = accountLimits;
-        this.instruments = instruments;
-        this.markets = markets;
-        this.orders = orders;
-        this.contingent = contingent;
+        this.numbering = tables.numbering;
+        this.accounts = tables.accounts;
+        this.accountLimits = tables.accountLimits;
+        this.instruments = tables.instruments;
+        this.markets = tables.markets;
+        this.orders = tables.orders;
+        this.contingent = tables.contingent;
         this.keyRisk = keyRisk;
         this.termChanges = termChanges;
         this.settlement = settlement;

@@ -11,6 +11,7 @@ import dev.bourse.exchange.core.order.TermChanges;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderTerms;
@@ -64,29 +65,22 @@ public final class ReplaceAdmission {
     private boolean parked;
 
     public ReplaceAdmission(
-            OutputNumbering numbering,
-            Accounts accounts,
-            Balances balances,
-            Exposures exposures,
-            RiskRules rules,
-            OrderRecords orders,
-            ContingentOrders contingent,
+            CoreTables tables,
             Fees fees,
             OrderMoney money,
             FirmRisk firmRisk,
             TermChanges changes,
             Exits exits,
             MarginAdmission marginAdmission,
-            BoundChecks bounds,
-            Violation violation) {
-        this.violation = violation;
-        this.numbering = numbering;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.exposures = exposures;
-        this.rules = rules;
-        this.orders = orders;
-        this.contingent = contingent;
+            BoundChecks bounds) {
+        this.violation = tables.violation;
+        this.numbering = tables.numbering;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.exposures = tables.exposures;
+        this.rules = tables.rules;
+        this.orders = tables.orders;
+        this.contingent = tables.contingent;
         this.fees = fees;
         this.money = money;
         this.firmRisk = firmRisk;

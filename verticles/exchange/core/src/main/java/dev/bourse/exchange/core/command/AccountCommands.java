@@ -7,6 +7,7 @@ import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.core.output.AccountOutputs;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.MarginAccounts;
 import dev.bourse.exchange.core.table.OptionalLimits;
 import dev.bourse.exchange.protocol.AccountLimitsSetEncoder;
@@ -35,21 +36,14 @@ public final class AccountCommands {
 
     private final AccountOutputs outputs;
 
-    public AccountCommands(
-            OutputNumbering numbering,
-            Assets assets,
-            Accounts accounts,
-            Balances balances,
-            AccountLimits accountLimits,
-            Capacities capacities,
-            MarginAccounts marginAccounts) {
-        this.numbering = numbering;
-        this.assets = assets;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.accountLimits = accountLimits;
-        this.capacities = capacities;
-        this.marginAccounts = marginAccounts;
+    public AccountCommands(CoreTables tables) {
+        this.numbering = tables.numbering;
+        this.assets = tables.assets;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.accountLimits = tables.accountLimits;
+        this.capacities = tables.capacities;
+        this.marginAccounts = tables.marginAccounts;
         outputs = new AccountOutputs(numbering);
     }
 

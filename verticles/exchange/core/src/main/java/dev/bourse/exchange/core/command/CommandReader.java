@@ -14,6 +14,7 @@ import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.sequence.VersionInForce;
 import dev.bourse.exchange.core.sequence.VersionOffers;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.RandomEnds;
 import dev.bourse.exchange.protocol.BeginTimelineDecoder;
@@ -63,10 +64,7 @@ public final class CommandReader {
     private final CommandDecoders command = new CommandDecoders();
 
     public CommandReader(
-            VersionInForce inForce,
-            OutputNumbering numbering,
-            RandomEnds randomEnds,
-            Identity identity,
+            CoreTables tables,
             Fees fees,
             TransferCommands transferCommands,
             AllocationCommands allocationCommands,
@@ -87,10 +85,10 @@ public final class CommandReader {
             VersionOffers offers,
             CommandOutputs commandOutputs,
             CommandOutputs.StateHashing hashing) {
-        this.inForce = inForce;
-        this.numbering = numbering;
-        this.randomEnds = randomEnds;
-        this.identity = identity;
+        this.inForce = tables.version;
+        this.numbering = tables.numbering;
+        this.randomEnds = tables.randomEnds;
+        this.identity = tables.identity;
         this.fees = fees;
         this.transferCommands = transferCommands;
         this.allocationCommands = allocationCommands;

@@ -8,6 +8,7 @@ import dev.bourse.exchange.core.sequence.ClientId;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.ClientIds;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.protocol.Flag;
 import dev.bourse.exchange.protocol.Kyc;
@@ -34,11 +35,11 @@ public final class Firms {
     /** The number for each name. Names of accounts belong to their firm, and names of firms to the exchange. */
     private final ClientIds names;
 
-    public Firms(OutputNumbering numbering, Accounts accounts, Capacities capacities, Identity identity) {
-        this.numbering = numbering;
-        this.accounts = accounts;
-        this.capacities = capacities;
-        this.identity = identity;
+    public Firms(CoreTables tables) {
+        this.numbering = tables.numbering;
+        this.accounts = tables.accounts;
+        this.capacities = tables.capacities;
+        this.identity = tables.identity;
         outputs = new FirmOutputs(numbering);
         accountOutputs = new AccountOutputs(numbering);
         names = ClientIds.ofNames(numbering);

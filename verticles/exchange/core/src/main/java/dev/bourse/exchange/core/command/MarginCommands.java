@@ -9,6 +9,7 @@ import dev.bourse.exchange.core.order.ForcedOrders;
 import dev.bourse.exchange.core.output.MarginOutputs;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.MarginAccount;
 import dev.bourse.exchange.core.table.MarginAccounts;
@@ -36,21 +37,12 @@ public final class MarginCommands {
     private final ForcedOrders forced;
     private final MarginOutputs outputs;
 
-    public MarginCommands(
-            Assets assets,
-            Accounts accounts,
-            Instruments instruments,
-            MarginAccounts marginAccounts,
-            OrderRecords orders,
-            Credit credit,
-            Exits exits,
-            ForcedOrders forced,
-            MarginOutputs outputs) {
-        this.assets = assets;
-        this.accounts = accounts;
-        this.instruments = instruments;
-        this.marginAccounts = marginAccounts;
-        this.orders = orders;
+    public MarginCommands(CoreTables tables, Credit credit, Exits exits, ForcedOrders forced, MarginOutputs outputs) {
+        this.assets = tables.assets;
+        this.accounts = tables.accounts;
+        this.instruments = tables.instruments;
+        this.marginAccounts = tables.marginAccounts;
+        this.orders = tables.orders;
         this.credit = credit;
         this.exits = exits;
         this.forced = forced;

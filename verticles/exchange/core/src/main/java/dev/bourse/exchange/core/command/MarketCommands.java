@@ -10,8 +10,8 @@ import dev.bourse.exchange.core.output.MarketOutputs;
 import dev.bourse.exchange.core.phase.CircuitBreaker;
 import dev.bourse.exchange.core.phase.Phases;
 import dev.bourse.exchange.core.sequence.CommandSubject;
-import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.MarginReviews;
@@ -82,36 +82,28 @@ public final class MarketCommands {
     private final MarketOutputs outputs;
 
     public MarketCommands(
-            OutputNumbering numbering,
-            Assets assets,
-            Capacities capacities,
-            Instruments instruments,
-            Markets markets,
-            Identity identity,
-            Retention orderIdRetention,
-            OrderStore store,
+            CoreTables tables,
             Listings listings,
             CorporateActions actions,
             Phases phases,
             CircuitBreaker breaker,
             TickCommands tickCommands,
-            MarginReviews reviews,
             MarginOutputs marginOutputs) {
-        this.assets = assets;
-        this.capacities = capacities;
-        this.instruments = instruments;
-        this.markets = markets;
-        this.identity = identity;
-        this.orderIdRetention = orderIdRetention;
-        this.store = store;
+        this.assets = tables.assets;
+        this.capacities = tables.capacities;
+        this.instruments = tables.instruments;
+        this.markets = tables.markets;
+        this.identity = tables.identity;
+        this.orderIdRetention = tables.orderIdRetention;
+        this.store = tables.store;
+        this.reviews = tables.reviews;
         this.listings = listings;
         this.actions = actions;
         this.phases = phases;
         this.breaker = breaker;
         this.tickCommands = tickCommands;
-        this.reviews = reviews;
         this.marginOutputs = marginOutputs;
-        outputs = new MarketOutputs(numbering);
+        outputs = new MarketOutputs(tables.numbering);
     }
 
     RejectReason addAsset(AddAssetDecoder command, CommandSubject subject) {

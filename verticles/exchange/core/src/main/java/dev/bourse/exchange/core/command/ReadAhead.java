@@ -5,6 +5,7 @@ import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.core.sequence.ClientId;
 import dev.bourse.exchange.core.table.ClientIds;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderStore;
@@ -69,19 +70,13 @@ public final class ReadAhead {
     private final ClientId id = new ClientId();
     private int searchCount;
 
-    public ReadAhead(
-            Accounts accounts,
-            Exposures exposures,
-            Instruments instruments,
-            ClientIds clientOrderIds,
-            OrderStore store,
-            OrderRecords orders) {
-        this.accounts = accounts;
-        this.exposures = exposures;
-        this.instruments = instruments;
-        this.clientOrderIds = clientOrderIds;
-        this.store = store;
-        this.orders = orders;
+    public ReadAhead(CoreTables tables) {
+        this.accounts = tables.accounts;
+        this.exposures = tables.exposures;
+        this.instruments = tables.instruments;
+        this.clientOrderIds = tables.clientOrderIds;
+        this.store = tables.store;
+        this.orders = tables.orders;
         ledger = accounts.ledger();
     }
 

@@ -5,7 +5,7 @@ import dev.bourse.exchange.core.phase.Phases;
 import dev.bourse.exchange.core.phase.Timers;
 import dev.bourse.exchange.core.phase.TradingDays;
 import dev.bourse.exchange.core.sequence.CommandSubject;
-import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Market;
 import dev.bourse.exchange.core.table.Markets;
 import dev.bourse.exchange.core.table.Schedule;
@@ -28,11 +28,11 @@ public final class ScheduleCommands {
 
     private final MarketOutputs outputs;
 
-    public ScheduleCommands(OutputNumbering numbering, Markets markets, TradingDays days, Timers timers) {
-        this.markets = markets;
+    public ScheduleCommands(CoreTables tables, TradingDays days, Timers timers) {
+        this.markets = tables.markets;
         this.days = days;
         this.timers = timers;
-        outputs = new MarketOutputs(numbering);
+        outputs = new MarketOutputs(tables.numbering);
     }
 
     RejectReason setCalendar(SetCalendarDecoder command, CommandSubject subject) {

@@ -7,6 +7,7 @@ import dev.bourse.exchange.core.output.MarginOutputs;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderImage;
@@ -33,16 +34,10 @@ public final class TickCommands {
     private final Settlement settlement;
     private final MarginOutputs marginOutputs;
 
-    public TickCommands(
-            OutputNumbering numbering,
-            OrderRecords orders,
-            ContingentOrders contingent,
-            OrderMoney money,
-            Settlement settlement,
-            MarginOutputs marginOutputs) {
-        this.numbering = numbering;
-        this.orders = orders;
-        this.contingent = contingent;
+    public TickCommands(CoreTables tables, OrderMoney money, Settlement settlement, MarginOutputs marginOutputs) {
+        this.numbering = tables.numbering;
+        this.orders = tables.orders;
+        this.contingent = tables.contingent;
         this.money = money;
         this.settlement = settlement;
         this.marginOutputs = marginOutputs;

@@ -4,6 +4,7 @@ import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.core.order.Settlement;
 import dev.bourse.exchange.core.output.TransferOutputs;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.CoreTransfers;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.OrderRecords;
@@ -25,18 +26,12 @@ public final class TimelineCommands {
     private final OrderRecords orders;
     private final Settlement settlement;
 
-    public TimelineCommands(
-            OutputNumbering numbering,
-            Balances balances,
-            Identity identity,
-            CoreTransfers transfers,
-            OrderRecords orders,
-            Settlement settlement) {
-        this.numbering = numbering;
-        this.balances = balances;
-        this.identity = identity;
-        this.transfers = transfers;
-        this.orders = orders;
+    public TimelineCommands(CoreTables tables, Settlement settlement) {
+        this.numbering = tables.numbering;
+        this.balances = tables.balances;
+        this.identity = tables.identity;
+        this.transfers = tables.transfers;
+        this.orders = tables.orders;
         this.settlement = settlement;
     }
 

@@ -16,6 +16,7 @@ import dev.bourse.exchange.core.phase.CircuitBreaker;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.MarginAccounts;
@@ -95,15 +96,8 @@ public final class TradeAmendments {
     private record Prices(long last, long close) {}
 
     public TradeAmendments(
-            OutputNumbering numbering,
-            Accounts accounts,
-            Balances balances,
-            Exposures exposures,
-            BlockTrades blockTrades,
-            Instruments instruments,
-            Identity identity,
+            CoreTables tables,
             Fees schedules,
-            MarginAccounts marginAccounts,
             TransferCommands transfers,
             ForcedOrders forced,
             MarginOutputs marginOutputs,
@@ -111,15 +105,15 @@ public final class TradeAmendments {
             Settlement settlement,
             ContingentStops stops,
             CircuitBreaker breaker) {
-        this.numbering = numbering;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.exposures = exposures;
-        this.blockTrades = blockTrades;
-        this.instruments = instruments;
-        this.identity = identity;
+        this.numbering = tables.numbering;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.exposures = tables.exposures;
+        this.blockTrades = tables.blockTrades;
+        this.instruments = tables.instruments;
+        this.identity = tables.identity;
+        this.marginAccounts = tables.marginAccounts;
         this.schedules = schedules;
-        this.marginAccounts = marginAccounts;
         this.transfers = transfers;
         this.forced = forced;
         this.marginOutputs = marginOutputs;

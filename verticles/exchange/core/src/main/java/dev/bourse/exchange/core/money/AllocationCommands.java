@@ -7,10 +7,10 @@ import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.output.FirmOutputs;
 import dev.bourse.exchange.core.sequence.ClientId;
 import dev.bourse.exchange.core.sequence.CommandSubject;
-import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.AllocationRecord;
 import dev.bourse.exchange.core.table.AllocationRecords;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.ExitPositions;
 import dev.bourse.exchange.core.table.Holdings;
 import dev.bourse.exchange.core.table.Identity;
@@ -47,32 +47,20 @@ public final class AllocationCommands {
     private final AllocationRecord allocation = new AllocationRecord();
 
     public AllocationCommands(
-            OutputNumbering numbering,
-            Accounts accounts,
-            Balances balances,
-            Exposures exposures,
-            BlockTrades trades,
-            Holdings holdings,
-            Instruments instruments,
-            Identity identity,
-            AllocationRecords allocations,
-            ExitPositions exitPositions,
-            FirmRisk firmRisk,
-            Credit credit,
-            BalanceAdjustments balanceAdjustments) {
-        this.accounts = accounts;
-        this.balances = balances;
-        this.exposures = exposures;
-        this.trades = trades;
-        this.holdings = holdings;
-        this.instruments = instruments;
-        this.identity = identity;
-        this.allocations = allocations;
-        this.exitPositions = exitPositions;
+            CoreTables tables, FirmRisk firmRisk, Credit credit, BalanceAdjustments balanceAdjustments) {
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.exposures = tables.exposures;
+        this.trades = tables.blockTrades;
+        this.holdings = tables.holdings;
+        this.instruments = tables.instruments;
+        this.identity = tables.identity;
+        this.allocations = tables.allocations;
+        this.exitPositions = tables.exitPositions;
         this.firmRisk = firmRisk;
         this.credit = credit;
         this.balanceAdjustments = balanceAdjustments;
-        outputs = new FirmOutputs(numbering);
+        outputs = new FirmOutputs(tables.numbering);
     }
 
     /** Books an allocation within a firm, or begins a give-up. */

@@ -5,6 +5,7 @@ import dev.bourse.exchange.account.Assets;
 import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.ExitPositions;
 import dev.bourse.exchange.protocol.AdjustmentCause;
 
@@ -17,18 +18,12 @@ public final class BalanceAdjustments {
     private final ExitPositions exitPositions;
     private final Credit credit;
 
-    public BalanceAdjustments(
-            OutputNumbering numbering,
-            Assets assets,
-            Accounts accounts,
-            Balances balances,
-            ExitPositions exitPositions,
-            Credit credit) {
-        this.numbering = numbering;
-        this.assets = assets;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.exitPositions = exitPositions;
+    public BalanceAdjustments(CoreTables tables, Credit credit) {
+        this.numbering = tables.numbering;
+        this.assets = tables.assets;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.exitPositions = tables.exitPositions;
         this.credit = credit;
     }
 

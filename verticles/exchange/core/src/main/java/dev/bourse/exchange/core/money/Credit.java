@@ -6,6 +6,7 @@ import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.output.MarginOutputs;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Identity;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.MarginAccount;
@@ -38,25 +39,15 @@ public final class Credit {
     private final Portfolio portfolio;
     private final IntArrayList noOrders = new IntArrayList();
 
-    public Credit(
-            Identity identity,
-            Accounts accounts,
-            Balances balances,
-            Instruments instruments,
-            MarginAccounts marginAccounts,
-            OrderStore store,
-            OrderRecords orders,
-            ContingentOrders contingent,
-            Fees fees,
-            MarginOutputs outputs) {
-        this.identity = identity;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.instruments = instruments;
-        this.marginAccounts = marginAccounts;
-        this.store = store;
-        this.orders = orders;
-        this.contingent = contingent;
+    public Credit(CoreTables tables, Fees fees, MarginOutputs outputs) {
+        this.identity = tables.identity;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.instruments = tables.instruments;
+        this.marginAccounts = tables.marginAccounts;
+        this.store = tables.store;
+        this.orders = tables.orders;
+        this.contingent = tables.contingent;
         this.fees = fees;
         this.outputs = outputs;
         portfolio = new Portfolio(instruments::ofBase);

@@ -7,6 +7,7 @@ import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.MarginAccounts;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.protocol.FeeAsset;
@@ -47,17 +48,12 @@ public final class Fees {
 
     private record Saved(int accountId, FeeSchedule schedule) {}
 
-    public Fees(
-            OutputNumbering numbering,
-            Assets assets,
-            Accounts accounts,
-            MarginAccounts marginAccounts,
-            OrderRecords orders) {
-        this.numbering = numbering;
-        this.assets = assets;
-        this.accounts = accounts;
-        this.marginAccounts = marginAccounts;
-        this.orders = orders;
+    public Fees(CoreTables tables) {
+        this.numbering = tables.numbering;
+        this.assets = tables.assets;
+        this.accounts = tables.accounts;
+        this.marginAccounts = tables.marginAccounts;
+        this.orders = tables.orders;
     }
 
     /** Sets or removes the schedule of an account or a firm. Returns the reason for a rejection, or NULL_VAL. */

@@ -5,6 +5,7 @@ import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.account.BlockTrades;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.Exposures;
@@ -27,21 +28,14 @@ public final class FirmRisk {
     /** The limits of an instrument apply to each account, and not to their sum. */
     private final InstrumentLimits unlimited = new InstrumentLimits();
 
-    public FirmRisk(
-            OutputNumbering numbering,
-            Accounts accounts,
-            Balances balances,
-            Exposures exposures,
-            RiskRules rules,
-            BlockTrades blockTrades,
-            OrderRecords orders) {
-        this.numbering = numbering;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.exposures = exposures;
-        this.rules = rules;
-        this.blockTrades = blockTrades;
-        this.orders = orders;
+    public FirmRisk(CoreTables tables) {
+        this.numbering = tables.numbering;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.exposures = tables.exposures;
+        this.rules = tables.rules;
+        this.blockTrades = tables.blockTrades;
+        this.orders = tables.orders;
     }
 
     /** Checks a new order of some lots, whose value is in quote units. */

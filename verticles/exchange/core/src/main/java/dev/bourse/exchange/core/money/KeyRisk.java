@@ -4,6 +4,7 @@ import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.risk.Capacities;
@@ -56,11 +57,11 @@ public final class KeyRisk {
 
     private long day;
 
-    public KeyRisk(OutputNumbering numbering, Accounts accounts, Capacities capacities, OrderRecords orders) {
-        this.numbering = numbering;
-        this.accounts = accounts;
-        this.capacities = capacities;
-        this.orders = orders;
+    public KeyRisk(CoreTables tables) {
+        this.numbering = tables.numbering;
+        this.accounts = tables.accounts;
+        this.capacities = tables.capacities;
+        this.orders = tables.orders;
     }
 
     /**

@@ -4,6 +4,7 @@ import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.account.Money;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderStore;
 import dev.bourse.exchange.risk.Exposures;
@@ -36,18 +37,12 @@ public final class OrderMoney {
     /** By buy order: what it has paid beyond the exact value of its fills, in quote units times the tick divisor. */
     private final Int2IntHashMap prepaid = new Int2IntHashMap(0);
 
-    public OrderMoney(
-            Balances balances,
-            Exposures exposures,
-            OrderStore store,
-            OrderRecords orders,
-            ContingentOrders contingent,
-            Fees fees) {
-        this.balances = balances;
-        this.exposures = exposures;
-        this.store = store;
-        this.orders = orders;
-        this.contingent = contingent;
+    public OrderMoney(CoreTables tables, Fees fees) {
+        this.balances = tables.balances;
+        this.exposures = tables.exposures;
+        this.store = tables.store;
+        this.orders = tables.orders;
+        this.contingent = tables.contingent;
         this.fees = fees;
     }
 

@@ -12,6 +12,7 @@ import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.Announcements;
 import dev.bourse.exchange.core.table.ClientIds;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.CoreTransfer;
 import dev.bourse.exchange.core.table.CoreTransfers;
 import dev.bourse.exchange.core.table.Holdings;
@@ -72,29 +73,17 @@ public final class TransferCommands {
     private final ClientId text = new ClientId();
     private final ClientId expired = new ClientId();
 
-    public TransferCommands(
-            OutputNumbering numbering,
-            Assets assets,
-            Accounts accounts,
-            Balances balances,
-            DaySums daySums,
-            Holdings holdings,
-            Markets markets,
-            Announcements announcements,
-            Identity identity,
-            CoreTransfers transfers,
-            Credit credit,
-            BalanceAdjustments balanceAdjustments) {
-        this.numbering = numbering;
-        this.assets = assets;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.daySums = daySums;
-        this.holdings = holdings;
-        this.markets = markets;
-        this.announcements = announcements;
-        this.identity = identity;
-        this.transfers = transfers;
+    public TransferCommands(CoreTables tables, Credit credit, BalanceAdjustments balanceAdjustments) {
+        this.numbering = tables.numbering;
+        this.assets = tables.assets;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.daySums = tables.daySums;
+        this.holdings = tables.holdings;
+        this.markets = tables.markets;
+        this.announcements = tables.announcements;
+        this.identity = tables.identity;
+        this.transfers = tables.transfers;
         this.credit = credit;
         this.balanceAdjustments = balanceAdjustments;
         outputs = new TransferOutputs(numbering, balances);

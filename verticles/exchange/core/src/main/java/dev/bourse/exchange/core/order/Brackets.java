@@ -8,6 +8,7 @@ import dev.bourse.exchange.core.sequence.ClientId;
 import dev.bourse.exchange.core.table.ContingentOrder;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.IncomingOrder;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderRequest;
@@ -41,20 +42,11 @@ public final class Brackets {
     private final ClientId noClientId = new ClientId();
     private final OrderRequest request = new OrderRequest();
 
-    public Brackets(
-            Accounts accounts,
-            Exposures exposures,
-            OrderRecords orders,
-            ContingentOrders contingent,
-            Fees fees,
-            OrderMoney money,
-            Credit credit,
-            Settlement settlement,
-            Exits exits) {
-        this.accounts = accounts;
-        this.exposures = exposures;
-        this.orders = orders;
-        this.contingent = contingent;
+    public Brackets(CoreTables tables, Fees fees, OrderMoney money, Credit credit, Settlement settlement, Exits exits) {
+        this.accounts = tables.accounts;
+        this.exposures = tables.exposures;
+        this.orders = tables.orders;
+        this.contingent = tables.contingent;
         this.fees = fees;
         this.money = money;
         this.credit = credit;

@@ -5,6 +5,7 @@ import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.core.output.OptionOutputs;
 import dev.bourse.exchange.core.sequence.CommandSubject;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.DueQueue;
 import dev.bourse.exchange.protocol.RejectReason;
 import dev.bourse.exchange.protocol.SetCancelTimerDecoder;
@@ -56,10 +57,10 @@ public final class CancelTimers {
     private final DueQueue<Timer> queue = new DueQueue<>();
     private final Int2ObjectHashMap<Long2ObjectHashMap<Timer>> byAccount = new Int2ObjectHashMap<>();
 
-    public CancelTimers(OutputNumbering numbering, Accounts accounts, Capacities capacities, MassCancels massCancels) {
-        this.numbering = numbering;
-        this.accounts = accounts;
-        this.capacities = capacities;
+    public CancelTimers(CoreTables tables, MassCancels massCancels) {
+        this.numbering = tables.numbering;
+        this.accounts = tables.accounts;
+        this.capacities = tables.capacities;
         this.massCancels = massCancels;
         outputs = new OptionOutputs(numbering);
     }

@@ -7,6 +7,7 @@ import dev.bourse.exchange.core.table.Backlog;
 import dev.bourse.exchange.core.table.ContingentOrder;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.DueQueue;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.core.table.PriceTriggers;
@@ -39,17 +40,11 @@ public final class ContingentStops {
 
     private final OrderTerms terms = new OrderTerms();
 
-    public ContingentStops(
-            Balances balances,
-            OrderStore store,
-            OrderRecords orders,
-            ContingentOrders contingent,
-            OrderMoney money,
-            Settlement settlement) {
-        this.balances = balances;
-        this.store = store;
-        this.orders = orders;
-        this.contingent = contingent;
+    public ContingentStops(CoreTables tables, OrderMoney money, Settlement settlement) {
+        this.balances = tables.balances;
+        this.store = tables.store;
+        this.orders = tables.orders;
+        this.contingent = tables.contingent;
         this.money = money;
         this.settlement = settlement;
     }

@@ -9,6 +9,7 @@ import dev.bourse.exchange.core.table.Backlog;
 import dev.bourse.exchange.core.table.ContingentOrder;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.DueQueue;
 import dev.bourse.exchange.core.table.ExitPositions;
 import dev.bourse.exchange.core.table.OrderRecords;
@@ -80,28 +81,16 @@ public final class Exits {
     private final OrderTerms terms = new OrderTerms();
     private final IntArrayList displaced = new IntArrayList();
 
-    public Exits(
-            OutputNumbering numbering,
-            Accounts accounts,
-            Balances balances,
-            Exposures exposures,
-            Backlog backlog,
-            OrderStore store,
-            OrderRecords orders,
-            ExitPositions positions,
-            ContingentOrders contingent,
-            Credit credit,
-            Settlement settlement,
-            ContingentStops stops) {
-        this.numbering = numbering;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.exposures = exposures;
-        this.backlog = backlog;
-        this.store = store;
-        this.orders = orders;
-        this.positions = positions;
-        this.contingent = contingent;
+    public Exits(CoreTables tables, Credit credit, Settlement settlement, ContingentStops stops) {
+        this.numbering = tables.numbering;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.exposures = tables.exposures;
+        this.backlog = tables.backlog;
+        this.store = tables.store;
+        this.orders = tables.orders;
+        this.positions = tables.exitPositions;
+        this.contingent = tables.contingent;
         this.credit = credit;
         this.settlement = settlement;
         this.stops = stops;

@@ -7,6 +7,7 @@ import dev.bourse.exchange.core.money.Fees;
 import dev.bourse.exchange.core.sequence.ClientId;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.IncomingOrder;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.OrderRecords;
@@ -42,23 +43,13 @@ public final class ForcedOrders {
     private final OrderRequest request = new OrderRequest();
     private final SweepEstimate estimate = new SweepEstimate();
 
-    public ForcedOrders(
-            Accounts accounts,
-            Balances balances,
-            Exposures exposures,
-            Instruments instruments,
-            OrderRecords orders,
-            ContingentOrders contingent,
-            Fees fees,
-            Settlement settlement,
-            Exits exits,
-            Matching matching) {
-        this.accounts = accounts;
-        this.balances = balances;
-        this.exposures = exposures;
-        this.instruments = instruments;
-        this.orders = orders;
-        this.contingent = contingent;
+    public ForcedOrders(CoreTables tables, Fees fees, Settlement settlement, Exits exits, Matching matching) {
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.exposures = tables.exposures;
+        this.instruments = tables.instruments;
+        this.orders = tables.orders;
+        this.contingent = tables.contingent;
         this.fees = fees;
         this.settlement = settlement;
         this.exits = exits;

@@ -6,6 +6,7 @@ import dev.bourse.exchange.core.money.Credit;
 import dev.bourse.exchange.core.money.TransferCommands;
 import dev.bourse.exchange.core.output.MarginOutputs;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.MarginAccount;
 import dev.bourse.exchange.core.table.MarginReviews;
 import dev.bourse.exchange.margin.Portfolio;
@@ -34,14 +35,9 @@ public final class Liquidations {
     private final MarginOutputs outputs;
 
     public Liquidations(
-            Accounts accounts,
-            MarginReviews reviews,
-            Credit credit,
-            TransferCommands transfers,
-            ForcedOrders forced,
-            MarginOutputs outputs) {
-        this.accounts = accounts;
-        this.reviews = reviews;
+            CoreTables tables, Credit credit, TransferCommands transfers, ForcedOrders forced, MarginOutputs outputs) {
+        this.accounts = tables.accounts;
+        this.reviews = tables.reviews;
         this.credit = credit;
         this.transfers = transfers;
         this.forced = forced;

@@ -4,6 +4,7 @@ import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Assets;
 import dev.bourse.exchange.account.Balances;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.core.table.PhaseTimers;
@@ -22,22 +23,14 @@ public final class Listings {
     private final OrderRecords orders;
     private final Settlement settlement;
 
-    public Listings(
-            Assets assets,
-            Accounts accounts,
-            Balances balances,
-            Instruments instruments,
-            PhaseTimers phaseTimers,
-            OrderStore store,
-            OrderRecords orders,
-            Settlement settlement) {
-        this.assets = assets;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.instruments = instruments;
-        this.phaseTimers = phaseTimers;
-        this.store = store;
-        this.orders = orders;
+    public Listings(CoreTables tables, Settlement settlement) {
+        this.assets = tables.assets;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.instruments = tables.instruments;
+        this.phaseTimers = tables.phaseTimers;
+        this.store = tables.store;
+        this.orders = tables.orders;
         this.settlement = settlement;
     }
 

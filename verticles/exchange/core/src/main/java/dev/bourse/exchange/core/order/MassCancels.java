@@ -4,10 +4,10 @@ import dev.bourse.exchange.account.Accounts;
 import dev.bourse.exchange.account.Ledger;
 import dev.bourse.exchange.core.output.AccountOutputs;
 import dev.bourse.exchange.core.sequence.CommandSubject;
-import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.ContingentOrder;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Expiries;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.OrderRecords;
@@ -46,25 +46,16 @@ public final class MassCancels {
     private final IntArrayList overdue = new IntArrayList();
     private final OrderVisitor findOverdue = this::noteIfOverdue;
 
-    public MassCancels(
-            OutputNumbering numbering,
-            Accounts accounts,
-            Exposures exposures,
-            Instruments instruments,
-            OrderStore store,
-            OrderRecords orders,
-            Expiries expiries,
-            ContingentOrders contingent,
-            Settlement settlement) {
-        this.accounts = accounts;
-        this.exposures = exposures;
-        this.instruments = instruments;
-        this.store = store;
-        this.orders = orders;
-        this.expiries = expiries;
-        this.contingent = contingent;
+    public MassCancels(CoreTables tables, Settlement settlement) {
+        this.accounts = tables.accounts;
+        this.exposures = tables.exposures;
+        this.instruments = tables.instruments;
+        this.store = tables.store;
+        this.orders = tables.orders;
+        this.expiries = tables.expiries;
+        this.contingent = tables.contingent;
         this.settlement = settlement;
-        outputs = new AccountOutputs(numbering);
+        outputs = new AccountOutputs(tables.numbering);
     }
 
     /** Cancels the orders of an account or a firm. Returns the reason for a rejection, or NULL_VAL. */

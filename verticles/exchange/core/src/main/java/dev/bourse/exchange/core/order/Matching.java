@@ -4,6 +4,7 @@ import dev.bourse.exchange.core.table.Backlog;
 import dev.bourse.exchange.core.table.ContingentOrder;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.ExitPositions;
 import dev.bourse.exchange.core.table.PriceTriggers;
 import dev.bourse.exchange.matching.OrderBook;
@@ -25,17 +26,10 @@ public final class Matching {
     /** What the command or slice has spent in its last book. The exits in other books share that budget. */
     private long spent;
 
-    public Matching(
-            Backlog backlog,
-            ExitPositions exitPositions,
-            ContingentOrders contingent,
-            Settlement settlement,
-            ContingentStops stops,
-            Exits exits,
-            Brackets brackets) {
-        this.backlog = backlog;
-        this.exitPositions = exitPositions;
-        this.contingent = contingent;
+    public Matching(CoreTables tables, Settlement settlement, ContingentStops stops, Exits exits, Brackets brackets) {
+        this.backlog = tables.backlog;
+        this.exitPositions = tables.exitPositions;
+        this.contingent = tables.contingent;
         this.settlement = settlement;
         this.stops = stops;
         this.exits = exits;

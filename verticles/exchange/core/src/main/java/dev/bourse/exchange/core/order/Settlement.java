@@ -15,6 +15,7 @@ import dev.bourse.exchange.core.output.OrderOutputs;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.ExitPositions;
 import dev.bourse.exchange.core.table.Expiries;
 import dev.bourse.exchange.core.table.Holdings;
@@ -88,20 +89,7 @@ public final class Settlement implements MatchListener {
     private long auctionQuantity;
 
     public Settlement(
-            OutputNumbering numbering,
-            Accounts accounts,
-            Balances balances,
-            AccountLimits accountLimits,
-            Exposures exposures,
-            Holdings holdings,
-            MarketIndex index,
-            Markets markets,
-            PhaseTimers phaseTimers,
-            OrderStore store,
-            OrderRecords orders,
-            Expiries expiries,
-            ExitPositions exitPositions,
-            ContingentOrders contingent,
+            CoreTables tables,
             Fees fees,
             OrderMoney money,
             KeyRisk keyRisk,
@@ -109,20 +97,20 @@ public final class Settlement implements MatchListener {
             MarginOutputs marginOutputs,
             FirmRisk firmRisk,
             TermChanges termChanges) {
-        this.numbering = numbering;
-        this.accounts = accounts;
-        this.balances = balances;
-        this.accountLimits = accountLimits;
-        this.exposures = exposures;
-        this.holdings = holdings;
-        this.index = index;
-        this.markets = markets;
-        this.phaseTimers = phaseTimers;
-        this.store = store;
-        this.orders = orders;
-        this.expiries = expiries;
-        this.exitPositions = exitPositions;
-        this.contingent = contingent;
+        this.numbering = tables.numbering;
+        this.accounts = tables.accounts;
+        this.balances = tables.balances;
+        this.accountLimits = tables.accountLimits;
+        this.exposures = tables.exposures;
+        this.holdings = tables.holdings;
+        this.index = tables.index;
+        this.markets = tables.markets;
+        this.phaseTimers = tables.phaseTimers;
+        this.store = tables.store;
+        this.orders = tables.orders;
+        this.expiries = tables.expiries;
+        this.exitPositions = tables.exitPositions;
+        this.contingent = tables.contingent;
         this.fees = fees;
         this.money = money;
         this.keyRisk = keyRisk;

@@ -3,6 +3,7 @@ package dev.bourse.exchange.core.order;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.ContingentOrders;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Expiries;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.matching.OrderTerms;
@@ -44,17 +45,12 @@ public final class TermChanges {
 
     private boolean restartsTrail;
 
-    public TermChanges(
-            OutputNumbering numbering,
-            OrderRecords orders,
-            Expiries expiries,
-            ContingentOrders contingent,
-            Violation violation) {
-        this.violation = violation;
-        this.numbering = numbering;
-        this.orders = orders;
-        this.expiries = expiries;
-        this.contingent = contingent;
+    public TermChanges(CoreTables tables) {
+        this.violation = tables.violation;
+        this.numbering = tables.numbering;
+        this.orders = tables.orders;
+        this.expiries = tables.expiries;
+        this.contingent = tables.contingent;
     }
 
     /** Reads a command. Returns false if its flag has an unknown code. */

@@ -2,6 +2,7 @@ package dev.bourse.exchange.core.phase;
 
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.IndexMember;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.MarketIndex;
@@ -44,12 +45,11 @@ public final class CircuitBreaker {
     /** Whether an amendment has removed the reason for the halt. Always false between two commands. */
     private boolean refuted;
 
-    public CircuitBreaker(
-            OutputNumbering numbering, Instruments instruments, MarketIndex index, Markets markets, Phases phases) {
-        this.numbering = numbering;
-        this.instruments = instruments;
-        this.index = index;
-        this.markets = markets;
+    public CircuitBreaker(CoreTables tables, Phases phases) {
+        this.numbering = tables.numbering;
+        this.instruments = tables.instruments;
+        this.index = tables.index;
+        this.markets = tables.markets;
         this.phases = phases;
     }
 

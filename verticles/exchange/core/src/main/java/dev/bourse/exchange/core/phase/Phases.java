@@ -5,8 +5,8 @@ import dev.bourse.exchange.core.order.MassCancels;
 import dev.bourse.exchange.core.order.Matching;
 import dev.bourse.exchange.core.order.Settlement;
 import dev.bourse.exchange.core.output.MarketOutputs;
-import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.Markets;
 import dev.bourse.exchange.core.table.PhaseTimers;
@@ -43,27 +43,17 @@ public final class Phases {
 
     private final MarketOutputs outputs;
 
-    public Phases(
-            OutputNumbering numbering,
-            Instruments instruments,
-            Markets markets,
-            RandomEnds randomEnds,
-            PhaseTimers phaseTimers,
-            OrderStore store,
-            Settlement settlement,
-            Exits exits,
-            Matching matching,
-            MassCancels massCancels) {
-        this.instruments = instruments;
-        this.markets = markets;
-        this.randomEnds = randomEnds;
-        this.phaseTimers = phaseTimers;
-        this.store = store;
+    public Phases(CoreTables tables, Settlement settlement, Exits exits, Matching matching, MassCancels massCancels) {
+        this.instruments = tables.instruments;
+        this.markets = tables.markets;
+        this.randomEnds = tables.randomEnds;
+        this.phaseTimers = tables.phaseTimers;
+        this.store = tables.store;
         this.settlement = settlement;
         this.exits = exits;
         this.matching = matching;
         this.massCancels = massCancels;
-        outputs = new MarketOutputs(numbering);
+        outputs = new MarketOutputs(tables.numbering);
     }
 
     /**

@@ -6,6 +6,7 @@ import dev.bourse.exchange.core.order.MassCancels;
 import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.Announcements;
 import dev.bourse.exchange.core.table.Backlog;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Expiries;
 import dev.bourse.exchange.core.table.MarginReviews;
 import dev.bourse.exchange.core.table.Markets;
@@ -28,27 +29,21 @@ public final class Timers {
     private final TradingDays days;
 
     public Timers(
-            OutputNumbering numbering,
-            Markets markets,
-            PhaseTimers phaseTimers,
-            Backlog backlog,
-            Announcements announcements,
-            Expiries expiries,
+            CoreTables tables,
             TransferCommands transferCommands,
-            MarginReviews reviews,
             MassCancels massCancels,
             CancelTimers cancelTimers,
             Phases phases,
             CircuitBreaker breaker,
             TradingDays days) {
-        this.numbering = numbering;
-        this.markets = markets;
-        this.phaseTimers = phaseTimers;
-        this.backlog = backlog;
-        this.announcements = announcements;
-        this.expiries = expiries;
+        this.numbering = tables.numbering;
+        this.markets = tables.markets;
+        this.phaseTimers = tables.phaseTimers;
+        this.backlog = tables.backlog;
+        this.announcements = tables.announcements;
+        this.expiries = tables.expiries;
+        this.reviews = tables.reviews;
         this.transferCommands = transferCommands;
-        this.reviews = reviews;
         this.massCancels = massCancels;
         this.cancelTimers = cancelTimers;
         this.phases = phases;

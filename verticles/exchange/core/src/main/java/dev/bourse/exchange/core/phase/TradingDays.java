@@ -5,8 +5,8 @@ import dev.bourse.exchange.core.order.MassCancels;
 import dev.bourse.exchange.core.order.Settlement;
 import dev.bourse.exchange.core.output.MarginOutputs;
 import dev.bourse.exchange.core.output.MarketOutputs;
-import dev.bourse.exchange.core.sequence.OutputNumbering;
 import dev.bourse.exchange.core.table.CoreInstrument;
+import dev.bourse.exchange.core.table.CoreTables;
 import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.Market;
 import dev.bourse.exchange.core.table.Markets;
@@ -29,26 +29,23 @@ public final class TradingDays {
     private final MarketOutputs outputs;
 
     public TradingDays(
-            OutputNumbering numbering,
-            Instruments instruments,
-            Markets markets,
-            OrderStore store,
+            CoreTables tables,
             MarginOutputs marginOutputs,
             Settlement settlement,
             MassCancels massCancels,
             CorporateActions actions,
             Phases phases,
             CircuitBreaker breaker) {
-        this.instruments = instruments;
-        this.markets = markets;
-        this.store = store;
+        this.instruments = tables.instruments;
+        this.markets = tables.markets;
+        this.store = tables.store;
         this.marginOutputs = marginOutputs;
         this.settlement = settlement;
         this.massCancels = massCancels;
         this.actions = actions;
         this.phases = phases;
         this.breaker = breaker;
-        outputs = new MarketOutputs(numbering);
+        outputs = new MarketOutputs(tables.numbering);
     }
 
     /** Runs the transitions that are scheduled for a time in microseconds. */
