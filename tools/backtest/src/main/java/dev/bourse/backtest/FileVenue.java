@@ -63,7 +63,6 @@ final class FileVenue implements OrderRoute {
     private boolean priced;
     private boolean quoted;
     private boolean ended;
-    private boolean withinBar;
     private boolean sawLow;
     private boolean sawHigh;
     /** The splits that wait for the next bar, so that the orders of the evening before come first. */
@@ -428,9 +427,7 @@ final class FileVenue implements OrderRoute {
     }
 
     private void settleWithinBar() {
-        withinBar = true;
-        settleWithBar();
-        withinBar = false;
+        settle(bar, bar, /* withinBar= */ true);
     }
 
     /** Offers the whole position to a liquidation at the present price, until {@link #endOffer}. */
@@ -525,6 +522,10 @@ final class FileVenue implements OrderRoute {
 
     /** Sends the orders that wait outside the core into it, if they can trade or rest. Exits take what is left. */
     private void settle(Offer buyer, Offer seller) {
+        settle(buyer, seller, /* withinBar= */ false);
+    }
+
+    private void settle(Offer buyer, Offer seller, boolean withinBar) {
         boolean sent = true;
         for (int round = 0; sent && hasOrders(); round++) {
             sent = false;
@@ -533,7 +534,10 @@ final class FileVenue implements OrderRoute {
             waiting.sort(Comparator.comparing(order -> order.isExit() && order.accepted));
             for (OwnOrder order : waiting) {
                 // An earlier order in this round may have ended this order.
-                if (!order.isInCore() && !order.terms.isForAuction() && open.contains(order) && !mustWait(order)) {
+                if (!order.isInCore()
+                        && !order.terms.isForAuction()
+                        && open.contains(order)
+                        && !mustWait(order, withinBar)) {
                     orders.triggerOutside(order, last);
                     sent |= meet(order, order.isBuy() ? seller : buyer);
                 }
@@ -545,7 +549,7 @@ final class FileVenue implements OrderRoute {
      * A new order that closes what an earlier one is about to open waits for that one. An order that waits gets no
      * price within a bar, where it could pick the best.
      */
-    private boolean mustWait(OwnOrder order) {
+    private boolean mustWait(OwnOrder order, boolean withinBar) {
         boolean behindEntry = !order.accepted
                 && holding.closable(order.isBuy()) < Math.max(1, order.remaining)
                 && open.stream()

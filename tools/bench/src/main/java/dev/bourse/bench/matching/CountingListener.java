@@ -1,10 +1,10 @@
 package dev.bourse.bench.matching;
 
-import dev.bourse.exchange.matching.CancelReason;
 import dev.bourse.exchange.matching.MatchListener;
 import dev.bourse.exchange.matching.OrderView;
 import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.RejectReason;
+import dev.bourse.exchange.protocol.CancelReason;
 
 /** Counts trades, traded lots, rejections and other events. */
 final class CountingListener implements MatchListener {
@@ -71,12 +71,12 @@ final class CountingListener implements MatchListener {
     }
 
     @Override
-    public void referenceMoved(long from, long to) {
+    public void referenceMoved(int bookId, long from, long to) {
         others++;
     }
 
     @Override
-    public void phaseChanged(Phase from, Phase to) {
+    public void phaseChanged(int bookId, Phase from, Phase to, boolean byPriceBand) {
         others++;
     }
 }

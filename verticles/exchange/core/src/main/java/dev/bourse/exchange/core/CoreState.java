@@ -93,8 +93,8 @@ final class CoreState extends CoreTables {
             new ReplaceAdmission(tables, fees, money, firmRisk, termChanges, exits, marginAdmission, bounds);
     final KeyAdmission key = new KeyAdmission(tables, keyRisk, termChanges);
     final DryRun dryRun = new DryRun(tables, fees);
-    final OrderCommands orderCommands = new OrderCommands(
-            tables, keyRisk, termChanges, settlement, exits, admission, change, key, marginAdmission, dryRun);
+    final OrderCommands orderCommands =
+            new OrderCommands(tables, keyRisk, termChanges, settlement, exits, admission, change, key, dryRun);
 
     // Corporate actions
     final Adjustments adjustments = new Adjustments(

@@ -7,6 +7,8 @@ import static dev.bourse.exchange.matching.OrderStore.OPEN;
 import static dev.bourse.exchange.matching.OrderStore.PRICE;
 import static dev.bourse.exchange.matching.OrderStore.STOP_PRICE;
 
+import dev.bourse.exchange.protocol.CancelReason;
+
 /** Cancels, reduces, moves and replaces single open orders. Rejects commands of accounts that do not own the order. */
 final class Amendments {
     private final BookState state;
@@ -23,13 +25,13 @@ final class Amendments {
         this.entry = entry;
     }
 
-    RejectReason cancel(long orderId, long accountId) {
+    RejectReason cancel(long orderId, long accountId, CancelReason reason) {
         int order = store.find(orderId);
-        RejectReason reason = access(order, accountId);
-        if (reason == RejectReason.NONE) {
-            cancelAll(order, CancelReason.REQUESTED);
+        RejectReason rejection = access(order, accountId);
+        if (rejection == RejectReason.NONE) {
+            cancelAll(order, reason);
         }
-        return reason;
+        return rejection;
     }
 
     RejectReason reduce(long orderId, long accountId, long by) {

@@ -6,6 +6,7 @@ import static dev.bourse.exchange.matching.OrderFlags.SIDE;
 import static dev.bourse.exchange.matching.OrderFlags.STOP_LOSS;
 import static dev.bourse.exchange.matching.OrderStore.PRICE;
 
+import dev.bourse.exchange.protocol.CancelReason;
 import org.agrona.collections.IntArrayList;
 
 /**

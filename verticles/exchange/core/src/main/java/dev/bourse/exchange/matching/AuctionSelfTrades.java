@@ -3,6 +3,7 @@ package dev.bourse.exchange.matching;
 import static dev.bourse.exchange.matching.OrderStore.ACCOUNT;
 import static dev.bourse.exchange.matching.OrderStore.PRICE;
 
+import dev.bourse.exchange.protocol.CancelReason;
 import java.util.Arrays;
 import org.agrona.collections.Long2LongHashMap;
 import org.jspecify.annotations.Nullable;

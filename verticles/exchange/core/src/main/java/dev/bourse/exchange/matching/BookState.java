@@ -1,5 +1,7 @@
 package dev.bourse.exchange.matching;
 
+import dev.bourse.exchange.protocol.CancelReason;
+
 /** The state that the parts of one book share: price levels, waiting stop orders, phase and prices. */
 final class BookState {
     /** The key of paused orders in the queue of waiting orders. Every trade price reaches it, so they come first. */
@@ -70,8 +72,8 @@ final class BookState {
         this.bookFlags = OrderFlags.ofBook(bookId);
         this.store = store;
         this.listener = listener;
-        this.event = new StoredOrder(store);
-        this.otherOfEvent = new StoredOrder(store);
+        this.event = new StoredOrder(bookId, store);
+        this.otherOfEvent = new StoredOrder(bookId, store);
         this.expiries = new ExpiryQueue(store);
         this.selfTrades = new AuctionSelfTrades(this);
         this.sides = new PriceLevels[] {new PriceLevels(store), new PriceLevels(store)};
@@ -148,8 +150,12 @@ final class BookState {
         return firstOfNextDay != 0 && orderId >= firstOfNextDay;
     }
 
+    int bookId() {
+        return OrderFlags.book(bookFlags);
+    }
+
     boolean isInThisBook(int flags) {
-        return OrderFlags.book(flags) == OrderFlags.book(bookFlags);
+        return OrderFlags.book(flags) == bookId();
     }
 
     void traded(long price) {
@@ -187,7 +193,7 @@ final class BookState {
         return phase == Phase.CLOSING_AUCTION ? phase : prolonged;
     }
 
-    void changePhase(Phase to) {
+    void changePhase(Phase to, boolean byPriceBand) {
         Phase from = phase;
         boolean prolongs = to != Phase.CONTINUOUS && to != Phase.CLOSED;
         prolonged = !prolongs ? Phase.CONTINUOUS : from == Phase.CLOSED ? Phase.OPENING_AUCTION : call();
@@ -199,7 +205,7 @@ final class BookState {
         // A trade of an earlier phase must not trigger the stop orders that were placed after it.
         tradedLow = Long.MAX_VALUE;
         tradedHigh = Long.MIN_VALUE;
-        listener.phaseChanged(from, to);
+        listener.phaseChanged(bookId(), from, to, byPriceBand);
     }
 
     /** Returns where an order with these flags is, for both sides. */

@@ -1,5 +1,7 @@
 package dev.bourse.exchange.matching;
 
+import dev.bourse.exchange.protocol.CancelReason;
+
 /**
  * Cancels many orders of a book: those in price levels, stop orders, market orders and parked orders, each buys before
  * sells. Within each, the best level and the oldest order come first.

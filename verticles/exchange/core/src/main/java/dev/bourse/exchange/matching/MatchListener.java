@@ -1,5 +1,6 @@
 package dev.bourse.exchange.matching;
 
+import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.market.snapshot.DataVersion;
 
 /**
@@ -66,7 +67,7 @@ public interface MatchListener {
 
     /**
      * Lets the listener provide for a stop order that has just triggered, before it trades. Returns its price, a
-     * stricter limit if it has one, or {@link OrderBook#NO_PRICE} to cancel it.
+     * stricter limit if it has one, or {@link OrderBook#NO_PRICE} to cancel it for insufficient margin.
      */
     default long fund(OrderView order) {
         return order.price();
@@ -79,8 +80,11 @@ public interface MatchListener {
      * The centre of the price band moved because of the first trade, an auction or a new day. {@code from} is
      * {@link OrderBook#NO_PRICE} the first time.
      */
-    void referenceMoved(long from, long to);
+    void referenceMoved(int bookId, long from, long to);
 
-    /** The trading phase changed by command, or because the price band started an auction. */
-    void phaseChanged(Phase from, Phase to);
+    /**
+     * The trading phase changed. {@code byPriceBand} marks a volatility auction that the price band started, and the
+     * timed end of one.
+     */
+    void phaseChanged(int bookId, Phase from, Phase to, boolean byPriceBand);
 }

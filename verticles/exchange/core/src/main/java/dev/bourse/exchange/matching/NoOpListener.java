@@ -1,5 +1,7 @@
 package dev.bourse.exchange.matching;
 
+import dev.bourse.exchange.protocol.CancelReason;
+
 /** Ignores all events. A listener that needs few of them can extend it. */
 public class NoOpListener implements MatchListener {
     @Override
@@ -36,8 +38,8 @@ public class NoOpListener implements MatchListener {
     public void cancelled(OrderView order, CancelReason reason) {}
 
     @Override
-    public void referenceMoved(long from, long to) {}
+    public void referenceMoved(int bookId, long from, long to) {}
 
     @Override
-    public void phaseChanged(Phase from, Phase to) {}
+    public void phaseChanged(int bookId, Phase from, Phase to, boolean byPriceBand) {}
 }

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.matching;
 
+import dev.bourse.exchange.protocol.CancelReason;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,7 +78,12 @@ public final class OrderBook {
 
     /** Cancels the open quantity of an order. */
     public RejectReason cancel(long orderId, long accountId) {
-        return reportRejection(amendments.cancel(orderId, accountId), orderId, accountId);
+        return cancel(orderId, accountId, CancelReason.REQUESTED);
+    }
+
+    /** Cancels the open quantity of an order, and reports the given reason to the listener. */
+    public RejectReason cancel(long orderId, long accountId, CancelReason reason) {
+        return reportRejection(amendments.cancel(orderId, accountId, reason), orderId, accountId);
     }
 
     /**
@@ -172,6 +178,11 @@ public final class OrderBook {
      * book, and so do the orders that wait for that auction.
      */
     public void changePhase(Phase to) {
+        changePhase(to, /* byPriceBand= */ false);
+    }
+
+    /** Like {@link #changePhase(Phase)}, and passes {@code byPriceBand} on to {@link MatchListener#phaseChanged}. */
+    public void changePhase(Phase to, boolean byPriceBand) {
         state.budget.renew();
         Phase from = state.phase;
         if (from == to) {
@@ -184,7 +195,7 @@ public final class OrderBook {
         if (to == Phase.CONTINUOUS || to == Phase.CLOSED) {
             entry.auctions.end(to);
         }
-        state.changePhase(to);
+        state.changePhase(to, byPriceBand);
         if (to == Phase.CLOSED) {
             massCancel.ofDay();
         }

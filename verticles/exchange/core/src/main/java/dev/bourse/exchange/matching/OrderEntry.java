@@ -9,6 +9,8 @@ import static dev.bourse.exchange.matching.OrderStore.PEAK;
 import static dev.bourse.exchange.matching.OrderStore.PRICE;
 import static dev.bourse.exchange.matching.OrderStore.STOP_PRICE;
 
+import dev.bourse.exchange.protocol.CancelReason;
+
 /** Enters orders into the book: new, moved and replaced orders, and triggered stop orders. */
 final class OrderEntry {
     private final BookState state;
@@ -74,7 +76,7 @@ final class OrderEntry {
         long price = store.records[order + PRICE];
         long funded = listener.fund(state.view(order, price, quantity));
         if (funded == OrderBook.NO_PRICE && funded != price) {
-            state.cancel(order, flags, quantity, CancelReason.UNFILLED);
+            state.cancel(order, flags, quantity, CancelReason.INSUFFICIENT_MARGIN);
         } else {
             store.records[order + PRICE] = funded;
             endWaiting(order, waitingFlags, quantity, state.guard.limit(flags & OrderFlags.SIDE));

@@ -5,6 +5,9 @@ package dev.bourse.exchange.matching;
  * returns. Prices are in ticks and quantities in lots.
  */
 public interface OrderView {
+    /** The ID of the order's book. */
+    int bookId();
+
     /** The order's id. */
     long orderId();
 

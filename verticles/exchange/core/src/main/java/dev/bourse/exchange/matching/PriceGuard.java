@@ -163,7 +163,7 @@ public final class PriceGuard {
     void interrupt() {
         if (interrupts) {
             interrupts = false;
-            state.changePhase(Phase.VOLATILITY_AUCTION);
+            state.changePhase(Phase.VOLATILITY_AUCTION, /* byPriceBand= */ true);
         }
     }
 
@@ -173,7 +173,7 @@ public final class PriceGuard {
             long before = reference;
             setCentre(price);
             if (bandBps != 0) {
-                state.listener.referenceMoved(before, price);
+                state.listener.referenceMoved(state.bookId(), before, price);
             }
         }
     }

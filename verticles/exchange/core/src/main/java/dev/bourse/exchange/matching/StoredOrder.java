@@ -2,12 +2,14 @@ package dev.bourse.exchange.matching;
 
 /** A view of an order in a store. Fields are read on demand, so unused fields cost nothing. */
 final class StoredOrder implements OrderView {
+    private final int bookId;
     private final OrderStore store;
     private int order;
     private long price;
     private long remaining;
 
-    StoredOrder(OrderStore store) {
+    StoredOrder(int bookId, OrderStore store) {
+        this.bookId = bookId;
         this.store = store;
     }
 
@@ -17,6 +19,11 @@ final class StoredOrder implements OrderView {
         price = newPrice;
         remaining = newRemaining;
         return this;
+    }
+
+    @Override
+    public int bookId() {
+        return bookId;
     }
 
     @Override

@@ -7,6 +7,8 @@ import static dev.bourse.exchange.matching.OrderStore.OPEN;
 import static dev.bourse.exchange.matching.OrderStore.PEAK;
 import static dev.bourse.exchange.matching.OrderStore.PRICE;
 
+import dev.bourse.exchange.protocol.CancelReason;
+
 /** Matches an incoming order with the opposite side, best level first and then by the book's policy. */
 final class Sweep {
     /** Why the last sweep ended. */

@@ -46,6 +46,9 @@ public final class OrderIntent {
     /** Whether the command is {@link SpotFlags#lenient lenient}. */
     public boolean lenient;
 
+    /** Whether the order must not borrow. */
+    public boolean cashOnly;
+
     /** Whether the core places the order for one of many fills, which must not each cost the minimum fee. */
     public boolean waivesMinimum;
 

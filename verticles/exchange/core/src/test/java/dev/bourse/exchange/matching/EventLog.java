@@ -1,5 +1,6 @@
 package dev.bourse.exchange.matching;
 
+import dev.bourse.exchange.protocol.CancelReason;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -73,7 +74,7 @@ final class EventLog implements MatchListener {
             case "reason" ->
                 kind == Kind.REJECTED
                         ? RejectReason.of(code).name()
-                        : CancelReason.of(code).name();
+                        : CancelReason.get((short) code).name();
             case "from", "to" -> Phase.of(code).name();
             case "kept" -> code == 1 ? "yes" : "no";
             default -> Long.toString(value);
@@ -165,7 +166,7 @@ final class EventLog implements MatchListener {
 
     @Override
     public void cancelled(OrderView order, CancelReason reason) {
-        add(Kind.CANCELLED, order, order.price(), order.remaining(), reason.code());
+        add(Kind.CANCELLED, order, order.price(), order.remaining(), reason.value());
     }
 
     @Override
@@ -174,12 +175,12 @@ final class EventLog implements MatchListener {
     }
 
     @Override
-    public void referenceMoved(long from, long to) {
+    public void referenceMoved(int bookId, long from, long to) {
         add(Kind.REFERENCE, from, to);
     }
 
     @Override
-    public void phaseChanged(Phase from, Phase to) {
+    public void phaseChanged(int bookId, Phase from, Phase to, boolean byPriceBand) {
         add(Kind.PHASE, from.code(), to.code());
     }
 }

@@ -1,5 +1,6 @@
 package dev.bourse.exchange.matching;
 
+import dev.bourse.exchange.protocol.CancelReason;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -189,7 +190,7 @@ final class NaiveBook {
             call = TimeInForce.OPG;
         }
         setPhase(to);
-        listener.phaseChanged(from, to);
+        listener.phaseChanged(0, from, to, /* byPriceBand= */ false);
         if (to == Phase.CLOSED) {
             cancelAll(order -> order.timeInForce == TimeInForce.DAY, CancelReason.END_OF_DAY);
         }

@@ -46,7 +46,7 @@ final class NaiveGuard {
             interrupts = false;
             Phase from = book.phase;
             book.setPhase(Phase.VOLATILITY_AUCTION);
-            book.listener.phaseChanged(from, book.phase);
+            book.listener.phaseChanged(0, from, book.phase, /* byPriceBand= */ true);
         }
     }
 
@@ -54,7 +54,7 @@ final class NaiveGuard {
         long before = reference == null ? OrderBook.NO_PRICE : reference;
         reference = price;
         if (before != price && bandBps != 0) {
-            book.listener.referenceMoved(before, price);
+            book.listener.referenceMoved(0, before, price);
         }
     }
 

@@ -68,6 +68,11 @@ final class NaiveOrder {
         long left = left();
         return new OrderView() {
             @Override
+            public int bookId() {
+                return 0;
+            }
+
+            @Override
             public long orderId() {
                 return id;
             }

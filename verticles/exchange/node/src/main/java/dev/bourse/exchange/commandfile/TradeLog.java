@@ -1,10 +1,10 @@
 package dev.bourse.exchange.commandfile;
 
-import dev.bourse.exchange.matching.CancelReason;
 import dev.bourse.exchange.matching.MatchListener;
 import dev.bourse.exchange.matching.OrderView;
 import dev.bourse.exchange.matching.Phase;
 import dev.bourse.exchange.matching.RejectReason;
+import dev.bourse.exchange.protocol.CancelReason;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 
@@ -96,8 +96,8 @@ final class TradeLog implements MatchListener {
     public void cancelled(OrderView order, CancelReason reason) {}
 
     @Override
-    public void referenceMoved(long from, long to) {}
+    public void referenceMoved(int bookId, long from, long to) {}
 
     @Override
-    public void phaseChanged(Phase from, Phase to) {}
+    public void phaseChanged(int bookId, Phase from, Phase to, boolean byPriceBand) {}
 }

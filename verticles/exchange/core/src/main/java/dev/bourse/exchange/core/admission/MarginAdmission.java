@@ -28,8 +28,6 @@ public final class MarginAdmission {
     private final FirmRisk firmRisk;
     private final Exits exits;
     private final Request request = new Request();
-    /** Whether the present command must not borrow. */
-    boolean cashOnly;
 
     private long margin;
     private long allowed;
@@ -41,6 +39,8 @@ public final class MarginAdmission {
 
         boolean buy;
         boolean sellsShort;
+        /** Whether the order must not borrow. */
+        boolean cashOnly;
         /** The lots by which the open quantity grows. */
         long moreLots;
         /** What the order must hold, in quote units for a buy and in base units for a sell. */
@@ -123,7 +123,7 @@ public final class MarginAdmission {
     private RejectReason checkLoan(
             MarginAccount owner, Portfolio portfolio, CoreInstrument instrument, long loan, boolean reduces) {
         boolean covers = request.buy && reduces;
-        if (cashOnly
+        if (request.cashOnly
                 || !credit.lends()
                 || (!covers && (owner.creditLimit == 0 || !(request.buy || request.sellsShort)))) {
             return lacking();

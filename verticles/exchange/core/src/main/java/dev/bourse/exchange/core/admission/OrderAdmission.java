@@ -436,6 +436,7 @@ public final class OrderAdmission {
         request.order = -1;
         request.buy = order.buy;
         request.sellsShort = order.sellsShort();
+        request.cashOnly = order.cashOnly;
         request.moreLots = order.quantity;
         request.held = held;
         request.lots = tradingLots(order);

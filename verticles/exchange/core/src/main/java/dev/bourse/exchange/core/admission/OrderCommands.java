@@ -52,7 +52,6 @@ public final class OrderCommands {
     private final OrderAdmission admission;
     private final ReplaceAdmission change;
     private final KeyAdmission key;
-    private final MarginAdmission margin;
     private final DryRun dryRun;
 
     private final OrderIntent plain = new OrderIntent();
@@ -75,7 +74,6 @@ public final class OrderCommands {
             OrderAdmission admission,
             ReplaceAdmission change,
             KeyAdmission key,
-            MarginAdmission margin,
             DryRun dryRun) {
         this.numbering = tables.numbering;
         this.accounts = tables.accounts;
@@ -91,7 +89,6 @@ public final class OrderCommands {
         this.admission = admission;
         this.change = change;
         this.key = key;
-        this.margin = margin;
         this.dryRun = dryRun;
         withOptions.hasOptions = true;
     }
@@ -100,6 +97,7 @@ public final class OrderCommands {
     public RejectReason place(PlaceOrderDecoder command, CommandSubject subject) {
         plain.tickDivisor = 0;
         plain.lenient = false;
+        plain.cashOnly = false;
         return place(command, plain, /* dryRunFlag= */ 0, /* hasKey= */ false, subject);
     }
 
@@ -120,15 +118,15 @@ public final class OrderCommands {
             return RejectReason.MALFORMED;
         }
         boolean hasKey = command.keyId() != 0;
-        margin.cashOnly = command.cashOnly() == Flag.YES;
+        boolean cashOnly = command.cashOnly() == Flag.YES;
         boolean lenient = command.lenient() == Flag.YES;
-        boolean needsLongCommand = hasKey || command.tickDivisor() != 0 || margin.cashOnly || lenient;
+        boolean needsLongCommand = hasKey || command.tickDivisor() != 0 || cashOnly || lenient;
         OrderIntent intent = needsLongCommand && withOptions.options.isEmpty() ? plain : withOptions;
         intent.tickDivisor = command.tickDivisor();
         intent.lenient = lenient;
+        intent.cashOnly = cashOnly;
         RejectReason reason = place(plainFields, intent, command.dryRunRaw(), hasKey, subject);
         keyRisk.withdraw();
-        margin.cashOnly = false;
         return reason;
     }
 
@@ -225,7 +223,8 @@ public final class OrderCommands {
 
     /** Changes the limit, the quantity or the stop price of an order. */
     public RejectReason replace(ReplaceOrderDecoder command, CommandSubject subject) {
-        RejectReason reason = replace(command, /* hasKey= */ false, /* tickDivisor= */ 0, subject);
+        RejectReason reason =
+                replace(command, /* hasKey= */ false, /* cashOnly= */ false, /* tickDivisor= */ 0, subject);
         termChanges.clear();
         return reason;
     }
@@ -240,17 +239,17 @@ public final class OrderCommands {
                 command.offset(),
                 ReplaceOrderDecoder.BLOCK_LENGTH,
                 ReplaceOrderDecoder.SCHEMA_VERSION);
-        margin.cashOnly = command.cashOnlyRaw() == Flag.YES.value();
+        boolean cashOnly = command.cashOnlyRaw() == Flag.YES.value();
         RejectReason reason = termChanges.read(command) && command.cashOnlyRaw() <= Flag.YES.value()
-                ? replace(plainChange, command.keyId() != 0, command.tickDivisor(), subject)
+                ? replace(plainChange, command.keyId() != 0, cashOnly, command.tickDivisor(), subject)
                 : RejectReason.MALFORMED;
         termChanges.clear();
         keyRisk.withdraw();
-        margin.cashOnly = false;
         return reason;
     }
 
-    private RejectReason replace(ReplaceOrderDecoder command, boolean hasKey, int tickDivisor, CommandSubject subject) {
+    private RejectReason replace(
+            ReplaceOrderDecoder command, boolean hasKey, boolean cashOnly, int tickDivisor, CommandSubject subject) {
         subject.clientId.read(command.buffer(), command.offset() + ReplaceOrderDecoder.clientOrderIdEncodingOffset());
         int order = find(command.accountId(), command.orderId(), subject);
         RejectReason reason = access(order, subject.accountId);
@@ -263,7 +262,7 @@ public final class OrderCommands {
         long orderId = orders.orderId(order);
         instrument.book.find(orderId, terms);
         reason = TickChecks.checkDivisor(instrument, tickDivisor);
-        reason = reason == RejectReason.NULL_VAL ? change.check(command, instrument, order, terms) : reason;
+        reason = reason == RejectReason.NULL_VAL ? change.check(command, instrument, order, terms, cashOnly) : reason;
         if (reason != RejectReason.NULL_VAL) {
             subject.allowed = change.allowed(reason, instrument, order);
             return reason;

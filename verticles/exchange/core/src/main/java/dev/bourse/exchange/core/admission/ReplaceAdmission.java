@@ -126,7 +126,8 @@ public final class ReplaceAdmission {
     }
 
     /** Returns the reason for a rejection, or NULL_VAL. */
-    RejectReason check(ReplaceOrderDecoder command, CoreInstrument instrument, int order, OrderTerms terms) {
+    RejectReason check(
+            ReplaceOrderDecoder command, CoreInstrument instrument, int order, OrderTerms terms, boolean cashOnly) {
         RejectReason reason = accounts.checkTrading(orders.account(order), orders.accountId(order));
         if (reason == RejectReason.NULL_VAL) {
             reason = changes.check(order, terms);
@@ -169,7 +170,7 @@ public final class ReplaceAdmission {
                 && instrument.triggersAtOnce(orders.isBuy(order), stopPrice)) {
             return RejectReason.STOP_WOULD_TRIGGER;
         }
-        reason = checkRisk(instrument, order, terms);
+        reason = checkRisk(instrument, order, terms, cashOnly);
         return reason == RejectReason.NULL_VAL
                 ? bounds.checkChange(order, terms, instrument, valuedAt(instrument), lots)
                 : reason;
@@ -300,7 +301,7 @@ public final class ReplaceAdmission {
         return RejectReason.NULL_VAL;
     }
 
-    private RejectReason checkRisk(CoreInstrument instrument, int order, OrderTerms terms) {
+    private RejectReason checkRisk(CoreInstrument instrument, int order, OrderTerms terms, boolean cashOnly) {
         long lots = quantity - terms.filled;
         long moreLots = lots - terms.remaining;
         int account = orders.account(order);
@@ -335,10 +336,11 @@ public final class ReplaceAdmission {
         if (reason == RejectReason.NULL_VAL && moreLots > 0 && contingent.isExit(order)) {
             reason = exits.checkGrowth(order, instrument, lots, moreLots);
         }
-        return reason == RejectReason.NULL_VAL ? checkFunds(instrument, order, terms, required) : reason;
+        return reason == RejectReason.NULL_VAL ? checkFunds(instrument, order, terms, required, cashOnly) : reason;
     }
 
-    private RejectReason checkFunds(CoreInstrument instrument, int order, OrderTerms terms, long required) {
+    private RejectReason checkFunds(
+            CoreInstrument instrument, int order, OrderTerms terms, long required, boolean cashOnly) {
         int account = orders.account(order);
         int exposure = orders.exposure(order);
         boolean buy = orders.isBuy(order);
@@ -359,6 +361,7 @@ public final class ReplaceAdmission {
         request.order = order;
         request.buy = buy;
         request.sellsShort = contingent.sellsShort(order);
+        request.cashOnly = cashOnly;
         request.moreLots = lots - terms.remaining;
         request.held = required;
         request.lots = lots;

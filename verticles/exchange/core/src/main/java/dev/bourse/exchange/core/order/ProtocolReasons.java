@@ -1,27 +1,10 @@
 package dev.bourse.exchange.core.order;
 
 import dev.bourse.exchange.matching.RejectReason;
-import dev.bourse.exchange.protocol.CancelReason;
 
-/** Converts the reasons of the book into the reasons of the protocol. */
+/** Maps the order book's reject reasons to the protocol's. */
 public final class ProtocolReasons {
     private ProtocolReasons() {}
-
-    public static CancelReason of(dev.bourse.exchange.matching.CancelReason reason) {
-        return switch (reason) {
-            case REQUESTED -> CancelReason.REQUESTED;
-            case UNFILLED -> CancelReason.UNFILLED;
-            case EXPIRED -> CancelReason.EXPIRED;
-            case END_OF_DAY -> CancelReason.END_OF_DAY;
-            case SELF_TRADE -> CancelReason.SELF_TRADE;
-            case PRICE_BAND -> CancelReason.PRICE_BAND;
-            case REPLACED_BELOW_FILLED -> CancelReason.REPLACED_BELOW_FILLED;
-            case ACCOUNT -> CancelReason.ACCOUNT;
-            case INSTRUMENT -> CancelReason.INSTRUMENT;
-            case PRICE_COLLAR -> CancelReason.PRICE_COLLAR;
-            case MAX_TRADES -> CancelReason.MAX_TRADES;
-        };
-    }
 
     public static dev.bourse.exchange.protocol.RejectReason of(RejectReason reason) {
         return switch (reason) {

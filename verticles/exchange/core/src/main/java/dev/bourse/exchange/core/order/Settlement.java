@@ -20,12 +20,12 @@ import dev.bourse.exchange.core.table.ExitPositions;
 import dev.bourse.exchange.core.table.Expiries;
 import dev.bourse.exchange.core.table.Holdings;
 import dev.bourse.exchange.core.table.IncomingOrder;
+import dev.bourse.exchange.core.table.Instruments;
 import dev.bourse.exchange.core.table.MarketIndex;
 import dev.bourse.exchange.core.table.Markets;
 import dev.bourse.exchange.core.table.OrderRecords;
 import dev.bourse.exchange.core.table.PhaseTimers;
 import dev.bourse.exchange.matching.Budget;
-import dev.bourse.exchange.matching.CancelReason;
 import dev.bourse.exchange.matching.MatchListener;
 import dev.bourse.exchange.matching.OrderBook;
 import dev.bourse.exchange.matching.OrderStore;
@@ -35,13 +35,12 @@ import dev.bourse.exchange.matching.RejectReason;
 import dev.bourse.exchange.matching.Side;
 import dev.bourse.exchange.matching.TimeInForce;
 import dev.bourse.exchange.order.OrderIntent;
+import dev.bourse.exchange.protocol.CancelReason;
 import dev.bourse.exchange.protocol.Liquidity;
 import dev.bourse.exchange.risk.AccountLimits;
 import dev.bourse.exchange.risk.Exposures;
 import dev.bourse.market.snapshot.Snapshot;
-import java.util.Objects;
 import org.agrona.collections.Long2LongHashMap;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Receives the events of the books, moves money and shares accordingly, and writes the outputs. The core changes a book
@@ -55,6 +54,7 @@ public final class Settlement implements MatchListener {
     private final AccountLimits accountLimits;
     private final Exposures exposures;
     private final Holdings holdings;
+    private final Instruments instruments;
     private final MarketIndex index;
     private final Markets markets;
     private final PhaseTimers phaseTimers;
@@ -79,11 +79,6 @@ public final class Settlement implements MatchListener {
     /** By account: the lowest price for its sells in an auction, so that one call of a book values it only once. */
     private final Long2LongHashMap lowestPrices = new Long2LongHashMap(-1);
 
-    private @Nullable CoreInstrument current;
-    private dev.bourse.exchange.protocol.@Nullable CancelReason cancelReason;
-    /** The stop order that the book is about to cancel because its account cannot pay, or -1. */
-    private int unfunded = -1;
-
     private long matches;
     private long auctionPrice;
     private long auctionQuantity;
@@ -103,6 +98,7 @@ public final class Settlement implements MatchListener {
         this.accountLimits = tables.accountLimits;
         this.exposures = tables.exposures;
         this.holdings = tables.holdings;
+        this.instruments = tables.instruments;
         this.index = tables.index;
         this.markets = tables.markets;
         this.phaseTimers = tables.phaseTimers;
@@ -128,9 +124,11 @@ public final class Settlement implements MatchListener {
         return incoming;
     }
 
-    /** Returns the book of an instrument for a change. The events that follow are settled for that instrument. */
+    /**
+     * Returns an instrument's book, ready for a change that may trade: resets cached valuations, and records the market
+     * price for the index.
+     */
     public OrderBook book(CoreInstrument instrument) {
-        current = instrument;
         if (!lowestPrices.isEmpty()) {
             lowestPrices.clear();
         }
@@ -140,12 +138,9 @@ public final class Settlement implements MatchListener {
         return instrument.book;
     }
 
-    /** Cancels the order with this number for a reason of the core, which the output has in place of the book's. */
-    public void cancel(CoreInstrument instrument, int order, dev.bourse.exchange.protocol.CancelReason reason) {
-        current = instrument;
-        cancelReason = reason;
-        instrument.book.cancel(orders.orderId(order), orders.accountId(order));
-        cancelReason = null;
+    /** Cancels the open order with this number. */
+    public void cancel(CoreInstrument instrument, int order, CancelReason reason) {
+        instrument.book.cancel(orders.orderId(order), orders.accountId(order), reason);
     }
 
     /** Returns the id of the last match, or 0. */
@@ -183,18 +178,19 @@ public final class Settlement implements MatchListener {
 
     @Override
     public void accepted(OrderView order) {
+        CoreInstrument instrument = instrument(order);
         OrderIntent intent = incoming.intent();
-        int number = record(instrument(), intent);
+        int number = record(instrument, intent);
         assert number == order.user() && orders.orderId(number) == order.orderId()
                 : "book and core know an order by the same number";
         money.open(number, incoming.held(), intent.quantity);
         keyRisk.accepted(number);
         outputs.accepted(intent, incoming.clientOrderId(), order.orderId(), incoming.held());
         if (intent.hasOptions) {
-            contingent.accepted(instrument(), number, intent);
+            contingent.accepted(instrument, number, intent);
             optionOutputs.optionsSet(order.orderId(), intent.options, contingent.isReportedSuspended(number));
         }
-        changedPosition(number);
+        changedPosition(instrument, number);
     }
 
     /** Does nothing, because the command that called the book reports the rejection. */
@@ -203,9 +199,9 @@ public final class Settlement implements MatchListener {
 
     @Override
     public void matched(OrderView taker, OrderView maker, long price, long quantity) {
+        CoreInstrument instrument = instrument(taker);
         assert taker.side() != maker.side() : "a trade has a buyer and a seller";
         matches++;
-        CoreInstrument instrument = instrument();
         instrument.trades.add(matches, price);
         long value = money.valueOfFill(instrument, (taker.side() == Side.BUY ? taker : maker).user(), price, quantity);
         long takerFee = fees.charge(instrument, taker.user(), value, quantity, Liquidity.TAKER, 0);
@@ -227,10 +223,10 @@ public final class Settlement implements MatchListener {
 
     @Override
     public void auctionMatched(OrderView buy, OrderView sell, long price, long quantity) {
+        CoreInstrument instrument = instrument(buy);
         matches++;
         auctionPrice = price;
         auctionQuantity += quantity;
-        CoreInstrument instrument = instrument();
         instrument.trades.add(matches, price);
         long value = money.valueOfFill(instrument, buy.user(), price, quantity);
         long buyFee = fees.charge(instrument, buy.user(), value, quantity, Liquidity.AUCTION, 0);
@@ -247,7 +243,7 @@ public final class Settlement implements MatchListener {
     public void rested(OrderView order, long displayed) {
         outputs.rested(order.user(), order.price(), displayed, order.remaining(), false);
         if (order.price() == 0) {
-            reportFunding(instrument(), order.user());
+            reportFunding(instrument(order), order.user());
         }
     }
 
@@ -269,7 +265,7 @@ public final class Settlement implements MatchListener {
     @Override
     public void triggered(OrderView order, long stopPrice) {
         if (orders.hasOptions(order.user())) {
-            contingent.triggered(instrument(), order.user());
+            contingent.triggered(instrument(order), order.user());
         }
         outputs.triggered(order.user());
     }
@@ -285,28 +281,28 @@ public final class Settlement implements MatchListener {
 
     @Override
     public void replaced(OrderView order, boolean keptPriority) {
-        replaced(order.user(), order.price(), order.remaining(), keptPriority);
+        replaced(instrument(order), order.user(), order.price(), order.remaining(), keptPriority);
     }
 
-    private void replaced(int number, long price, long remaining, boolean keptPriority) {
-        termChanges.replaced(instrument(), number);
+    private void replaced(CoreInstrument instrument, int number, long price, long remaining, boolean keptPriority) {
+        termChanges.replaced(instrument, number);
         if (orders.hasOptions(number)) {
-            contingent.replaced(instrument(), number, remaining, incoming.stopPriceAfter());
+            contingent.replaced(instrument, number, remaining, incoming.stopPriceAfter());
         }
-        money.change(instrument(), number, price, incoming.remainingBefore(), remaining);
+        money.change(instrument, number, price, incoming.remainingBefore(), remaining);
         keyRisk.replaced(number, remaining, incoming.isAutomatic());
-        changedPosition(number);
+        changedPosition(instrument, number);
         outputs.replaced(number, price, remaining, keptPriority, contingent.isReportedSuspended(number), incoming);
         if (keptPriority) {
-            reportFunding(instrument(), number);
+            reportFunding(instrument, number);
         }
     }
 
     /** A buy can pay what it holds. A sell must leave an account that has borrowed some equity. */
     @Override
     public long affordable(OrderView order, long price) {
+        CoreInstrument instrument = instrument(order);
         int number = order.user();
-        CoreInstrument instrument = instrument();
         if (orders.isBuy(number)) {
             long paid = money.affordable(instrument, number, order.remaining(), Math.min(price, Money.MAX));
             return instrument.book.grid().floor(paid) == 0
@@ -318,17 +314,17 @@ public final class Settlement implements MatchListener {
             return price;
         }
         long lowest = instrument.book.phase() != Phase.CONTINUOUS
-                ? lowestInAuction(account, number)
+                ? lowestInAuction(instrument, account, number)
                 : credit.worstPrice(
                         account, instrument, /* buy= */ false, number, order.remaining(), Math.max(1, price));
         return lowest == 0 ? OrderBook.NO_PRICE : lowest <= Math.max(1, price) ? price : lowest;
     }
 
     /** All sells of an account get the same price. */
-    private long lowestInAuction(int account, int sell) {
+    private long lowestInAuction(CoreInstrument instrument, int account, int sell) {
         if (!lowestPrices.containsKey(account)) {
             long lots = exposures.openSell(orders.exposure(sell));
-            lowestPrices.put(account, credit.worstPrice(account, instrument(), /* buy= */ false, sell, lots, 1));
+            lowestPrices.put(account, credit.worstPrice(account, instrument, /* buy= */ false, sell, lots, 1));
         }
         return lowestPrices.get(account);
     }
@@ -336,6 +332,7 @@ public final class Settlement implements MatchListener {
     /** An exit that buys gets its money now, and no stop of an account with a loan may lose more than it has. */
     @Override
     public long fund(OrderView order) {
+        CoreInstrument instrument = instrument(order);
         int number = order.user();
         int account = orders.account(number);
         boolean buy = orders.isBuy(number);
@@ -343,27 +340,25 @@ public final class Settlement implements MatchListener {
         long lots = order.remaining();
         if (accounts.isBorrower(account)) {
             // The account is valued for each of its stops, so a cascade of them needs more slices.
-            instrument().book.budget().spend(accounts.openOrders(account) / Budget.STEPS_PER_COST);
+            instrument.book.budget().spend(accounts.openOrders(account) / Budget.STEPS_PER_COST);
         }
         if (buy ? !contingent.isExit(number) : price == 0 || !accounts.isBorrower(account)) {
             return price;
         }
         long limit = price == 0
-                ? holdForAnyPrice(number, lots)
-                : credit.worstPrice(account, instrument(), buy, number, lots, price);
+                ? holdForAnyPrice(instrument, number, lots)
+                : credit.worstPrice(account, instrument, buy, number, lots, price);
         if (limit == 0) {
-            unfunded = number;
             return OrderBook.NO_PRICE;
         }
         if (buy || limit != price) {
-            changeByCore(number, price == 0 ? 0 : limit, lots);
+            changeByCore(instrument, number, price == 0 ? 0 : limit, lots);
         }
         return price == 0 ? 0 : limit;
     }
 
     /** Holds what an exit without a limit can pay, up to twice the market price. Returns that price, or 0. */
-    private long holdForAnyPrice(int buy, long lots) {
-        CoreInstrument instrument = instrument();
+    private long holdForAnyPrice(CoreInstrument instrument, int buy, long lots) {
         long far = instrument.book.grid().floor(2 * Math.min(instrument.marketPrice(), Money.MAX / 2));
         long highest = credit.worstPrice(orders.account(buy), instrument, /* buy= */ true, buy, lots, far);
         if (highest != 0) {
@@ -374,65 +369,57 @@ public final class Settlement implements MatchListener {
 
     @Override
     public void changedAutomatically(OrderView order) {
+        CoreInstrument instrument = instrument(order);
         int number = order.user();
         if (order.price() == 0 && orders.isBuy(number) && contingent.isExit(number)) {
-            holdForAnyPrice(number, order.remaining());
+            holdForAnyPrice(instrument, number, order.remaining());
         }
-        changeByCore(number, order.price(), order.remaining());
+        changeByCore(instrument, number, order.price(), order.remaining());
     }
 
-    private void changeByCore(int order, long price, long remaining) {
-        boolean phaseRequested = incoming.takePhaseRequest();
+    private void changeByCore(CoreInstrument instrument, int order, long price, long remaining) {
         incoming.replace(remaining, store.filled(order) + remaining, 0, /* byCore= */ true);
-        replaced(order, price, remaining, /* keptPriority= */ false);
-        if (phaseRequested) {
-            incoming.changePhase();
-        }
+        replaced(instrument, order, price, remaining, /* keptPriority= */ false);
     }
 
     @Override
     public void cancelled(OrderView order, CancelReason reason) {
+        CoreInstrument instrument = instrument(order);
         int number = order.user();
-        assert orders.instrumentId(number) == instrument().id : "a book is changed through its settlement";
         long quantity = order.remaining();
         money.release(number, quantity);
-        changedPosition(number);
-        var requested = cancelReason;
-        var reported = requested != null && reason == CancelReason.REQUESTED ? requested : ProtocolReasons.of(reason);
-        if (number == unfunded) {
-            reported = dev.bourse.exchange.protocol.CancelReason.INSUFFICIENT_MARGIN;
-            unfunded = -1;
-        }
-        outputs.cancelled(number, quantity, store.filled(number), orders.price(number), reported);
-        end(number);
+        changedPosition(instrument, number);
+        outputs.cancelled(number, quantity, store.filled(number), orders.price(number), reason);
+        end(instrument, number);
     }
 
     @Override
-    public void referenceMoved(long from, long to) {
+    public void referenceMoved(int bookId, long from, long to) {
+        CoreInstrument instrument = instruments.get(bookId);
         if (from == OrderBook.NO_PRICE) {
-            instrument().trades.setReference(matches + 1, to);
+            instrument.trades.setReference(matches + 1, to);
         }
-        marketOutputs.bandsSet(instrument(), from == OrderBook.NO_PRICE ? 0 : from);
+        marketOutputs.bandsSet(instrument, from == OrderBook.NO_PRICE ? 0 : from);
     }
 
     @Override
-    public void phaseChanged(Phase from, Phase to) {
-        int instrumentId = instrument().id;
+    public void phaseChanged(int bookId, Phase from, Phase to, boolean byPriceBand) {
+        CoreInstrument instrument = instruments.get(bookId);
         if (from.collects() && !to.collects() && to != Phase.HALTED) {
-            marketOutputs.uncrossed(instrumentId, auctionPrice, auctionQuantity);
+            marketOutputs.uncrossed(instrument.id, auctionPrice, auctionQuantity);
         }
         if (auctionQuantity != 0) {
-            instrument().trades.setReferenceToLast();
+            instrument.trades.setReferenceToLast();
         }
         auctionPrice = 0;
         auctionQuantity = 0;
-        markets.phaseChanged(instrument(), to);
-        phaseTimers.phaseChanged(instrument(), to);
-        if (instrument().hasTriggers()) {
-            instrument().triggers().repeatLastTrade(instrument().book);
+        markets.phaseChanged(instrument, to);
+        phaseTimers.phaseChanged(instrument, to);
+        if (instrument.hasTriggers()) {
+            instrument.triggers().repeatLastTrade(instrument.book);
         }
-        boolean byBand = !incoming.takePhaseRequest();
-        marketOutputs.phaseChanged(instrumentId, dev.bourse.exchange.protocol.Phase.get((short) to.code()), byBand);
+        marketOutputs.phaseChanged(
+                instrument.id, dev.bourse.exchange.protocol.Phase.get((short) to.code()), byPriceBand);
     }
 
     /**
@@ -486,7 +473,6 @@ public final class Settlement implements MatchListener {
         assert lots > 0 && (buy ? -fee : fee) <= value : "a trade has a quantity, and no fee turns its payment round";
         assert orders.price(order) == 0 || (buy ? price <= orders.price(order) : price >= orders.price(order))
                 : "no order trades beyond its limit";
-        assert orders.instrumentId(order) == instrument.id : "a book is changed through its settlement";
         long baseUnits = lots * instrument.lotBaseUnits;
         long baseFee = fees.chargeInBase(instrument, order, lots, liquidity);
         if (buy) {
@@ -506,30 +492,31 @@ public final class Settlement implements MatchListener {
             firmRisk.traded(instrument, order, lots, value, fee, baseFee);
         }
         outputs.executed(matches, order, price, lots, remaining, value, fee, baseFee, buy, liquidity);
-        changedPosition(order);
+        changedPosition(instrument, order);
         if (instrument.hasTriggers()) {
             instrument.triggers().executed(price);
             if (orders.hasOptions(order)) {
-                contingent.executed(order, lots, baseFee == 0 ? lots : lotsGained(order, baseUnits - baseFee));
+                contingent.executed(
+                        order, lots, baseFee == 0 ? lots : lotsGained(instrument, order, baseUnits - baseFee));
             }
         }
         if (remaining == 0) {
-            end(order);
+            end(instrument, order);
         }
     }
 
     /** Returns by how many whole lots the units that a buy has just received have raised the available balance. */
-    private long lotsGained(int buy, long units) {
+    private long lotsGained(CoreInstrument instrument, int buy, long units) {
         long available = balances.available(exposures.baseBalance(orders.exposure(buy)));
-        long lot = instrument().lotBaseUnits;
+        long lot = instrument.lotBaseUnits;
         return Math.floorDiv(available, lot) - Math.floorDiv(available - units, lot);
     }
 
-    private void changedPosition(int order) {
+    private void changedPosition(CoreInstrument instrument, int order) {
         if (exitPositions.exist()) {
-            exitPositions.changed(orders.account(order), instrument().baseAssetId);
+            exitPositions.changed(orders.account(order), instrument.baseAssetId);
             // The money can be a position too, if it is traded against another currency.
-            exitPositions.changed(orders.account(order), instrument().quoteAssetId);
+            exitPositions.changed(orders.account(order), instrument.quoteAssetId);
         }
     }
 
@@ -540,13 +527,13 @@ public final class Settlement implements MatchListener {
         }
     }
 
-    private void end(int order) {
+    private void end(CoreInstrument instrument, int order) {
         assert orders.held(order) == 0 : "an order that has ended holds nothing";
         if (orders.hasFlag(order, OrderRecords.EXPIRES)) {
             expiries.ended();
         }
         if (orders.hasOptions(order)) {
-            contingent.ended(instrument(), order);
+            contingent.ended(instrument, order);
         }
         money.ended(order);
         keyRisk.ended(order);
@@ -554,7 +541,7 @@ public final class Settlement implements MatchListener {
         orders.remove(order);
     }
 
-    private CoreInstrument instrument() {
-        return Objects.requireNonNull(current, "a book was changed without its settlement");
+    private CoreInstrument instrument(OrderView order) {
+        return instruments.get(order.bookId());
     }
 }

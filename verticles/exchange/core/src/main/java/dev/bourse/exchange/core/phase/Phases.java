@@ -242,23 +242,22 @@ public final class Phases {
             return;
         }
         phaseTimers.set(instrument, now + TimeUnit.SECONDS.toMicros(instrument.durations.calmSeconds()));
-        changeAndFollow(instrument, next);
+        changeAndFollow(instrument, next, /* byPriceBand= */ true);
     }
 
     private void move(CoreInstrument instrument, Phase to) {
         settlement.book(instrument);
         exits.beforePhase(instrument, to);
-        settlement.incoming().changePhase();
-        changeAndFollow(instrument, to);
+        changeAndFollow(instrument, to, /* byPriceBand= */ false);
     }
 
     /** Overdue orders take part in the auction, but end before the stops that it triggers could trade with them. */
-    private void changeAndFollow(CoreInstrument instrument, Phase to) {
+    private void changeAndFollow(CoreInstrument instrument, Phase to, boolean byPriceBand) {
         if (instrument.hasOverdueOrders && !to.collects()) {
             instrument.book.uncrossFor(to);
             massCancels.expireOverdue(instrument);
         }
-        instrument.book.changePhase(to);
+        instrument.book.changePhase(to, byPriceBand);
         follow(instrument);
     }
 

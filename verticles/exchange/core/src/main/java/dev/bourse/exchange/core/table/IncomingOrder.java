@@ -22,7 +22,6 @@ public final class IncomingOrder {
     private long quantityAfter;
     private long stopPriceAfter;
     private boolean automatic;
-    private boolean phaseRequested;
 
     /**
      * Sets a new order, the amount to hold for it, and the address and exposure of its account. The exposure is
@@ -38,7 +37,6 @@ public final class IncomingOrder {
         held = toHold;
         account = accountAddress;
         exposure = exposureNumber;
-        phaseRequested = false;
     }
 
     /** Sets a change of an open order: its open lots before, and its total quantity and stop price after the change. */
@@ -47,17 +45,11 @@ public final class IncomingOrder {
         quantityAfter = wholeQuantityAfter;
         stopPriceAfter = stopPrice;
         automatic = byCore;
-        phaseRequested = false;
     }
 
     /** Sets a change that the core makes itself. The quantity grows by a number of lots, which may be negative. */
     public void changeByCore(OrderTerms before, long moreLots, long stopPrice) {
         replace(before.remaining, before.filled + before.remaining + moreLots, stopPrice, /* byCore= */ true);
-    }
-
-    /** Marks the next phase change as requested. */
-    public void changePhase() {
-        phaseRequested = true;
     }
 
     public OrderIntent intent() {
@@ -94,16 +86,6 @@ public final class IncomingOrder {
 
     public ClientId clientOrderId() {
         return clientOrderId;
-    }
-
-    /**
-     * Returns whether the phase change was requested, and removes the mark. A further phase change of the same command
-     * was not requested.
-     */
-    public boolean takePhaseRequest() {
-        boolean requested = phaseRequested;
-        phaseRequested = false;
-        return requested;
     }
 
     /** Converts the intent into a request to the book. GTD orders become GTC, because the core expires them. */
