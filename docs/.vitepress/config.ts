@@ -6,7 +6,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { defineConfig } from 'vitepress';
 import { DOCS, pageOf, repositoryLinks, ROOT, writeSources } from './links';
-import { SECTIONS, sidebar } from './sidebar';
+import { SIDEBAR } from './sidebar';
 
 const ICON = `data:image/svg+xml;base64,${readFileSync(join(ROOT, 'webroot/public/favicon.svg'), 'base64')}`;
 
@@ -47,8 +47,8 @@ export default defineConfig({
   },
   themeConfig: {
     logo: ICON,
-    nav: SECTIONS.map((section) => ({ text: section, link: `/docs/#${section.toLowerCase()}` })),
-    sidebar: sidebar(),
+    nav: SIDEBAR.map(({ text }) => ({ text, link: `/docs/#${text.toLowerCase().replaceAll(' ', '-')}` })),
+    sidebar: SIDEBAR,
     outline: [2, 3],
     search: { provider: 'local', options: { detailedView: true } },
   },
