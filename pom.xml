@@ -5,7 +5,7 @@
 
   <groupId>dev.bourse</groupId>
   <artifactId>bourse</artifactId>
-  <version>0.3.0</version>
+  <version>0.4.0</version>
   <packaging>pom</packaging>
   <name>Bourse</name>
   <description>An exchange and real-time market analysis platform</description>

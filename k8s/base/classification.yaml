@@ -49,7 +49,7 @@ spec:
               app.kubernetes.io/component: classification
       containers:
         - name: classification
-          image: bourse:0.3.0
+          image: bourse:0.4.0
           args: [start, classification]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent

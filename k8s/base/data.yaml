@@ -49,7 +49,7 @@ spec:
               app.kubernetes.io/component: data
       containers:
         - name: data
-          image: bourse:0.3.0
+          image: bourse:0.4.0
           args: [start, data]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent

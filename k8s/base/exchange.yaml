@@ -53,7 +53,7 @@ spec:
               app.kubernetes.io/component: exchange
       containers:
         - name: exchange
-          image: bourse:0.3.0
+          image: bourse:0.4.0
           args: [start, exchange]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent

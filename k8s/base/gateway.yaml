@@ -54,7 +54,7 @@ spec:
               app.kubernetes.io/component: gateway
       containers:
         - name: gateway
-          image: bourse:0.3.0
+          image: bourse:0.4.0
           args: [start, gateway]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent

@@ -49,7 +49,7 @@ spec:
               app.kubernetes.io/component: state
       containers:
         - name: state
-          image: bourse:0.3.0
+          image: bourse:0.4.0
           args: [start, state]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent

@@ -50,7 +50,7 @@ spec:
               app.kubernetes.io/component: web
       containers:
         - name: web
-          image: bourse:0.3.0
+          image: bourse:0.4.0
           args: [start, web]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent

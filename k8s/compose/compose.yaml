@@ -4,7 +4,7 @@ name: bourse
 
 services:
   bourse:
-    image: bourse:0.3.0
+    image: bourse:0.4.0
     # It comes from 'docker load'. An image of this name in a registry would be a stranger's.
     pull_policy: never
     command: [run]

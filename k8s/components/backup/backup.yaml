@@ -43,7 +43,7 @@ spec:
                       app.kubernetes.io/component: history
           initContainers:
             - name: backup
-              image: bourse:0.3.0
+              image: bourse:0.4.0
               args: [backup, /backup/bourse, --keep=14]
               workingDir: /tmp
               imagePullPolicy: IfNotPresent
@@ -110,7 +110,7 @@ spec:
                   mountPath: /tmp
           containers:
             - name: verify
-              image: bourse:0.3.0
+              image: bourse:0.4.0
               args: [verify, /backup/bourse]
               workingDir: /tmp
               imagePullPolicy: IfNotPresent

@@ -54,7 +54,7 @@ spec:
               app.kubernetes.io/component: fix
       containers:
         - name: fix
-          image: bourse:0.3.0
+          image: bourse:0.4.0
           args: [start, fix]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent

@@ -48,7 +48,7 @@ spec:
               app.kubernetes.io/component: history
       containers:
         - name: history
-          image: bourse:0.3.0
+          image: bourse:0.4.0
           args: [start, history]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent

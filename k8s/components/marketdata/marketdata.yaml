@@ -51,7 +51,7 @@ spec:
               app.kubernetes.io/component: marketdata
       containers:
         - name: marketdata
-          image: bourse:0.3.0
+          image: bourse:0.4.0
           args: [start, marketdata]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent

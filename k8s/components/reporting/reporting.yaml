@@ -52,7 +52,7 @@ spec:
               app.kubernetes.io/component: reporting
       containers:
         - name: reporting
-          image: bourse:0.3.0
+          image: bourse:0.4.0
           args: [start, reporting]
           workingDir: /tmp
           imagePullPolicy: IfNotPresent

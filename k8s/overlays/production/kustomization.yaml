@@ -22,7 +22,7 @@ replicas:
 # Set the tag that was tested in staging. If the image is in your own registry, add newName.
 images:
   - name: bourse
-    newTag: 0.3.0
+    newTag: 0.4.0
 configMapGenerator:
   - name: bourse-settings
     behavior: merge

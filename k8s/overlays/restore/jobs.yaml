@@ -42,7 +42,7 @@ items:
           containers:
             - <<: &container
                 name: restore
-                image: bourse:0.3.0
+                image: bourse:0.4.0
                 workingDir: /tmp
                 envFrom: [{configMapRef: {name: bourse-restore}}]
                 resources: {requests: {cpu: 100m, memory: 2Gi}, limits: {memory: 2Gi}}

@@ -4,7 +4,7 @@ import java.util.function.IntSupplier;
 
 /**
  * The version of everything that Bourse stores or sends to its own processes, and of the rules of the exchange. One
- * number covers all formats, so that a value can be part of several of them. Release 0.3.0 has version 3.
+ * number covers all formats, so that a value can be part of several of them. Release 0.4.0 has version 4.
  *
  * <p>The first change of a format or a rule after a release raises {@link #NEWEST}, and all changes until the next
  * release share that number. See {@code docs/guides/change-a-rule-or-a-format.md}.

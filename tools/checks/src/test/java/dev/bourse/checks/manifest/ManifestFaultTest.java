@@ -49,8 +49,8 @@ class ManifestFaultTest {
 
     static Stream<Arguments> workloads() {
         return Stream.of(
-                Arguments.of("image: bourse:0.3.0", "image: bourse", "bourse-state: image is not pinned"),
-                Arguments.of("image: bourse:0.3.0", "image: bourse:latest", "bourse-state: image is not pinned"),
+                Arguments.of("image: bourse:0.4.0", "image: bourse", "bourse-state: image is not pinned"),
+                Arguments.of("image: bourse:0.4.0", "image: bourse:latest", "bourse-state: image is not pinned"),
                 Arguments.of("readinessProbe", "readynessProbe", "bourse-state: no readinessProbe"),
                 Arguments.of("runAsNonRoot: true", "runAsNonRoot: false", "bourse-state: may run as root"),
                 Arguments.of("RuntimeDefault", "Unconfined", "bourse-state: no seccomp profile"),
