@@ -122,6 +122,20 @@ class ScriptIT {
     }
 
     @Test
+    void aBuildRemovesTheFatJarsOfOtherReleases() throws Exception {
+        Path previous = tree.resolve("verticles/state/target/bourse-state-0.3.0-fat.jar");
+        Path current = previous.resolveSibling("bourse-state-0.4.0-fat.jar");
+        write(tree.resolve("pom.xml"), "  <version>0.4.0</version>\n");
+        write(previous, "");
+        write(current, "");
+
+        run("my tree/bourse", "build", "state");
+
+        assertThat(previous).doesNotExist();
+        assertThat(current).exists();
+    }
+
+    @Test
     void aDeletedSourceBuildsAgain() throws Exception {
         run("my tree/bourse", "run");
         try (Stream<Path> files = Files.walk(tree)) {
