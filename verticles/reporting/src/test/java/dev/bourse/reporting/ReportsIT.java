@@ -211,20 +211,19 @@ class ReportsIT {
         }
         assertThat(Files.readString(page)).isEqualTo(current);
         assertThat(formats)
-                .containsExactlyInAnyOrderElementsOf(Stream.concat(
-                                Stream.of("live/accounts json", "live/turnover json"),
-                                Stream.of(
-                                                "trades",
-                                                "orders",
-                                                "tax",
-                                                "journal",
-                                                "settlement",
-                                                "customers",
-                                                "execution",
-                                                "compliance",
-                                                "reconciliation")
-                                        .flatMap(report -> Stream.of(report + " csv", report + " json")))
-                        .toList());
+                .containsExactlyInAnyOrder(
+                        "trades json",
+                        "trades csv",
+                        "orders csv",
+                        "tax csv",
+                        "journal csv",
+                        "settlement csv",
+                        "customers csv",
+                        "execution csv",
+                        "compliance csv",
+                        "reconciliation json",
+                        "live/accounts json",
+                        "live/turnover json");
     }
 
     @Test

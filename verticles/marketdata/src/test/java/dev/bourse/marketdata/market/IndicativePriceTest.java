@@ -15,7 +15,7 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The example of "What a market buy holds" in {@code docs/concepts/rule-book.md}, in cents. */
+/** The example of "Holds for market buys" in {@code docs/concepts/rule-book.md}, in cents. */
 class IndicativePriceTest {
     private static final MarketListener NO_LISTENER = new MarketListener() {};
 

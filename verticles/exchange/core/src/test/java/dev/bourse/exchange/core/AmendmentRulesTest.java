@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The examples of "Cancelled and corrected trades" in {@code docs/concepts/rule-book.md}, in cents. */
+/** The examples of "Trade busts and corrections" in {@code docs/concepts/rule-book.md}, in cents. */
 class AmendmentRulesTest {
     private static final int FIRM = Accounts.FIRST_OF_FIRMS;
     private static final int BLOCK = FIRM + 1;

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The examples of "Market orders and orders for auctions" in {@code docs/concepts/rule-book.md}, in cents. */
+/** The examples of "Market and auction-only orders" in {@code docs/concepts/rule-book.md}, in cents. */
 class AuctionOrderRulesTest {
     private TestExchange exchange = TestExchange.openWithPriceLimits();
 

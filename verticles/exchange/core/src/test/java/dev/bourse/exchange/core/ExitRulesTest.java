@@ -24,7 +24,7 @@ import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** The examples of "Exits follow the position" in {@code docs/concepts/orders.md}, in cents. Sam has no shares. */
+/** The examples of "Reduce-only orders and exits" in {@code docs/concepts/orders.md}, in cents. Sam has no shares. */
 class ExitRulesTest {
     private static final int SAM = 3;
     private static final int OTHER_INSTRUMENT = 8;

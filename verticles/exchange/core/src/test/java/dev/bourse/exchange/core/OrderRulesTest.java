@@ -43,7 +43,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The examples of "Changing and cancelling orders" in {@code docs/concepts/rule-book.md}, in cents. */
+/** The examples of "Order handling" in {@code docs/concepts/rule-book.md}, in cents. */
 class OrderRulesTest {
     private static final int FIRM = Accounts.FIRST_OF_FIRMS;
     private static final int NORTH = FIRM + 1;

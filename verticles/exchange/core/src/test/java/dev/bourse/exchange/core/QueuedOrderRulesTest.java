@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The examples of "Orders can wait for the next open" in {@code docs/concepts/rule-book.md}, in cents. */
+/** The examples of "Queuing orders while closed" in {@code docs/concepts/rule-book.md}, in cents. */
 class QueuedOrderRulesTest {
     private static final long HOUR = 3_600_000_000L;
     private static final int FRIDAY = 1;
