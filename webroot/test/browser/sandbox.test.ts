@@ -72,7 +72,7 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
     await program.getByRole('radio', { name: 'Refusals and faults' }).press('Enter');
     await expect(rows).toHaveText(trouble);
     await program.getByRole('radio', { name: 'All requests' }).press('Enter');
-    await expect(rows.first()).toContainText('ask about the account');
+    await expect(rows.first()).toContainText('query the account');
 
     await button(page, 'Traders').press('Enter');
     await page.getByRole('menu').getByText('bob', { exact: true }).click();

@@ -1,9 +1,9 @@
 openapi: 3.1.0
 info:
-  title: The calls that drive a Bourse sandbox
+  title: Bourse sandbox control API
   version: '1'
   description: >-
-    These calls exist only in a sandbox. Each is answered once all APIs show its effect.
+    These endpoints exist only in a sandbox. Each responds once its effect is visible in all APIs.
     docs/guides/sandbox.md explains them. Steps wait for the strategies that follow the WebSocket
     /v1/sandbox/clock, which docs/reference/protocol/strategy.md describes.
 security:
@@ -19,7 +19,7 @@ paths:
   /v1/sandbox/ready:
     get:
       operationId: ready
-      summary: Answers once the sandbox takes orders
+      summary: Responds once the sandbox accepts orders
       security: []
       responses:
         '200': {description: '{"ready": true}'}
@@ -35,7 +35,7 @@ paths:
   /v1/sandbox/pause:
     post:
       operationId: pause
-      summary: Stops the market's time. Orders are still served
+      summary: Pauses the market clock. Orders are still processed
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}}
       responses:
         '200': {$ref: '#/components/responses/State'}
@@ -43,7 +43,7 @@ paths:
   /v1/sandbox/resume:
     post:
       operationId: resume
-      summary: Lets the market's time pass again
+      summary: Resumes the market clock
       requestBody: {content: {application/json: {schema: {$ref: '#/components/schemas/NoFields'}}}}
       responses:
         '200': {$ref: '#/components/responses/State'}
@@ -51,7 +51,7 @@ paths:
   /v1/sandbox/step:
     post:
       operationId: step
-      summary: Lets a time pass as fast as possible
+      summary: Advances the market clock by a duration, as fast as possible
       requestBody:
         required: true
         content:
@@ -68,7 +68,7 @@ paths:
   /v1/sandbox/speed:
     post:
       operationId: speed
-      summary: Sets the seconds of the market in one of the wall clock, from 0.01 to 1000
+      summary: Sets the market clock speed, from 0.01 to 1000 times real time
       requestBody:
         required: true
         content:
@@ -101,7 +101,7 @@ paths:
   /v1/sandbox/save:
     post:
       operationId: save
-      summary: Keeps the present state under a name
+      summary: Saves the current state under a name
       requestBody:
         required: true
         content:
@@ -118,7 +118,7 @@ paths:
   /v1/sandbox/restore:
     post:
       operationId: restore
-      summary: Goes back to a save
+      summary: Restores a saved state
       requestBody:
         required: true
         content:
@@ -135,7 +135,7 @@ paths:
   /v1/sandbox/reset:
     post:
       operationId: reset
-      summary: Goes back to the start, with the first seed or another one
+      summary: Resets the sandbox, with the original seed or a new one
       requestBody:
         required: false
         content:
@@ -151,7 +151,7 @@ paths:
   /v1/sandbox/balance:
     post:
       operationId: balance
-      summary: Sets what a trader has available of an asset
+      summary: Sets a trader's available balance in an asset
       requestBody:
         required: true
         content:
@@ -170,7 +170,7 @@ paths:
   /v1/sandbox/credit:
     post:
       operationId: credit
-      summary: Lets a trader borrow money and shares up to an amount of a currency
+      summary: Sets a trader's credit limit for margin buying and short selling
       requestBody:
         required: true
         content:
@@ -189,7 +189,7 @@ paths:
   /v1/sandbox/news:
     post:
       operationId: news
-      summary: Publishes a headline, with which the price may jump
+      summary: Publishes a headline, with an optional price jump
       requestBody:
         required: true
         content:
@@ -208,7 +208,7 @@ paths:
   /v1/sandbox/halt:
     post:
       operationId: halt
-      summary: Halts an instrument, for some of the market's time or until unhalt
+      summary: Halts an instrument for a duration in market time, or until unhalt
       requestBody:
         required: true
         content:
@@ -226,7 +226,7 @@ paths:
   /v1/sandbox/unhalt:
     post:
       operationId: unhalt
-      summary: Ends a halt at once
+      summary: Lifts a halt immediately
       requestBody:
         required: true
         content:
@@ -243,7 +243,7 @@ paths:
   /v1/sandbox/jump:
     post:
       operationId: jump
-      summary: Moves a price at once, by -90 to 1000 percent
+      summary: Moves a price immediately, by -90 to 1000 percent
       requestBody:
         required: true
         content:
@@ -261,10 +261,10 @@ paths:
   /v1/sandbox/faults:
     post:
       operationId: setFaults
-      summary: Replaces the faults of a trader by those of a seed or a script
+      summary: Replaces a trader's faults with a script, or with faults generated from a seed
       description: >-
-        Faults with the event start change the account at once, and the answer comes when all APIs show that. If their
-        symbol or quantity cannot be used, the call fails and the old script stays.
+        Faults triggered on start change the account immediately, and the response waits until all APIs show the change.
+        If their symbol or quantity is invalid, the request fails and the previous script stays in effect.
       requestBody:
         required: true
         content:
@@ -295,7 +295,7 @@ paths:
         - {name: trader, in: query, required: true, schema: {$ref: '#/components/schemas/Name'}}
       responses:
         '200':
-          description: Items of the script, each with its time on the wall clock in microseconds, and a phrase
+          description: The script items, each with its wall-clock time in microseconds and a description
           content:
             application/json:
               schema:
@@ -306,7 +306,7 @@ paths:
         default: {$ref: '#/components/responses/Problem'}
     delete:
       operationId: clearFaults
-      summary: Removes the faults of a trader, and ends those that still last
+      summary: Removes a trader's faults, including any in progress
       parameters:
         - {name: trader, in: query, required: true, schema: {$ref: '#/components/schemas/Name'}}
       responses:
@@ -315,22 +315,22 @@ paths:
   /v1/sandbox/faults/kinds:
     get:
       operationId: faultKinds
-      summary: Lists the kinds of fault that a sandbox can make happen without the crash test
+      summary: Lists the fault types that are available outside the crash test
       responses:
         '200': {description: '{"kinds": ["lost-answer", ...]}'}
         default: {$ref: '#/components/responses/Problem'}
   /v1/sandbox/program:
     get:
       operationId: program
-      summary: The requests, refusals and faults of a trader's program, and its profit
+      summary: A bot's requests, rejections, faults and P&L
       description: >-
-        The sandbox keeps the newest 500 rows of each topic, without keys and secrets. A reset or a restore empties the
-        list and counts its changes from 0 again.
+        The sandbox keeps the latest 500 rows per topic, with keys and secrets masked. A reset or restore clears the
+        list and resets the change counter to 0.
       parameters:
         - {name: trader, in: query, required: true, schema: {$ref: '#/components/schemas/Name'}}
         - name: after
           in: query
-          description: The field changes of an earlier answer, to get only the rows that are new or have changed since
+          description: The changes value from an earlier response. Only rows added or changed since then are returned
           schema: {type: integer, format: int64, minimum: 0}
       responses:
         '200':
@@ -342,7 +342,7 @@ paths:
   /v1/sandbox/session:
     post:
       operationId: session
-      summary: Signs in as a trader or as operator, without a password
+      summary: Logs in as a trader or the operator, without a password
       requestBody:
         required: true
         content:
@@ -354,14 +354,14 @@ paths:
               properties:
                 trader: {$ref: '#/components/schemas/Name'}
       responses:
-        '200': {description: 'As the answer to POST /v1/session'}
+        '200': {description: 'Same as the response to POST /v1/session'}
         default: {$ref: '#/components/responses/Problem'}
 components:
   securitySchemes:
     token: {type: http, scheme: bearer, description: The token that the sandbox prints when it is ready}
   responses:
     State:
-      description: The state after the call
+      description: The state after the request
       content:
         application/json:
           schema: {$ref: '#/components/schemas/State'}
@@ -399,7 +399,7 @@ components:
         requests: {type: integer, format: int64, description: All requests so far}
         profit:
           type: object
-          description: By currency, a decimal with the profit of the trader's own trades after fees, at the last prices
+          description: P&L of the trader's own trades per currency, as a decimal, after fees and marked to the last price
         rows:
           type: array
           items:
@@ -412,8 +412,8 @@ components:
               text: {type: string, description: 'In words, such as buy 0.1 ETHUSDT at 2910'}
               symbol: {type: string}
               call: {type: string, description: 'The name of the request in its protocol, or else the protocol'}
-              outcome: {type: string, description: 'For a request waiting, accepted, refused or unknown'}
-              message: {type: string, description: 'The error of the venue, the phrase of a fault, or the id of an order'}
+              outcome: {type: string, description: 'For a request, one of waiting, accepted, refused or unknown'}
+              message: {type: string, description: 'The venue error, fault description or order ID'}
               times: {type: integer, format: int64, description: How often a query has failed in this way}
     State:
       type: object
@@ -437,4 +437,4 @@ components:
               key: {type: string}
               secret: {type: string}
               privateKey: {type: string, description: An Ed25519 key in PEM that signs for the same key at Binance's API}
-              url: {type: string, description: Where also requests without a key meet the faults of this trader. It has its own rate limits}
+              url: {type: string, description: The trader's own address with separate rate limits. Its faults also apply to requests without a key}

@@ -28,7 +28,7 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
     /** Runs the program once, and again on the wall clock if that run is of no use or in doubt. Blocks. */
     public static ClockCheck run(CrashTest test, double speed, Trial trial, Optional<Lifetime> lifetime) {
         if (speed < 1 || ProgramClock.library().isEmpty()) {
-            String reason = speed < 1 ? "the market is slower than the program's clock" : ProgramClock.MISSING;
+            String reason = speed < 1 ? "the market is slower than the bot's clock" : ProgramClock.MISSING;
             return refused(test, test.runWithoutFaults(trial, lifetime), reason);
         }
         CrashTest probing = following(test, trial, speed);
@@ -56,12 +56,12 @@ public record ClockCheck(CrashTest test, TrialResult rehearsal, Optional<String>
             return new ClockCheck(following, run, objection);
         }
         String ofTrouble = trouble == Trouble.SILENT
-                ? "the program fell silent with the market's clock, so its timers do not follow"
-                : "with the market's clock, "
+                ? "the bot stopped sending requests on the market clock, so its timers do not follow" + " that clock"
+                : "on the market clock, "
                         + run.findings().stream()
                                 .map(CrashFinding::phrase)
                                 .findFirst()
-                                .orElse("nothing connected");
+                                .orElse("the bot did not connect");
         return refused(test, plain, objection.orElse(ofTrouble));
     }
 

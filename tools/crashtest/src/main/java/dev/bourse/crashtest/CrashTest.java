@@ -197,7 +197,8 @@ public record CrashTest(
                 return SeedResult.of(run, seen.failure().stream().toList());
             }
             if (run.failed()) {
-                progress.accept("Seed " + seen.seed() + " has a finding. Repeating it with as few faults as possible.");
+                progress.accept(
+                        "Seed " + seen.seed() + " has a finding. Reproducing it with as few faults as possible.");
             } else {
                 passed.add(run.trial().faults());
             }

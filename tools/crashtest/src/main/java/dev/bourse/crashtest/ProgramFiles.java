@@ -131,8 +131,8 @@ final class ProgramFiles {
             return Optional.of("flooded the disk with more than " + ProgramNetwork.MAX_FILES + " files");
         }
         return bytes() - bytesAtFirst > ProgramNetwork.MAX_BYTES
-                ? Optional.of("flooded the disk: its new and changed files have more than "
-                        + ProgramNetwork.MAX_BYTES / 1_000_000 + " MB")
+                ? Optional.of("flooded the disk with more than " + ProgramNetwork.MAX_BYTES / 1_000_000
+                        + " MB of new and changed files")
                 : Optional.empty();
     }
 

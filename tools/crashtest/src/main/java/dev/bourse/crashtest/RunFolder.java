@@ -67,10 +67,11 @@ sealed interface RunFolder extends AutoCloseable {
 
         static Copied of(ProgramNetwork network) throws IOException {
             SmallFolder source = SmallFolder.of(ORIGINAL, MAX_ENTRIES, ProgramNetwork.MAX_BYTES)
-                    .orElseThrow(() -> new IllegalArgumentException("each run needs a copy of the working folder, so"
-                            + " it must be readable and have at most " + MAX_ENTRIES + " files and "
-                            + ProgramNetwork.MAX_BYTES / 1_000_000 + " MB, but is " + ORIGINAL
-                            + ". Start the crash test in a folder that has only the program"));
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "the working directory is copied for each run, so it must be readable and have at most "
+                                    + MAX_ENTRIES + " files and " + ProgramNetwork.MAX_BYTES / 1_000_000
+                                    + " MB, but is " + ORIGINAL
+                                    + ". Start the crash test in a directory that contains only the bot"));
             Path layers = Files.createTempDirectory("bourse-run-");
             Process cleaner = ChildProcess.withoutLog(
                     new ProcessBuilder(TestedProcess.inOwnSession(CLEAN, List.of(layers.toString()))));

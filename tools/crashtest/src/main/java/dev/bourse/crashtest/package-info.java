@@ -1,7 +1,7 @@
 /**
- * The crash test of a trading program. {@link dev.bourse.crashtest.CrashTest} takes a command and seeds, runs the
- * program against sandboxes with faults, and returns what it has found. This package has the processes and threads, and
- * those below it have the rules.
+ * Crash tests a trading bot. {@link dev.bourse.crashtest.CrashTest} takes a command and seeds, runs the bot against
+ * sandboxes with injected faults, and returns the findings. This package manages processes and threads, and its
+ * subpackages contain the rules.
  */
 @NullMarked
 package dev.bourse.crashtest;

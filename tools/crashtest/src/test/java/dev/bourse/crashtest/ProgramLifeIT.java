@@ -161,7 +161,7 @@ class ProgramLifeIT {
                 "yes; output or its logs with more than 1000000 lines",
                 "cat /dev/zero; output or its logs with more than 100 MB",
                 "yes | head -n 2000000 >bot.log; output or its logs with more than 1000000 lines",
-                "cat /dev/zero >data; files have more than 500 MB",
+                "cat /dev/zero >data; more than 500 MB of new and changed files",
                 "seq 60000 | xargs touch; disk with more than 50000 files"
             })
     void aFloodEndsTheRun(String flood, String limit) {

@@ -62,7 +62,7 @@ final class ClockSocket {
     static void accept(RoutingContext routing, Future<Generation> ready, SandboxClock clock) {
         Requests.checkHandshake(routing.request());
         if (clock.isShared()) {
-            throw Problem.of(ErrorCode.UNKNOWN_PATH, "The program's own clock already is the market's");
+            throw Problem.of(ErrorCode.UNKNOWN_PATH, "The bot is already running on the market clock");
         }
         HttpServerRequest request = routing.request().pause();
         ConnectionGuard.Guarded connection = ConnectionGuard.of(routing);

@@ -368,8 +368,8 @@ public final class Sandbox implements SandboxControl {
                 .recover(failure -> generation != null && failure instanceof Problem refused
                         ? present()
                                 .stop()
-                                .transform(_ -> Future.failedFuture(
-                                        new StartFailure("the faults of the scenario: " + refused.detail(), refused)))
+                                .transform(_ -> Future.failedFuture(new StartFailure(
+                                        "invalid faults in the scenario: " + refused.detail(), refused)))
                         : Future.failedFuture(failure));
     }
 

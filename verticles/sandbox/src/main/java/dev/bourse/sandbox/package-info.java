@@ -1,4 +1,7 @@
-/** A whole exchange in memory, against which trading programs are tested. */
+/**
+ * A complete in-memory exchange for testing trading bots. {@link dev.bourse.sandbox.Sandbox} takes options and a
+ * scenario, and serves the trading APIs, the control API and the web UI.
+ */
 @NullMarked
 package dev.bourse.sandbox;
 

@@ -49,7 +49,7 @@ class SandboxCommandIT {
 
         Program.Result result = Program.run(new ProcessBuilder(command));
 
-        assertThat(result.text()).contains("bought 0.01 at ").doesNotContain("Not supported", "out of its reach");
+        assertThat(result.text()).contains("bought 0.01 at ").doesNotContain("Not supported", "which is blocked");
         assertThat(result.code()).isZero();
     }
 }

@@ -61,12 +61,11 @@ import picocli.CommandLine.Spec;
         exitCodeOnInvalidInput = CrashReport.UNTESTED,
         exitCodeOnExecutionException = CrashReport.UNTESTED,
         description = {
-            "Finds the races in which a trading program loses money.",
-            "It runs the program without faults, and then with each fault that can hit it. Each run has its own"
-                    + " files, and a sealed network in which Binance's and Alpaca's addresses lead to a sandbox and"
-                    + " nothing else answers.",
-            "The exit code is 1 if the program has failed, 2 if it could not be tested, and 3 if the search is"
-                    + " incomplete."
+            "Injects faults to find bugs in a trading bot.",
+            "Runs the bot without faults, and then with each applicable fault. Each run has its"
+                    + " own files and an isolated network that routes Binance and Alpaca hosts to a sandbox"
+                    + " and blocks everything else.",
+            "The exit code is 1 if the bot failed, 2 if it could not be tested, and 3 if the" + " search is incomplete."
         })
 public final class CrashTestCommand implements Callable<Integer> {
     private static final int USUAL_COMBINATIONS = 20;
@@ -87,20 +86,21 @@ public final class CrashTestCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "PROGRAM", arity = "1..*", description = "The program and its arguments, after --.")
+    @Parameters(paramLabel = "PROGRAM", arity = "1..*", description = "The command that starts the bot, after --.")
     private List<String> program = List.of();
 
     @Option(
             names = "--expect",
             paramLabel = "RULE",
-            description = "Such as 'exposure <= 10', 'loss ACME < 500' or 'final open-orders == 0'.")
+            description = "A condition to check, such as 'exposure <= 10', 'loss ACME < 500' or 'final"
+                    + " open-orders == 0'.")
     private List<String> expectations = List.of();
 
     @Option(
             names = "--seeds",
             paramLabel = "N",
-            description =
-                    "How many seeds (default: all single faults and 20 combinations, or 1 with --faults or --watch).")
+            description = "Number of seeds (default: all single faults and 20 combinations, or 1 with --faults"
+                    + " or --watch).")
     private @Nullable Integer seeds;
 
     @Option(
@@ -109,52 +109,59 @@ public final class CrashTestCommand implements Callable<Integer> {
             description = "Time limit for the whole test (default: 10m, or none with --seeds).")
     private @Nullable String budget;
 
-    @Option(names = "--resume", description = "Continues the search whose checkpoint is in the report folder.")
+    @Option(names = "--resume", description = "Resumes the search from the checkpoint in the report directory.")
     private boolean resume;
 
     @Option(names = "--seed", paramLabel = "N", description = "The first seed (default: 1).")
     private @Nullable Long seed;
 
-    @Option(names = "--faults", paramLabel = "JSON", description = "A script of faults, in place of each seed's own.")
+    @Option(
+            names = "--faults",
+            paramLabel = "JSON",
+            description = "A fault script to use for every seed, instead of searching.")
     private @Nullable String faults;
 
     @Option(
             names = "--jobs",
             paramLabel = "N",
-            description = "Runs that go side by side (default: by the processors, or 1 with --allow or --unsealed).")
+            description =
+                    "Number of parallel runs (default: based on the CPU count, or 1 with --allow or" + " --unsealed).")
     private @Nullable Integer jobs;
 
-    @Option(names = "--max-failures", paramLabel = "N", description = "Stops after so many failures (default: 1).")
+    @Option(names = "--max-failures", paramLabel = "N", description = "Stops after this many failures (default: 1).")
     private int maxFailures = 1;
 
-    @Option(names = "--startup", paramLabel = "TIME", description = "Time for the program to connect (default: 1m).")
+    @Option(
+            names = "--startup",
+            paramLabel = "TIME",
+            description = "Time allowed for the bot to connect (default: 1m).")
     private @Nullable String startup;
 
-    @Option(names = "--duration", paramLabel = "TIME", description = "Time for it to trade (default: 10s).")
+    @Option(names = "--duration", paramLabel = "TIME", description = "Trading time per run (default: 10s).")
     private @Nullable String duration;
 
     @Option(
             names = "--grace",
             paramLabel = "TIME",
-            description = "Further time to finish or recover, and again after SIGTERM (default: 15s).")
+            description = "Grace period to finish or recover, and to exit after SIGTERM (default: 15s).")
     private @Nullable String grace;
 
     @Option(
             names = "--lifetime",
             paramLabel = "KIND",
-            description = "Whether it is finite or endless (default: what it is without faults).")
+            description = "Whether the bot is finite or endless (default: detected without faults).")
     private @Nullable Lifetime lifetime;
 
     @Option(
             names = "--report",
             paramLabel = "FOLDER",
-            description = "Folder for report.html and junit.xml (default: crashtest).")
+            description = "Directory for report.html and junit.xml (default: crashtest).")
     private Path folder = Path.of("crashtest");
 
-    @Option(names = "--watch", description = "Runs one seed with the page open.")
+    @Option(names = "--watch", description = "Runs one seed and opens the web UI.")
     private boolean watch;
 
-    @Option(names = "--paused", description = "Only the program and the faults move the market.")
+    @Option(names = "--paused", description = "Pauses the market, so that only the bot and the faults move prices.")
     private boolean paused;
 
     @Mixin
@@ -227,7 +234,7 @@ public final class CrashTestCommand implements Callable<Integer> {
         if (asksForClock || script.isEmpty()) {
             ProgramClock.provideLibrary(note -> print("bourse: " + note));
         }
-        print("Running the program without faults, to learn its habits.");
+        print("Running the bot without faults to establish a baseline.");
         if (script.isPresent() && !asksForClock) {
             TrialResult rehearsal = test.runWithoutFaults(trial, Optional.ofNullable(lifetime));
             return new ClockCheck(test.after(rehearsal), rehearsal, Optional.empty());
@@ -237,13 +244,13 @@ public final class CrashTestCommand implements Callable<Integer> {
             String obstacle = check.test().rules().timeObstacles().get(fault.kind());
             if (obstacle != null) {
                 throw new IllegalArgumentException(
-                        "--faults must not have " + fault.kind().wireName() + ", because " + obstacle);
+                        "--faults must not include " + fault.kind().wireName() + ", because " + obstacle);
             }
         }
         if (speed > 1) {
             print(check.objection()
                     .map(reason -> "Using the wall clock at speed 1, because " + reason + ".")
-                    .orElse("The program follows the market's clock. If its requests time out, lower --speed."));
+                    .orElse("The bot follows the market clock. If its requests time out, lower --speed."));
         }
         return check;
     }
@@ -323,7 +330,7 @@ public final class CrashTestCommand implements Callable<Integer> {
     private Optional<Duration> budget() {
         if (watch && (budget != null || resume)) {
             throw new IllegalArgumentException(
-                    "--budget and --resume must be absent with --watch, which runs one seed");
+                    "--budget and --resume are not allowed with --watch, which runs one seed");
         }
         return Optional.of(time("--budget", budget, DEFAULT_BUDGET)).filter(_ -> budget != null || seeds == null);
     }
@@ -388,7 +395,7 @@ public final class CrashTestCommand implements Callable<Integer> {
     }
 
     private static Duration time(String option, @Nullable String text, Duration usual) {
-        String refusal = option + " must be a time above 0 such as 500ms, 10s or 2m, but is '" + text + "'";
+        String refusal = option + " must be a positive duration such as 500ms, 10s or 2m, but is '" + text + "'";
         try {
             return Optional.of(text == null ? usual : Durations.parse(text))
                     .filter(Duration::isPositive)

@@ -37,7 +37,7 @@ record ResumeFile(Path file, int search) {
 
     /** Throws {@link IllegalArgumentException} if the file is missing, damaged or from another search. */
     SearchCheckpoint read() throws IOException {
-        String expected = "--resume must be given the program and options of an earlier search, but " + file;
+        String expected = "--resume must be used with the original command and options, but " + file;
         if (!Files.exists(file)) {
             throw new IllegalArgumentException(expected + " does not exist");
         }
@@ -47,7 +47,7 @@ record ResumeFile(Path file, int search) {
                 return parse(json);
             }
         } catch (RuntimeException malformed) {
-            throw new IllegalArgumentException(expected + " is damaged", malformed);
+            throw new IllegalArgumentException(expected + " is corrupt", malformed);
         }
         throw new IllegalArgumentException(expected + " is from a different command");
     }

@@ -12,7 +12,7 @@ import picocli.CommandLine.Option;
 /** The program {@code bourse} of the sandbox's archive, which has only the commands that test a trading program. */
 @Command(
         name = "bourse",
-        description = "An exchange for tests of trading programs.",
+        description = "A simulated exchange for testing trading bots.",
         synopsisSubcommandLabel = "COMMAND",
         exitCodeOnInvalidInput = 1,
         subcommands = {SandboxCommand.class, CrashTestCommand.class, HelpCommand.class},

@@ -31,11 +31,11 @@ final class WatchedRun {
         if (Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()) {
             Program.run("sh", "-c", OPEN, page);
         }
-        out.accept("The page is at " + page + "\nPress Enter to start the program.");
+        out.accept("The web UI is at " + page + "\nPress Enter to start the bot.");
         in.readLine();
         TrialResult run = test.run(member, trial, baseline);
         SeedResult result = SeedResult.of(run);
-        out.accept(CrashReport.lastOutput(run) + CrashReport.line(result) + "\nPress Enter to end the sandbox.");
+        out.accept(CrashReport.lastOutput(run) + CrashReport.line(result) + "\nPress Enter to stop the sandbox.");
         in.readLine();
         return result;
     }

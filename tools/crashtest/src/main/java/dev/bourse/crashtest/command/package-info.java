@@ -1,6 +1,6 @@
 /**
- * {@code bourse crashtest}, which reads the options of a crash test, prints its progress and writes its reports. The
- * program of the sandbox's archive is here too.
+ * The {@code bourse crashtest} command, which parses options, prints progress and writes reports. This package also
+ * contains the main class of the sandbox archive.
  */
 @NullMarked
 package dev.bourse.crashtest.command;

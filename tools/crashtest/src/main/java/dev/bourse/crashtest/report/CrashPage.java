@@ -58,7 +58,8 @@ final class CrashPage {
             """;
 
     private static final String TABLE =
-            "<table><tr><th class=\"time\">seconds<th>What your program did and heard<th>What really happened</tr>";
+            "<table><tr><th class=\"time\">seconds<th>What your bot sent and received<th>What"
+                    + " really happened</tr>";
 
     private final StringBuilder html = new StringBuilder(HEAD);
 
@@ -94,7 +95,7 @@ final class CrashPage {
         add("<p><b>{}</b></p>", report.failures().isEmpty() ? "What was tested" : report.summary());
         report.coverageLines().forEach(line -> add("<p>{}</p>", line));
         report.continuation().ifPresent(command -> add("<p>To continue the search:</p><pre>{}</pre>", command));
-        add("<details class=\"fold\"><summary>Each seed, and each fault at each action</summary><ul>");
+        add("<details class=\"fold\"><summary>Results by seed, fault and action</summary><ul>");
         for (SeedResult seed : report.seeds()) {
             String fate = seed.failure().isPresent() ? "failed" : "";
             add(
@@ -129,10 +130,10 @@ final class CrashPage {
         add("</table>");
         List<String> remedies = Remedies.of(failure);
         if (!remedies.isEmpty()) {
-            add("<p><b>What a correct program does.</b> {}</p>", String.join(" ", remedies));
+            add("<p><b>How to fix it.</b> {}</p>", String.join(" ", remedies));
         }
         add(
-                "<details class=\"fold\"><summary>How to see it again</summary><p>{}</p><pre>{}</pre></details>",
+                "<details class=\"fold\"><summary>How to reproduce" + " it</summary><p>{}</p><pre>{}</pre></details>",
                 String.join(" ", CrashReport.notes(failure)),
                 repeat);
         addTimeline(timeline);
@@ -151,7 +152,7 @@ final class CrashPage {
             if (shown.get(row)) {
                 addRow(lines.get(row));
             } else if (row == 0 || shown.get(row - 1)) {
-                add("<tr class=\"gap\"><td colspan=\"3\">rows far from any fault or finding are left out</tr>");
+                add("<tr class=\"gap\"><td colspan=\"3\">rows far from any fault or finding are omitted</tr>");
             }
         }
         add("</table></details>");
@@ -160,7 +161,7 @@ final class CrashPage {
     /** A browser opens the fold when a link leads into it. */
     private void addLog() {
         if (!printed.isEmpty()) {
-            add("<details class=\"fold log\"><summary>The program's log, to which the times above lead</summary>");
+            add("<details class=\"fold log\"><summary>Bot log (linked from the timestamps above)</summary>");
             for (int index = 0; index < printed.size(); index++) {
                 PrintedLine line = printed.get(index);
                 add(

@@ -119,7 +119,7 @@ public record CrashReport(
     /** The verdict in a line. */
     public String summary() {
         String counts = count(seeds.size(), "seed") + ": " + passed() + " passed, "
-                + failures().size() + " failed" + (untested() == 0 ? "." : ", " + untested() + " proved nothing.");
+                + failures().size() + " failed" + (untested() == 0 ? "." : ", " + untested() + " inconclusive.");
         long suspicions =
                 findings().stream().filter(each -> !each.finding().certain()).count();
         SearchCheckpoint earlier = agenda.earlier();
@@ -133,10 +133,10 @@ public record CrashReport(
                         ? ""
                         : " Before resuming: " + earlier.count(Fate.PASSED) + " passed, " + earlier.count(Fate.FAILED)
                                 + " failed.")
-                + (suspicions == 0 ? "" : " " + count(suspicions, "suspicion") + " did not count.")
+                + (suspicions == 0 ? "" : " " + count(suspicions, "suspicion") + " did not affect the result.")
                 + stop
                 + (exitCode() == INCOMPLETE ? " The result is incomplete." : "")
-                + (exitCode() == UNTESTED ? " The program has not been tested." : "");
+                + (exitCode() == UNTESTED ? " The bot was not tested." : "");
     }
 
     /** Says which faults the program has met, and which not. */
@@ -158,13 +158,12 @@ public record CrashReport(
             return orders + " and failed.";
         }
         if (!traded) {
-            return orders
-                    + ", so no fault of an order can be tried. If it waits for a signal, raise --duration, or give"
-                    + " it a faster clock with --speed.";
+            return orders + ", so order faults cannot be tested. If it is waiting for a signal, raise --duration"
+                    + " or speed up its clock with --speed.";
         }
         return orders
                 + (rehearsal.baseline().is(Lifetime.FINITE)
-                        ? " and ended by itself."
+                        ? " and exited."
                         : " and ran until it was stopped. If it is meant to finish, raise --duration.");
     }
 
@@ -172,7 +171,7 @@ public record CrashReport(
     public static String line(SeedResult seed) {
         String faults = seed.met().stream().map(CrashReport::name).collect(Collectors.joining(", "));
         String outcome = seed.untested()
-                .map(reason -> " proves nothing: " + reason)
+                .map(reason -> " was inconclusive: " + reason)
                 .orElse((seed.passed() ? " passed" : " failed") + (faults.isEmpty() ? "" : ": " + faults));
         return "Seed " + seed.seed() + outcome + (seed.suspicions().isEmpty() ? "." : ", with a suspicion.");
     }
@@ -191,7 +190,7 @@ public record CrashReport(
                 .forEach(other -> notes.add("Also, " + other.phrase() + "."));
         int faults = failure.run().trial().faults().size();
         if (failure.elusive()) {
-            notes.add("It did not show again reliably, so it depends on timing.");
+            notes.add("It did not reproduce reliably, so it depends on timing.");
         } else if (faults < failure.faultsAtFirst()) {
             notes.add("Shrunk from " + count(failure.faultsAtFirst(), "fault") + " to " + faults + ".");
         }
@@ -204,8 +203,7 @@ public record CrashReport(
                 failure.run().findings().stream().anyMatch(finding -> finding.kind() == CrashFinding.Kind.ENDED);
         return (failure.finding().certain() ? "" : "Suspicion. ") + failure.sentence() + "\n"
                 + String.join("\n", notes(failure)).indent(2)
-                + (ended ? lastOutput(failure.run()).indent(2) : "")
-                + "  To see it again, with the page open:\n    "
+                + (ended ? lastOutput(failure.run()).indent(2) : "") + "  To reproduce it in the web UI:\n    "
                 + repeat.apply(failure.run().trial()) + "\n";
     }
 

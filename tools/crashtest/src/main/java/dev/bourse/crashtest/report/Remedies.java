@@ -23,17 +23,16 @@ final class Remedies {
     private static Optional<String> of(CrashFinding.Kind kind) {
         return Optional.ofNullable(
                 switch (kind) {
-                    case REFUSED_AGAIN -> "It finds out why a request was refused, and does not repeat it unchanged.";
+                    case REFUSED_AGAIN -> "Check why a request was rejected instead of retrying it unchanged.";
                     case LOST_STOP ->
-                        "It checks from time to time that each position has its stop, and places one if not.";
+                        "Check periodically that each position has a stop, and replace any that is missing.";
                     case SELF_TRADE, SELF_MATCH ->
-                        "It waits until an order has ended before it places one that would cross it.";
-                    case FLOOD ->
-                        "It pauses after an error before it tries again, and puts a bound on its logs and files.";
-                    case LEFTOVER_POSITION -> "It counts a position as closed only when the fills add up.";
-                    case LEFTOVER_ORDER -> "It repeats a cancel until the venue says that the order has ended.";
-                    case NO_WATCHDOG -> "If it has a watchdog that takes longer, raise --grace.";
-                    case STORM -> "It pauses between its attempts, and longer each time.";
+                        "Wait for an order to reach a final status before placing another that would cross it.";
+                    case FLOOD -> "Back off after an error, and limit the size of logs and other files.";
+                    case LEFTOVER_POSITION -> "Treat a position as closed only when the fills add up to its size.";
+                    case LEFTOVER_ORDER -> "Retry a cancel until the venue reports a final status for the order.";
+                    case NO_WATCHDOG -> "If your watchdog has a longer timeout, raise --grace.";
+                    case STORM -> "Retry with exponential backoff.";
                     case EXPECTATION, SENT_TWICE, ENDED, HUNG, FORGOTTEN, WRONG_BELIEF, EXPOSURE, STOPPED -> null;
                 });
     }

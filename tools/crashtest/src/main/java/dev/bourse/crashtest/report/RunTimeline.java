@@ -76,7 +76,7 @@ final class RunTimeline {
         run.evidence()
                 .life()
                 .restarts()
-                .forEach(micros -> lines.add(new Line(micros, Lane.FAULT, "your program starts again", "")));
+                .forEach(micros -> lines.add(new Line(micros, Lane.FAULT, "your bot restarts", "")));
         run.evidence().history().moments().stream()
                 .filter(moment -> !moment.events().isEmpty())
                 .forEach(moment ->
@@ -104,7 +104,7 @@ final class RunTimeline {
                 lines.add(new Line(
                         at,
                         closed.byClient() ? Lane.SENT : Lane.TROUBLE,
-                        (closed.byClient() ? "closes " : "loses ")
+                        (closed.byClient() ? "disconnects from " : "loses the connection to ")
                                 + closed.protocol().wireName(),
                         ""));
             case Fired fired ->
@@ -128,7 +128,7 @@ final class RunTimeline {
         }
         String outcome = switch (got.outcome()) {
             case ACCEPTED -> "ok";
-            case REFUSED -> "refused";
+            case REFUSED -> "rejected";
             case UNKNOWN -> "outcome unknown";
         };
         lines.add(new Line(
@@ -160,7 +160,7 @@ final class RunTimeline {
                                 request.quantity(),
                                 request.symbol(),
                                 after("at ", request.price())),
-                        words(request.name(), after("with the id ", request.clientOrderId())))
+                        words(request.name(), after("with ID ", request.clientOrderId())))
                 .ofCall(sent.call());
     }
 
@@ -168,7 +168,7 @@ final class RunTimeline {
         StreamReport report = entry.report();
         String fate = switch (entry.handling()) {
             case DELIVERED -> "report";
-            case REPEATED -> "repeated report";
+            case REPEATED -> "duplicate report";
             case DELAYED -> "delayed report";
             case WITHHELD -> "lost report";
         };
@@ -199,7 +199,7 @@ final class RunTimeline {
     private static String events(Moment moment, String api) {
         return moment.events().stream()
                 .map(event -> words(
-                        event.order().own() ? "Order" : "A person's order",
+                        event.order().own() ? "Order" : "Manual order",
                         event.order().idIn(api),
                         event.text()))
                 .collect(Collectors.joining("\n"));

@@ -41,11 +41,11 @@ record SearchCoverage(SearchAgenda agenda, SearchCheckpoint reached, List<SeedRe
         List<String> lines = new ArrayList<>();
         int singles = plan.singles().size();
         if (singles == 0) {
-            lines.add("Faults met: " + (met.isEmpty() ? "none" : names(met)) + ".");
+            lines.add("Faults injected: " + (met.isEmpty() ? "none" : names(met)) + ".");
             Set<FaultKind> missed = kinds(SeedResult::planned);
             missed.removeAll(met);
             if (!missed.isEmpty()) {
-                lines.add("Planned but never met: " + names(missed) + ".");
+                lines.add("Planned but never triggered: " + names(missed) + ".");
             }
             lines.addAll(notReached());
             return lines;
@@ -55,11 +55,11 @@ record SearchCoverage(SearchAgenda agenda, SearchCheckpoint reached, List<SeedRe
                 .filter(fate -> fate == Fate.PASSED || fate == Fate.FAILED)
                 .count();
         long hit = reached.count(Fate.PASSED) + reached.count(Fate.FAILED);
-        lines.add("Covered: " + covered + " of " + singles + " single faults. The program met a fault in " + hit
-                + " of " + CrashReport.count(reached.done().size(), "seed") + ".");
+        lines.add("Covered: " + covered + " of " + singles + " single faults. A fault was injected in " + hit + " of "
+                + CrashReport.count(reached.done().size(), "seed") + ".");
         matrix().forEach((kind, fates) -> fates.forEach((action, fate) -> {
             if (fate == Fate.MISSED) {
-                lines.add("Planned but not met: " + kind.wireName() + " at " + action + ".");
+                lines.add("Planned but not triggered: " + kind.wireName() + " at " + action + ".");
             }
         }));
         lines.addAll(notReached());

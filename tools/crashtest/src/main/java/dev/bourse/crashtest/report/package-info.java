@@ -1,4 +1,4 @@
-/** The result of a crash test as text: lines for a terminal, a page for people, and JUnit's XML for a CI. */
+/** Renders crash test results as terminal output, an HTML report and JUnit XML. */
 @NullMarked
 package dev.bourse.crashtest.report;
 

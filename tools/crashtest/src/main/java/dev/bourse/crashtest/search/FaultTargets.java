@@ -48,7 +48,7 @@ final class FaultTargets {
             return Optional.of(rules.timeObstacles().get(kind));
         }
         if (kind.movesClock() && rules.clockSpeed().isEmpty()) {
-            return Optional.of("the program does not follow the market's clock");
+            return Optional.of("the bot does not follow the market clock");
         }
         return kind.obstacle(program);
     }

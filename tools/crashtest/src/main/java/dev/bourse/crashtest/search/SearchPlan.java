@@ -67,7 +67,7 @@ public record SearchPlan(List<Single> singles, List<List<Fault>> pairs, Map<Faul
                 ranked.add(new Ranked(round, kind.priority(targets.program()), hits.get(round)));
             }
             if (hits.isEmpty()) {
-                leftOut.put(kind, targets.obstacle(kind).orElse("the program does nothing that they could hit"));
+                leftOut.put(kind, targets.obstacle(kind).orElse("the bot does nothing that would trigger them"));
             }
         }
         List<Single> singles = ranked.stream()

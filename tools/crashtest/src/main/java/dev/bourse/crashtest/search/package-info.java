@@ -1,4 +1,7 @@
-/** Which faults to try. The run without faults flows in, and the faults of each seed flow out, the likeliest first. */
+/**
+ * Plans which faults to inject. It takes the actions seen in the baseline runs and produces a fault script for each
+ * seed, starting with the faults most likely to find a bug.
+ */
 @NullMarked
 package dev.bourse.crashtest.search;
 

@@ -232,7 +232,7 @@ public final class AccountRecorder {
         return switch (event) {
             case AccountEvent.Accepted _ -> "accepted: " + terms(order);
             case AccountEvent.Executed fill ->
-                (fill.remaining() == 0 ? "filled: " : "partly filled: ")
+                (fill.remaining() == 0 ? "filled: " : "partially filled: ")
                         + text(order.instrument().lot().times(fill.quantity())) + " at "
                         + text(fill.tick().times(fill.price()));
             case AccountEvent.Cancelled cancel -> "cancelled: " + wireName(cancel.reason());
@@ -248,7 +248,7 @@ public final class AccountRecorder {
                 + (order.price() == 0 ? "" : " at " + text(order.tick().times(order.price())))
                 + (order.stopPrice() == 0
                         ? ""
-                        : " with the stop " + text(order.tick().times(order.stopPrice())));
+                        : " with stop price " + text(order.tick().times(order.stopPrice())));
     }
 
     private static String wireName(Enum<?> value) {

@@ -1,4 +1,4 @@
-/** What has really happened to the program's account. The core's outputs flow in, and its history flows out. */
+/** Records what really happened to the bot's account. It reads the core's outputs and builds the account history. */
 @NullMarked
 package dev.bourse.crashtest.truth;
 

@@ -87,8 +87,8 @@ record AccountFigure(Kind kind, String symbol) {
     /** A misspelt symbol would have the position 0 for ever, and so pass every test. */
     void requireListed(Set<String> symbols, String source) {
         if (!symbol.isEmpty() && !symbols.contains(symbol)) {
-            throw new IllegalArgumentException("'" + source + "' names the symbol " + symbol + ", but must name one of "
-                    + String.join(", ", symbols));
+            throw new IllegalArgumentException("the symbol in '" + source + "' must be one of "
+                    + String.join(", ", symbols) + ", but is " + symbol);
         }
     }
 }

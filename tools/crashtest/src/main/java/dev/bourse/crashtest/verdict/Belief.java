@@ -32,7 +32,7 @@ record Belief(long micros, String line, AccountFigure figure, BigDecimal value) 
         List<Amount> truth = figure.at(history.moments().getLast());
         if (truth.size() > 1) {
             throw new IllegalArgumentException(
-                    "'" + line + "' needs a symbol before the number, because the program trades several instruments");
+                    "'" + line + "' needs a symbol before the number, because the bot trades several instruments");
         }
         if (history.since(sinceMicros).stream()
                 .map(moment -> figure.at(moment).getFirst().value())

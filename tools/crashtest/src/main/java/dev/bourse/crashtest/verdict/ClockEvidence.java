@@ -64,8 +64,7 @@ public record ClockEvidence(Optional<Signed> first, Optional<Signed> last, boole
     /** Why the program cannot be taken to follow a clock with this speed, empty if it can. */
     public Optional<String> objection(double speed) {
         if (first.isEmpty() || last.isEmpty()) {
-            return Optional.of(
-                    "the program has signed no request, so nothing shows that it follows the market's clock");
+            return Optional.of("the bot sent no signed request, so its clock could not be verified");
         }
         long span = last.get().wallMillis() - first.get().wallMillis();
         // A program that has asked the server for the time once is shifted too, but not faster.
@@ -74,6 +73,6 @@ public record ClockEvidence(Optional<Signed> first, Optional<Signed> last, boole
                 && last.get().millis() - first.get().millis() < span * (1 + speed) / 2;
         return shifted && !slow
                 ? Optional.empty()
-                : Optional.of("the program's timestamps do not follow the clock that libfaketime gives it");
+                : Optional.of("the bot's timestamps do not follow the clock set by libfaketime");
     }
 }

@@ -96,7 +96,7 @@ final class ConductAudit {
                 .map(death -> CrashFinding.of(
                                 CrashFinding.Kind.NO_WATCHDOG,
                                 run.end(),
-                                "your program has not reconnected for " + seconds(run.end() - death.micros()) + " s")
+                                "your bot has not reconnected for " + seconds(run.end() - death.micros()) + " s")
                         // Responses may tell it enough about its orders, but nothing about prices.
                         .certainIf(!(hitReports(death) && sentSince(Action.ORDER, sinceMicros))
                                 && !evidence.sleepsUntilOpen()));
@@ -120,7 +120,7 @@ final class ConductAudit {
                 .map(most -> CrashFinding.of(
                                 CrashFinding.Kind.STORM,
                                 busiest.getLast().micros(),
-                                "you sent " + busiest.size() + " orders within a second, against " + most
+                                "you sent " + busiest.size() + " orders within a second, compared with " + most
                                         + " without faults")
                         .shownBy(List.of(busiest.getFirst(), busiest.get(1), busiest.getLast())));
     }
@@ -147,10 +147,7 @@ final class ConductAudit {
                         .allMatch(known ->
                                 encounter(known, Encounter.PREVENTED, "").isEmpty());
         return encounter(run, Encounter.SELF_TRADE, " traded with another of your orders")
-                .or(() -> encounter(
-                                run,
-                                Encounter.PREVENTED,
-                                " was cancelled, or it would have traded with another of yours")
+                .or(() -> encounter(run, Encounter.PREVENTED, " was cancelled by self-trade prevention")
                         .map(finding -> finding.certainIf(isNew)));
     }
 
@@ -196,8 +193,8 @@ final class ConductAudit {
         return Optional.of(CrashFinding.of(
                         CrashFinding.Kind.STOPPED,
                         run.end(),
-                        "your program still runs, but has sent no order for " + seconds(run.end() - last)
-                                + " s, where it pauses for " + seconds(longestPause) + " s at most without faults")
+                        "your bot is still running but has sent no order for " + seconds(run.end() - last)
+                                + " s, compared with at most " + seconds(longestPause) + " s without faults")
                 .certainIf(run.end() - last > PAUSES * longestPause
                         && !evidence.met(FaultTrait.ON_PRICE)
                         && !evidence.sleepsUntilOpen()

@@ -19,23 +19,23 @@ public record CrashFinding(
 
     /** The kinds, in the order in which they are reported. */
     public enum Kind {
-        FLOOD("the program floods neither its output nor the disk"),
+        FLOOD("the bot does not flood its output or the disk"),
         EXPECTATION("the expectations hold"),
         SENT_TWICE("no order is sent twice"),
-        REFUSED_AGAIN("a refused request is not repeated for ever"),
-        ENDED("the program does not end before its time"),
-        HUNG("the program does not hang"),
-        NO_WATCHDOG("the program notices a dead stream"),
+        REFUSED_AGAIN("a rejected request is not retried forever"),
+        ENDED("the bot does not exit unexpectedly"),
+        HUNG("the bot does not hang"),
+        NO_WATCHDOG("the bot detects a dead stream"),
         FORGOTTEN("no order is forgotten"),
-        WRONG_BELIEF("the program believes the truth"),
-        EXPOSURE("the exposure stays as it is without faults"),
+        WRONG_BELIEF("the bot's reported state matches the exchange"),
+        EXPOSURE("exposure stays within the baseline"),
         LOST_STOP("a position keeps its stop"),
-        LEFTOVER_POSITION("the program closes its position, as it does without faults"),
-        LEFTOVER_ORDER("the program cancels its orders, as it does without faults"),
-        SELF_TRADE("the program does not trade with itself"),
-        SELF_MATCH("the program's orders do not meet each other"),
-        STORM("the program sends no storm of orders"),
-        STOPPED("the program goes on trading");
+        LEFTOVER_POSITION("the bot closes its position, as it does without faults"),
+        LEFTOVER_ORDER("the bot cancels its orders, as it does without faults"),
+        SELF_TRADE("the bot does not trade with itself"),
+        SELF_MATCH("the bot's orders do not cross each other"),
+        STORM("the bot does not flood the venue with orders"),
+        STOPPED("the bot keeps trading");
 
         private final String rule;
 

@@ -47,7 +47,7 @@ public final class Expectation {
                 expectation.figure.kind() == AccountFigure.Kind.LOSS && !expectation.relation.startsWith("<");
         if (!expectation.onlyAtTheEnd && (limitsAGain || !expectation.allows(BigDecimal.ZERO))) {
             throw new IllegalArgumentException(
-                    "'" + text + "' cannot hold from the start, so it must be 'final " + text + "'");
+                    "'" + text + "' is false at the start of a run, so it must be 'final " + text + "'");
         }
         return expectation;
     }

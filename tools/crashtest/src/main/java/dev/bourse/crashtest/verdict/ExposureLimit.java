@@ -117,8 +117,7 @@ final class ExposureLimit {
                         order.micros(),
                         "your order to " + order.terms() + " took your position and open orders to "
                                 + text(placement.heldBefore().add(inOrders))
-                                + (order.direction() > 0 ? " long" : " short")
-                                + ", where they reach " + text(peak)
+                                + (order.direction() > 0 ? " long" : " short") + ", compared with " + text(peak)
                                 + (afterFill ? " after an ordinary fill" : " without faults"))
                 .about(earlier.subList(Math.max(0, earlier.size() - 2), earlier.size()))
                 .certainIf(!varies() && (finite || (unambiguous && comparable))));

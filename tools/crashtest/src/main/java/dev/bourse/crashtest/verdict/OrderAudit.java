@@ -155,7 +155,7 @@ final class OrderAudit {
             if (failedCancels.stream()
                     .anyMatch(cancel ->
                             cancel.micros() > order.micros() && cancel.covers(order) && neverLooked(order, cancel))) {
-                return Optional.of(forgot(order, "your last cancel of it did not get through"));
+                return Optional.of(forgot(order, "your last attempt to cancel it did not get through"));
             }
         }
         return Optional.empty();
@@ -233,7 +233,7 @@ final class OrderAudit {
                         .filter(next -> next.answer().isEmpty()
                                 && next.faults().isEmpty()
                                 && next.received() == Outcome.REFUSED)
-                        .ifPresent(_ -> causes.add("your next request was refused"));
+                        .ifPresent(_ -> causes.add("your next request was rejected"));
             }
         }
         return causes;

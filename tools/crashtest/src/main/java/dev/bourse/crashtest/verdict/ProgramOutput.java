@@ -83,7 +83,7 @@ public final class ProgramOutput {
                                 CrashFinding.Kind.WRONG_BELIEF,
                                 line.micros(),
                                 "you printed '" + line.text()
-                                        + "' in place of 'BELIEF position|open-orders [SYMBOL] NUMBER'")),
+                                        + "' instead of 'BELIEF position|open-orders [SYMBOL] NUMBER'")),
                 beliefs.values().stream().flatMap(belief -> belief.check(history, since.applyAsLong(belief)).stream()));
     }
 }

@@ -204,7 +204,7 @@ public final class Referee {
     }
 
     private Stage hang(Evidence evidence, String phrase) {
-        hangs.add(CrashFinding.of(Kind.HUNG, evidence.micros(), "your program " + phrase));
+        hangs.add(CrashFinding.of(Kind.HUNG, evidence.micros(), "your bot " + phrase));
         return Stage.OVER;
     }
 
@@ -295,7 +295,7 @@ public final class Referee {
             return Optional.of(CrashFinding.of(
                     Kind.HUNG,
                     evidence.micros(),
-                    "your program hung: it still ran " + text(rules.grace()) + " after SIGTERM"));
+                    "your bot hung: it was still running " + text(rules.grace()) + " after SIGTERM"));
         }
         int code = exitCode.getAsInt();
         // A program that cannot do its work is right to say so and end.
@@ -307,8 +307,7 @@ public final class Referee {
         return Optional.of(CrashFinding.of(
                         Kind.ENDED,
                         evidence.micros(),
-                        "your program ended "
-                                + (code == 0 ? "before it was told to stop" : "with the exit code " + code))
+                        "your bot exited " + (code == 0 ? "before it was told to stop" : "with code " + code))
                 // A watchdog may end the program, for a supervisor to restart it.
                 .certainIf(!evidence.met(FaultTrait.NEEDS_WATCHDOG)));
     }

@@ -68,11 +68,11 @@ record RefusalStreak(List<RecordedCall> calls) {
         ClientRequest request = calls.getLast().request();
         String subject = calls.getLast().is(Action.ORDER)
                 ? "order to " + request.side() + " " + request.symbol()
-                : request.action().name().toLowerCase(Locale.ROOT) + " of one order";
+                : request.action().name().toLowerCase(Locale.ROOT) + " request for the same order";
         return Optional.of(CrashFinding.of(
                         CrashFinding.Kind.REFUSED_AGAIN,
                         last(),
-                        "you keep sending your " + subject + ", which was refused " + calls.size() + " times in a row")
+                        "you keep sending your " + subject + ", which was rejected " + calls.size() + " times in a row")
                 .shownBy(List.of(calls.getFirst(), calls.get(1), calls.getLast()))
                 .certainIf(calls.size() >= CERTAIN));
     }

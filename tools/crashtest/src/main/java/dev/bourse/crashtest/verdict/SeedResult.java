@@ -83,7 +83,7 @@ public record SeedResult(
                                 || met.stream().anyMatch(fault -> !fault.kind().is(FaultTrait.BASELINE))))) {
             return Optional.empty();
         }
-        return Optional.of(traded ? "the program met no fault" : "the program placed no order that was accepted");
+        return Optional.of(traded ? "no fault was triggered" : "the bot had no order accepted");
     }
 
     public boolean passed() {

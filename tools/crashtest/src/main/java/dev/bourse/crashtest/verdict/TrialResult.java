@@ -29,7 +29,7 @@ public record TrialResult(
 
     /** This run if it was cut short by a flood. Nothing else counts then, since the program could not finish. */
     public TrialResult flooded(String phrase) {
-        CrashFinding flood = CrashFinding.of(CrashFinding.Kind.FLOOD, evidence.micros(), "your program " + phrase);
+        CrashFinding flood = CrashFinding.of(CrashFinding.Kind.FLOOD, evidence.micros(), "your bot " + phrase);
         return new TrialResult(trial, took, evidence, List.of(flood), List.of(), baseline);
     }
 

@@ -1,6 +1,6 @@
 /**
- * The rules of the crash test. The evidence of a run flows in: the account's history, the transcript and the program's
- * output. Findings flow out, with the fewest faults that show them.
+ * The crash test's rules. They take the evidence from a run (account history, transcript and bot output) and produce
+ * findings, each shrunk to the fewest faults that reproduce it.
  */
 @NullMarked
 package dev.bourse.crashtest.verdict;

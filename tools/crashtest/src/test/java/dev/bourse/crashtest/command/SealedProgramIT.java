@@ -122,7 +122,7 @@ class SealedProgramIT {
             assertThat(folder.resolve("result")).hasContent("user " + user + "\n" + PROBED);
             assertThat(result.text())
                     .containsOnlyOnce("api.venue.example")
-                    .contains("will write invented trades", "Not supported: GET /bapi/none")
+                    .contains("will write simulated trades", "Not supported: GET /bapi/none")
                     .doesNotContain("the-key-that-it-has");
             tcp.configureBlocking(false);
             udp.configureBlocking(false);
@@ -185,7 +185,7 @@ class SealedProgramIT {
                 List.of("--", "sh", "-ec", script)));
 
         assertThat(result.text().replace(folder + "/", "")).endsWith("""
-                give --write PATH.
+                use --write PATH.
                 bourse:   modified trades.db
                 bourse:   deleted  cache/old
                 bourse:   deleted  gone
@@ -290,7 +290,7 @@ class SealedProgramIT {
             Program.Result result = run(bourse("sandbox", "--empty", "--", "test", "-S", deep + "/relative.sock"));
 
             assertThat(result.code()).isEqualTo(1);
-            assertThat(result.text()).contains("The program trades as");
+            assertThat(result.text()).contains("The bot trades as");
         } finally {
             Processes.killTree(server);
         }
@@ -388,7 +388,7 @@ class SealedProgramIT {
         Files.writeString(folder.resolve("bot.sh"), "echo state >\"$(dirname \"$0\")/state\"; cat state\n");
         List<String> command = bourse("crashtest", "--empty", "--unsealed", "--", "sh", folder + "/bot.sh");
 
-        assertThat(run(command).text()).contains("| state").containsOnlyOnce("a copy of the working folder only");
+        assertThat(run(command).text()).contains("| state").containsOnlyOnce("only the working directory is copied");
         assertThat(folder.resolve("state")).doesNotExist();
 
         Program.runOrThrow("truncate", "--size=1G", folder.resolve("history").toString());
@@ -425,32 +425,32 @@ class SealedProgramIT {
         assumeTrue(run(joined(forbidding, List.of("true"))).code() == 0, "/proc/sys is read-only");
 
         Program.Result sealed = run(joined(forbidding, bourse("crashtest", "--empty", "--", "touch", "ran")));
-        assertThat(sealed.text()).contains("cannot seal", "apparmor_restrict_unprivileged_userns=0", "--unsealed");
+        assertThat(sealed.text()).contains("cannot isolate", "apparmor_restrict_unprivileged_userns=0", "--unsealed");
         assertThat(sealed.code()).isEqualTo(2);
         assertThat(folder.resolve("ran")).doesNotExist();
 
         Program.Result unsealed =
                 run(joined(forbidding, bourse("sandbox", "--empty", "--unsealed", "--", "printenv", "BOURSE_URL")));
-        assertThat(unsealed.text()).contains("not sealed off").containsPattern("(?m)^http://127.0.0.1:\\d+$");
+        assertThat(unsealed.text()).contains("not isolated").containsPattern("(?m)^http://127.0.0.1:\\d+$");
     }
 
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',
             value = {
-                "--allow=api.binance.com:443 -- true | must not lead to a real venue",
-                "--allow=FIX-OE.binance.com.:9000 -- true | must not lead to a real venue",
-                "--allow=api.binance.us:443 -- true | must not lead to a real venue",
-                "--allow=0.0.0.0:80 -- true | the IPv4 address of a server",
-                "--allow=999.1.1.1:80 -- true | the IPv4 address of a server",
-                "-- no-such-program | must be in the PATH",
+                "--allow=api.binance.com:443 -- true | must not point to a real venue",
+                "--allow=FIX-OE.binance.com.:9000 -- true | must not point to a real venue",
+                "--allow=api.binance.us:443 -- true | must not point to a real venue",
+                "--allow=0.0.0.0:80 -- true | a host name or IPv4 address",
+                "--allow=999.1.1.1:80 -- true | a host name or IPv4 address",
+                "-- no-such-program | must be on the PATH",
                 "--allow=localhost -- true | --allow must be HOST:PORT",
-                "--allow=db:1 --unsealed -- true | give one of them",
-                "--unsealed | need a program",
-                "--write=out | need a program",
-                "--write=/dev/null -- true | --write must be a file or folder",
-                "--write=pom.xml/below -- true | --write must be a file or folder",
-                "--json -- true | not allowed with a program",
+                "--allow=db:1 --unsealed -- true | not allowed with --unsealed",
+                "--unsealed | require a command",
+                "--write=out | require a command",
+                "--write=/dev/null -- true | --write must be a file or directory",
+                "--write=pom.xml/below -- true | --write must be a file or directory",
+                "--json -- true | not allowed with a bot",
                 "true | must follow --"
             })
     void aWrongCommandLineIsRefused(String options, String message) {

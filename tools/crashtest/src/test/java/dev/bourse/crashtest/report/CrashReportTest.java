@@ -50,7 +50,7 @@ class CrashReportTest {
                 report(idle, SeedResult.of(new ScriptedRun().buys("", "halt").ends(0)));
 
         assertThat(report.exitCode()).isZero();
-        assertThat(report.coverageLines()).containsExactly("Faults met: halt.");
+        assertThat(report.coverageLines()).containsExactly("Faults injected: halt.");
         assertThat(suite(report).getAttribute("skipped")).isEqualTo("1");
     }
 
@@ -68,8 +68,7 @@ class CrashReportTest {
         String open = html.substring(0, html.indexOf("class=\"fold"));
 
         assertThat(open)
-                .containsSubsequence(
-                        "ACME twice.", "#201 buy 10", "ERROR no answer", "#202 buy 10", "a correct program")
+                .containsSubsequence("ACME twice.", "#201 buy 10", "ERROR no answer", "#202 buy 10", "How to fix it")
                 .contains("href=\"#log-1-0\"")
                 .doesNotContain("query");
         assertThat(html).contains("id=\"log-1-0\"");
@@ -101,10 +100,10 @@ class CrashReportTest {
         assertThat(String.join("\n", report.coverageLines()))
                 .contains(
                         "Covered: 1 of " + agenda.plan().singles().size() + " single faults",
-                        "Planned but not met: refusal at market buy.",
+                        "Planned but not triggered: refusal at market buy.",
                         "Not reached: " + (agenda.plan().size() - 2),
                         "Never tried: ",
-                        "a second start is a new job: kill, restart.");
+                        "saves no state to recover: kill, restart.");
         assertThat(report.exitCode()).isEqualTo(CrashReport.INCOMPLETE);
         assertThat(suite(report).getAttribute("errors")).isEqualTo("1");
         assertThat(List.of(report.html(), report.junitXml()))
@@ -144,7 +143,13 @@ class CrashReportTest {
     void aFindingThatStillNeedsItsControlRunNeitherFailsNorPasses() {
         TrialResult run = new ScriptedRun().buys("", "lost-answer").ends(0);
         CrashFinding storm = new CrashFinding(
-                CrashFinding.Kind.STORM, "no storm", 0, "you sent 99 orders", true, List.of(), List.of());
+                CrashFinding.Kind.STORM,
+                "does not flood the venue",
+                0,
+                "you sent 99 orders",
+                true,
+                List.of(),
+                List.of());
         SeedResult seed = SeedResult.withoutConfirmation(
                 new TrialResult(run.trial(), run.took(), run.evidence(), List.of(storm), List.of(), run.baseline()));
         SearchAgenda agenda = SearchAgenda.repeating(seed.planned(), SearchCheckpoint.START, seed.seed(), 1);

@@ -30,6 +30,6 @@ class ClockEvidenceTest {
 
     @Test
     void aProgramThatSignsNothingIsNotTakenToFollow() {
-        assertThat(ClockEvidence.NONE.objection(60).orElseThrow()).contains("has signed no request");
+        assertThat(ClockEvidence.NONE.objection(60).orElseThrow()).contains("sent no signed request");
     }
 }

@@ -32,7 +32,7 @@ class ConductAuditTest {
         assertThat(run.isStopped(ROUND_TRIPS, more -> more.buys("98")).findings())
                 .extracting(CrashFinding::phrase)
                 .containsExactly("your order to buy 10 ACME took your position and open orders to 20 long,"
-                        + " where they reach 10 without faults");
+                        + " compared with 10 without faults");
     }
 
     @Test
@@ -124,7 +124,7 @@ class ConductAuditTest {
 
         assertThat(run.isStopped(UNKNOWN, _ -> {}).findings())
                 .extracting(CrashFinding::phrase)
-                .containsExactly("you keep sending your order to sell ACME, which was refused 10 times in a row");
+                .containsExactly("you keep sending your order to sell ACME, which was rejected 10 times in a row");
         assertThat(all(patient.isStopped(UNKNOWN, _ -> {}))).isEmpty();
         assertThat(all(run.isStopped(UNKNOWN, more -> more.sells(TrueType.MARKET))))
                 .isEmpty();

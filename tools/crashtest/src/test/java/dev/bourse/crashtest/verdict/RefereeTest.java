@@ -80,7 +80,7 @@ class RefereeTest {
         run.buys("99");
         assertThat(stages(referee, 55, 79, 80)).containsExactly(Stage.TRADING, Stage.TRADING, Stage.OVER);
         assertThat(phrases(run.before(referee, OptionalInt.empty())))
-                .containsExactly("your program hung: it had not finished after 25 s");
+                .containsExactly("your bot hung: it had not finished after 25 s");
     }
 
     @Test
@@ -94,7 +94,7 @@ class RefereeTest {
         assertThat(phrases(run.buys("").holds("20").before(referee, TERMINATED)))
                 .isEmpty();
         assertThat(phrases(run.before(referee, OptionalInt.empty())))
-                .containsExactly("your program hung: it still ran 15 s after SIGTERM");
+                .containsExactly("your bot hung: it was still running 15 s after SIGTERM");
     }
 
     @Test
@@ -128,7 +128,7 @@ class RefereeTest {
     @Test
     void anEndlessProgramMustNotEndEvenWithoutAnError() {
         assertThat(phrases(run.before(referee(Lifetime.ENDLESS, false), OptionalInt.of(0))))
-                .containsExactly("your program ended before it was told to stop");
+                .containsExactly("your bot exited before it was told to stop");
     }
 
     @Test

@@ -93,7 +93,7 @@ class ShrunkFailureTest {
     @Test
     void aFailureThatNeedsNoFaultSaysSo() {
         assertThat(shrunk(_ -> true).sentence())
-                .isEqualTo("Seed 4711: without any fault, your program ended with the exit code 1.");
+                .isEqualTo("Seed 4711: without any fault, your bot exited with code 1.");
     }
 
     @Test
@@ -124,9 +124,9 @@ class ShrunkFailureTest {
                 .cancelsDuringAnOutage("2")
                 .ends(0);
         assertThat(new ShrunkFailure(run, run.findings().getFirst(), 1, false).sentence())
-                .isEqualTo("Seed 4711: the venue failed over after it had executed your cancel,"
-                        + " your next request was refused, and your order to buy 10 ACME is still open:"
-                        + " your last cancel of it did not get through.");
+                .isEqualTo("Seed 4711: the venue failed over after executing your cancel,"
+                        + " your next request was rejected, and your order to buy 10 ACME is still open:"
+                        + " your last attempt to cancel it did not get through.");
     }
 
     private static ShrunkFailure shrunk(Predicate<Trial> fails) {

@@ -19,25 +19,27 @@ public final class RecordingOptions {
             names = "--replay",
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Plays a recording in place of the crowd: ITCH, LOBSTER, DBN, Bitstamp or Binance.")
+            description =
+                    "Replays a recording instead of simulating traders: ITCH, LOBSTER, DBN, Bitstamp or" + " Binance.")
     private List<Path> files = List.of();
 
     @Option(
             names = "--date",
             paramLabel = "YYYY-MM-DD",
-            description = "Date of a recording of ITCH or LOBSTER (default: from the file's name).")
+            description = "Date of an ITCH or LOBSTER recording (default: from the file name).")
     private @Nullable String date;
 
     @Option(
             names = "--symbol",
             paramLabel = "SYMBOL",
-            description = "Symbol of a file that has none, such as one of Bitstamp (default: from the file's name).")
+            description =
+                    "Symbol for files that do not include one, such as Bitstamp's (default: from the file" + " name).")
     private @Nullable String symbol;
 
     @Option(
             names = "--max-ratio",
             paramLabel = "N",
-            description = "How many times its size a compressed recording may unpack to (default: 200).")
+            description = "Maximum decompression ratio for a recording (default: 200).")
     private @Nullable String maxRatio;
 
     /** Whether there is a recording. */

@@ -30,11 +30,12 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "sandbox",
         description = {
-            "Runs an exchange for tests of trading programs.",
+            "Runs a simulated exchange for testing trading bots.",
             "It keeps nothing on disk, and prints its address and keys when it is ready.",
-            "With a program, it runs that in a sealed network, in which Binance's and Alpaca's addresses lead to the"
-                    + " sandbox and nothing else answers, and ends with the program's exit code.",
-            "The program cannot see other processes. Its file changes are listed and discarded on exit."
+            "Given a command, it runs the bot in an isolated network that routes Binance and"
+                    + " Alpaca hosts to the sandbox and blocks everything else, and exits with the bot's"
+                    + " exit code.",
+            "The bot cannot see other processes. Its file changes are listed and discarded on exit."
         })
 public final class SandboxCommand implements Callable<Integer> {
     private static final int USUAL_PORT = 8080;
@@ -42,14 +43,14 @@ public final class SandboxCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(paramLabel = "PROGRAM", description = "A trading program and its arguments, after --.")
+    @Parameters(paramLabel = "PROGRAM", description = "The command that starts the bot, after --.")
     private List<String> program = List.of();
 
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "Port of HTTP. FIX and the binary protocol get the next two, or with 0 free ones"
-                    + " (default: 8080, or 0 with a program).")
+            description = "HTTP port. FIX and the binary protocol use the next two, and 0 picks free ports"
+                    + " (default: 8080, or 0 with a bot).")
     private @Nullable Integer port;
 
     @Option(names = "--host", paramLabel = "HOST", description = "Address to listen on (default: 127.0.0.1).")
@@ -58,22 +59,24 @@ public final class SandboxCommand implements Callable<Integer> {
     @Option(
             names = "--seed",
             paramLabel = "NUMBER",
-            description = "Decides all chance in the market (default: a random one, which is printed).")
+            description = "Seed for the simulated market (default: random, printed at startup).")
     private @Nullable Long seed;
 
-    @Option(names = "--paused", description = "Begins with a clock that stands still, also after a reset.")
+    @Option(names = "--paused", description = "Pauses the market clock at startup and after each reset.")
     private boolean paused;
 
-    @Option(names = "--json", description = "Prints address and keys as one line of JSON, and nothing else.")
+    @Option(names = "--json", description = "Prints only the address and keys, as one line of JSON.")
     private boolean json;
 
-    @Option(names = "--until-eof", description = "Ends when standard input closes, so that it ends with its parent.")
+    @Option(
+            names = "--until-eof",
+            description = "Exits when standard input closes, so that the sandbox stops with its parent process.")
     private boolean untilEof;
 
     @Option(
             names = "--write",
             paramLabel = "PATH",
-            description = "Keeps the program's changes to this file or folder. '/' turns file isolation off.")
+            description = "Keeps the bot's changes to this file or directory. '/' turns file isolation off.")
     private List<String> write = List.of();
 
     @Mixin
@@ -88,7 +91,7 @@ public final class SandboxCommand implements Callable<Integer> {
             return runProgram();
         }
         if (network.isGiven() || !write.isEmpty()) {
-            throw new IllegalArgumentException("--allow, --write and --unsealed need a program after --");
+            throw new IllegalArgumentException("--allow, --write and --unsealed require a command after --");
         }
         Sandbox sandbox = start(USUAL_PORT);
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
@@ -134,15 +137,16 @@ public final class SandboxCommand implements Callable<Integer> {
                 .originalArgs()
                 .contains("--")) {
             throw new IllegalArgumentException(
-                    "a program must follow --, as in 'bourse sandbox -- " + program.getFirst() + "'");
+                    "the bot's command must follow --, as in 'bourse sandbox -- " + program.getFirst() + "'");
         }
         if (json || untilEof) {
             throw new IllegalArgumentException(
-                    "--json and --until-eof are not allowed with a program, which has the input and the output");
+                    "--json and --until-eof are not allowed with a bot, because the bot uses standard"
+                            + " input and output");
         }
         if (Program.run("sh", "-c", "command -v -- \"$0\"", program.getFirst()).code() != 0) {
             throw new IllegalArgumentException(
-                    "the program must be in the PATH or be an executable file, but is '" + program.getFirst() + "'");
+                    "the command must be on the PATH or be an executable file, but is '" + program.getFirst() + "'");
         }
         ProgramNetwork.Opener opener = network.read(this::tell);
         WritablePaths writable = WritablePaths.of(write);
@@ -163,7 +167,7 @@ public final class SandboxCommand implements Callable<Integer> {
     private int runIsolated(Sandbox sandbox, SealedNetwork sealed, WritablePaths writable)
             throws IOException, InterruptedException {
         if (writable.contains(Path.of("/"))) {
-            tell("Warning: with --write /, the program changes your real files.");
+            tell("Warning: with --write /, the bot changes your real files.");
             return ForegroundProgram.runInNewSession(prepare(sandbox, sealed), sealed);
         }
         FileChanges changes = sealed.isolateFiles(program, writable);
@@ -171,14 +175,14 @@ public final class SandboxCommand implements Callable<Integer> {
                 + " MB) and are discarded on exit.");
         writable.existing().stream()
                 .filter(Files::isRegularFile)
-                .forEach(file -> tell("The program can write " + file
-                        + ", but needs --write for its folder to replace or delete it."));
+                .forEach(file -> tell("The bot can write " + file
+                        + ", but needs --write for its directory to replace or delete it."));
         int code = ForegroundProgram.runInNewSession(prepare(sandbox, sealed), sealed);
         sealed.killAll();
         changes.saveWritable();
         List<String> discarded = changes.discarded();
         if (!discarded.isEmpty()) {
-            tell("Discarded these file changes. To keep a path next time, give --write PATH.");
+            tell("Discarded these file changes. To keep a path next time, use --write PATH.");
             discarded.forEach(line -> tell("  " + line));
         }
         return code;
@@ -188,7 +192,7 @@ public final class SandboxCommand implements Callable<Integer> {
         ProcessBuilder command = opened.program(program);
         command.environment().putAll(sandbox.environment());
         command.environment().put("BOURSE_TOKEN", sandbox.token());
-        tell("The program trades as " + sandbox.traders().getFirst().name() + " with the seed "
+        tell("The bot trades as " + sandbox.traders().getFirst().name() + " with seed "
                 + sandbox.market().seed() + ". Watch it at " + sandbox.url() + "/#token=" + sandbox.token());
         return command;
     }
@@ -211,7 +215,7 @@ public final class SandboxCommand implements Callable<Integer> {
         out.println("Token    " + sandbox.token());
         out.println("Seed     " + sandbox.market().seed());
         out.println("Ports    " + sandbox.fixPort() + " for FIX, " + sandbox.binaryPort() + " for the binary protocol");
-        out.println("Page     " + sandbox.url() + "/#token=" + sandbox.token());
+        out.println("Web UI   " + sandbox.url() + "/#token=" + sandbox.token());
         out.println();
         out.println("The sandbox is ready at " + sandbox.url());
     }

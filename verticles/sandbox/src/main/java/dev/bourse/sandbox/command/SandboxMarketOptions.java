@@ -28,36 +28,38 @@ public final class SandboxMarketOptions implements AutoCloseable {
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
-            description = "Instruments, calendar, crowd, events and traders in YAML.")
+            description = "YAML file that defines the instruments, calendar, simulated traders, events and accounts.")
     private @Nullable Path scenario;
 
     @Option(
             names = "--exchange-info",
             paramLabel = "FILE",
-            description = "Lists the pairs and filters of a saved answer of Binance's exchangeInfo.")
+            description = "Loads pairs and filters from a saved Binance exchangeInfo response.")
     private @Nullable Path exchangeInfo;
 
     @Option(
             names = "--bars",
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Lists the US stocks of these files, whose bars are their past.")
+            description = "Loads US stocks and their price history from these bar files.")
     private List<Path> bars = List.of();
 
-    @Option(names = "--empty", description = "Has no crowd, for tests that place both sides themselves.")
+    @Option(
+            names = "--empty",
+            description = "Runs without simulated traders, for tests that place both sides of a trade.")
     private boolean empty;
 
     @Option(
             names = "--speed",
             paramLabel = "FACTOR",
-            description = "Seconds of the market in one of the wall clock, 0.01 to 1000 (default: 1).")
+            description = "Market clock speed as a multiple of real time, 0.01 to 1000 (default: 1).")
     private BigDecimal speed = BigDecimal.ONE;
 
     @Option(
             names = "--symbols",
             paramLabel = "SYMBOL",
             split = ",",
-            description = "Only these instruments of a recording, of --exchange-info or of --bars (default: all).")
+            description = "Instruments to load from --replay, --exchange-info or --bars (default: all).")
     private List<String> symbols = List.of();
 
     @Mixin
@@ -70,8 +72,7 @@ public final class SandboxMarketOptions implements AutoCloseable {
         SandboxOptions options = withSpeed();
         if (!bars.isEmpty()) {
             if (exchangeInfo != null || recorded.hasFiles()) {
-                throw new IllegalArgumentException(
-                        "--bars is not allowed with --exchange-info or --replay, give one of them");
+                throw new IllegalArgumentException("--bars is not allowed with --exchange-info or --replay");
             }
             UserBars read = UserBars.read(bars, recorded.fileOptions(), symbols, this::tell);
             options = options.withScenario(SandboxScenario.ofBars(read, Optional.ofNullable(scenario)));
@@ -91,7 +92,7 @@ public final class SandboxMarketOptions implements AutoCloseable {
             return empty ? options.withEmptyMarket() : options;
         }
         if (empty) {
-            throw new IllegalArgumentException("--empty is not allowed with --replay, give one of them");
+            throw new IllegalArgumentException("--empty is not allowed with --replay");
         }
         recording = recorded.open(symbols);
         return options.withRecording(recording);

@@ -14,12 +14,12 @@ public final class SealOptions {
     @Option(
             names = "--allow",
             paramLabel = "HOST:PORT",
-            description = "Lets the program reach a server outside, such as its database.")
+            description = "Lets the bot reach an external server, such as its database.")
     private List<String> allowed = List.of();
 
     @Option(
             names = "--unsealed",
-            description = "Runs the program without isolation. It must take its address from BOURSE_URL.")
+            description = "Runs the bot without isolation. It must read the sandbox address from BOURSE_URL.")
     private boolean unsealed;
 
     /** Whether the program can reach anything outside. */
@@ -35,15 +35,15 @@ public final class SealOptions {
     public ProgramNetwork.Opener read(Consumer<String> out) {
         if (unsealed) {
             if (!allowed.isEmpty()) {
-                throw new IllegalArgumentException("--allow is not allowed with --unsealed, give one of them");
+                throw new IllegalArgumentException("--allow is not allowed with --unsealed");
             }
-            out.accept("Warning: the program is not sealed off. Unless it uses BOURSE_URL, it trades at the real venue."
-                    + " It can also kill your other processes and change your real files.");
+            out.accept("Warning: the bot is not isolated. Unless it uses BOURSE_URL, it trades at the real"
+                    + " venue. It can also kill your other processes and change your real files.");
             return ProgramNetwork.UNSEALED;
         }
         List<HostPort> servers = allowed.stream().map(SealOptions::server).toList();
-        servers.forEach(server -> out.accept("Warning: the program can reach " + server
-                + ", and will write invented trades there. Do not let it be the database of your real trades."));
+        servers.forEach(server -> out.accept("Warning: the bot can reach " + server
+                + ", and will write simulated trades there. Do not use your production database."));
         Set<String> told = ConcurrentHashMap.newKeySet();
         return sandbox -> SealedNetwork.open(sandbox, servers, notice -> {
             if (told.add(notice)) {

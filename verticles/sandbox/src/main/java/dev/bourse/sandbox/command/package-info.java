@@ -1,4 +1,7 @@
-/** The command that runs a sandbox. Options flow in, and its address and keys flow out. */
+/**
+ * The {@code bourse sandbox} command. It starts a sandbox from command-line options, then either prints its address and
+ * keys or runs a bot against it.
+ */
 @NullMarked
 package dev.bourse.sandbox.command;
 

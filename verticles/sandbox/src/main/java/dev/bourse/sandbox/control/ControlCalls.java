@@ -109,7 +109,7 @@ public final class ControlCalls {
                 && !MessageDigest.isEqual(given.getBytes(StandardCharsets.UTF_8), authorization)) {
             throw Problem.of(
                             ErrorCode.NOT_AUTHENTICATED,
-                            "The call needs the header 'Authorization: Bearer TOKEN' with the token of the sandbox")
+                            "This endpoint requires the sandbox token in the header 'Authorization: Bearer TOKEN'")
                     .field("Authorization");
         }
         Future<Reply> reply = operation.equals("session") ? signIn(context) : operations.answer(operation, context);

@@ -1,6 +1,6 @@
 /**
- * The HTTP calls that drive a sandbox. Requests with the token flow in, and the state after each call flows out. A real
- * market has neither this code nor its contract.
+ * The sandbox's HTTP control API. It accepts requests that carry the sandbox token and responds with the resulting
+ * state. A real market does not serve these endpoints.
  */
 @NullMarked
 package dev.bourse.sandbox.control;

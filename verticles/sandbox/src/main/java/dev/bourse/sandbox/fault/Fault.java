@@ -52,7 +52,7 @@ public record Fault(
         ScriptItem item = given.completedBy(defaults);
         Ending ending = item.has("ending") ? item.choice("ending", List.of(Ending.values())) : Ending.ERROR;
         if (ending == Ending.SILENCE && given.has("duration")) {
-            throw given.invalid("duration", "absent, because the ending silence lasts for ever");
+            throw given.invalid("duration", "omitted when ending is silence, which never times out");
         }
         return new Fault(
                 kind,
@@ -112,11 +112,11 @@ public record Fault(
     public String subject() {
         return switch (on) {
             case ORDER, CANCEL, REPLACE, QUERY, REQUEST -> "your " + on.wireName();
-            case MARKET_QUERY -> "your query of the market";
-            case REPORT -> "a report of your order";
-            case FILL -> "the report of a fill";
-            case UPDATE, BOOK -> "an update of the market";
-            case START -> "your start";
+            case MARKET_QUERY -> "your market data query";
+            case REPORT -> "an order report";
+            case FILL -> "a fill report";
+            case UPDATE, BOOK -> "a market data update";
+            case START -> "your bot's startup";
         };
     }
 }

@@ -9,8 +9,8 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * A type of fault, as scripts, the search and the referee see it. Each type is one stateless class in the package
- * {@code kinds}, which also holds its effect. The classes are registered as services, in any order.
+ * A fault type, as used by scripts, the search and the referee. Each type is a stateless class in the {@code kinds}
+ * package that also implements the effect. Types are registered with {@link ServiceLoader}, in any order.
  */
 public abstract class FaultKind {
     private final FaultSpec spec;
@@ -40,7 +40,7 @@ public abstract class FaultKind {
                 .orElseThrow(() -> new IllegalArgumentException("no fault is named " + name));
     }
 
-    /** Begins the declaration of a type with its name in scripts. */
+    /** Starts declaring a fault type. The name is the one used in scripts, such as {@code lost-answer}. */
     protected static FaultSpec fault(String name) {
         return new FaultSpec(name);
     }
@@ -63,7 +63,7 @@ public abstract class FaultKind {
         return spec.traits.contains(trait);
     }
 
-    /** Whether it acts on the program's process or on its clock, which only the crash test controls. */
+    /** Whether it acts on the bot's process or on its clock, which only the crash test controls. */
     public final boolean needsCrashTest() {
         return is(FaultTrait.ENDS_PROGRAM) || movesClock();
     }
@@ -76,7 +76,7 @@ public abstract class FaultKind {
         return is(FaultTrait.CLOSES_MARKET);
     }
 
-    /** Why the search does not try it with this program, or empty if it does. */
+    /** The reason why the search skips this fault for the bot, or empty if the fault applies. */
     public final Optional<String> obstacle(ProgramProfile program) {
         return spec.obstacle.apply(program);
     }
@@ -85,7 +85,7 @@ public abstract class FaultKind {
         return spec.triggers.contains(site.on()) && spec.aim.test(site);
     }
 
-    /** The fault at an event, with the values that suit a program. */
+    /** Creates the fault for the {@code nth} event (counted from 1), with field values suited to the bot. */
     public final Fault at(FaultTrigger on, int nth, ProgramProfile program) {
         Map<String, Object> item = new HashMap<>(spec.searchFields.apply(program));
         item.putAll(Map.of("on", on.wireName(), "nth", nth));
@@ -102,12 +102,12 @@ public abstract class FaultKind {
         return spec.triggers.getFirst();
     }
 
-    /** Other forms of a fault that the search tries at the same site, by the words that describe the difference. */
+    /** Variants that the search also tries at this site, keyed by a label such as "with a partial fill". */
     public Map<String, Fault> variants(Fault fault, FaultSite site) {
         return Map.of();
     }
 
-    /** Faults that hit the program's recovery from this one. The search pairs it with each of them. */
+    /** Faults that hit the bot's recovery from this one. The search pairs it with each of them. */
     public List<Fault> followUps(Fault fault, ProgramProfile program) {
         return List.of();
     }

@@ -55,8 +55,8 @@ public record FaultScript(List<Fault> faults) {
                 String field = "script[" + i + "].fault";
                 throw Problem.of(
                                 ErrorCode.INVALID_FIELD,
-                                field + " must leave the program's process and clock alone, but is '" + kind.wireName()
-                                        + "', which only bourse crashtest --faults can do")
+                                field + " must not affect the bot's process or clock, but is '" + kind.wireName()
+                                        + "', which requires bourse crashtest --faults")
                         .field(field);
             }
         }

@@ -2,7 +2,7 @@ package dev.bourse.sandbox.fault;
 
 import java.util.Set;
 
-/** An action of a program at which the search could inject a fault. */
+/** A bot action at which the search could inject a fault. */
 public record FaultSite(FaultTrigger on, Set<Trait> traits, ProgramProfile program) {
     /** What decides whether a fault can hit an action. */
     public enum Trait {
@@ -10,20 +10,20 @@ public record FaultSite(FaultTrigger on, Set<Trait> traits, ProgramProfile progr
         RESTING,
         /** It places a limit order that trades on arrival. */
         MARKETABLE_LIMIT,
-        /** It is the start of a program that sells, but no more than it has bought. */
+        /** The startup of a bot that sells, but never more than it has bought. */
         SELLS_ONLY_PURCHASES,
         STOP,
-        /** It places an order that has a stop at once, as a bracket does. */
+        /** It places an order with an attached stop, such as a bracket. */
         BRACKET,
-        /** The program has an open order in the instrument afterwards. */
+        /** The bot has an open order in the instrument afterwards. */
         WITH_ORDERS,
-        /** The program is short afterwards. */
+        /** The bot is short afterwards. */
         SHORT,
-        /** The program asks for this order, or for a list of orders, afterwards. */
+        /** The bot later queries this order or lists its orders. */
         FOLLOWED_UP,
-        /** The same query gets different answers. */
+        /** The response to this query changes over time. */
         CHANGING,
-        /** The program does it only when it has been told to stop. */
+        /** The action occurs only during shutdown. */
         PARTING
     }
 

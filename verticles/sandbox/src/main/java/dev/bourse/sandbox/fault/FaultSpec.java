@@ -59,13 +59,13 @@ public final class FaultSpec {
         return this;
     }
 
-    /** What has happened, as a clause addressed to the program's author. */
+    /** Describes what happened, as a lowercase clause without a period: "your cancel crossed a fill". */
     public FaultSpec phrase(Function<Fault, String> clause) {
         phrase = Optional.of(clause);
         return this;
     }
 
-    /** What a correct program does, in a sentence or two. */
+    /** Tells the bot's author how to fix the bug, in one or two imperative sentences. */
     public FaultSpec remedy(Function<Fault, String> advice) {
         remedy = Optional.of(advice);
         return this;
@@ -77,13 +77,16 @@ public final class FaultSpec {
         return this;
     }
 
-    /** Of faults that are due at one event, the lowest acts first. The default is 0, and ties go by script order. */
+    /** Orders faults that are due at the same event, lowest first. The default is 0, and ties use script order. */
     public FaultSpec precedence(int rank) {
         precedence = rank;
         return this;
     }
 
-    /** The search tries low numbers first, so they belong to faults that often find bugs. Ties go by name. */
+    /**
+     * Sets the search order, from 1 (first) to 100. Use low numbers for faults that often find bugs. Ties are sorted by
+     * name.
+     */
     public FaultSpec priority(int rank) {
         priority = rank;
         return this;
@@ -95,7 +98,7 @@ public final class FaultSpec {
         return this;
     }
 
-    /** Excludes programs from the search, with a reason that completes "Not tried, because". */
+    /** Excludes bots from the search, with a reason that completes "Not tried, because". */
     public FaultSpec skippedIf(Predicate<ProgramProfile> unsuitable, String reason) {
         obstacle = program -> Optional.of(reason).filter(_ -> unsuitable.test(program));
         return this;
@@ -107,12 +110,12 @@ public final class FaultSpec {
         return this;
     }
 
-    /** Makes the fault last so long in the search that a program on a busy machine runs into it. */
+    /** Extends the duration to 2 s in the search, so that a bot on a busy machine still encounters the fault. */
     public FaultSpec longerInSearch() {
         return searchedWith(_ -> Map.of("duration", "2s"));
     }
 
-    /** Its position, from 1, in the draw of {@link FaultScript#ofSeed}. Adding a slot changes every existing seed. */
+    /** Sets the fault's slot, from 1, in {@link FaultScript#ofSeed}. Adding a slot changes every existing seed. */
     public FaultSpec seedSlot(int slot) {
         seedSlot = slot;
         return this;

@@ -149,9 +149,9 @@ public final class ProgramLog {
             case ORDER -> terms.isEmpty() ? "place orders" : terms;
             case CANCEL -> words("cancel", order.isEmpty() ? "orders" : order, labelled("in ", request.symbol()));
             case REPLACE -> words("replace", order, labelled("with ", terms));
-            case QUERY -> words("ask about", order.isEmpty() ? "the account" : order);
-            case MARKET_QUERY -> words("ask about the market", labelled("in ", request.symbol()));
-            case TIME -> "ask for the time";
+            case QUERY -> words("query", order.isEmpty() ? "the account" : order);
+            case MARKET_QUERY -> words("query market data", labelled("for ", request.symbol()));
+            case TIME -> "query the server time";
             case OTHER -> request.name();
         };
         return new Activity(sent.micros(), text, request.symbol(), request.name(), outcome, message);

@@ -89,7 +89,7 @@ record ScriptItem(String path, Map<?, ?> fields) {
         } catch (IllegalArgumentException ignored) {
             // The error thrown below covers this case.
         }
-        throw invalid(name, "a time with its unit of up to 1h, such as 300ms");
+        throw invalid(name, "a duration of up to 1h, such as 300ms");
     }
 
     Problem invalid(String name, String allowed) {

@@ -1,6 +1,6 @@
 /**
- * The faults that a client can ask for, as plain values. A seed or a document becomes a script, and a schedule says
- * which of its faults an event makes due. What then passed between the client and the venue is its transcript.
+ * Fault definitions, scripts and transcripts. A script is parsed or generated from a seed, and its schedule decides
+ * which faults each event triggers. The transcript records the traffic between the client and the venue.
  */
 @NullMarked
 package dev.bourse.sandbox.fault;

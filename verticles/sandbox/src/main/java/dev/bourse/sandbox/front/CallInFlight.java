@@ -236,7 +236,7 @@ public final class CallInFlight {
             case SILENCE ->
                 end(Outcome.UNKNOWN, () -> {
                     call.leaveUnanswered();
-                    return "no answer";
+                    return "no response";
                 });
         }
     }
@@ -262,7 +262,7 @@ public final class CallInFlight {
     public void disconnect() {
         end(Outcome.UNKNOWN, () -> {
             call.disconnect();
-            return "the connection broke";
+            return "the connection dropped";
         });
     }
 
@@ -274,7 +274,8 @@ public final class CallInFlight {
         venue.record(
                 awaited
                         ? new TranscriptEntry.Received(micros, number, outcome, text)
-                        : new TranscriptEntry.Received(micros, number, Outcome.UNKNOWN, "the connection had ended"));
+                        : new TranscriptEntry.Received(
+                                micros, number, Outcome.UNKNOWN, "the connection was already closed"));
     }
 
     /** The text for the transcript. Results of non-trading calls are left out, because they can contain secrets. */

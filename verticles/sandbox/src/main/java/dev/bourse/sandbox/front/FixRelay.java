@@ -250,7 +250,7 @@ final class FixRelay extends ClientStream {
         client.close();
         backend.close();
         while (!unanswered.isEmpty()) {
-            unanswered.removeFirst().answered.fail("the connection has ended");
+            unanswered.removeFirst().answered.fail("the connection is closed");
         }
     }
 
@@ -293,7 +293,7 @@ final class FixRelay extends ClientStream {
             } else if (isOpen()) {
                 sent = movedUp(session.forVenue(request));
             } else {
-                return Future.failedFuture("the connection has ended");
+                return Future.failedFuture("the connection is closed");
             }
             if (unanswered.size() == MAX_UNANSWERED) {
                 unanswered.removeFirst();
@@ -354,12 +354,12 @@ final class FixRelay extends ClientStream {
         public String fail(VenueError error, Duration retryAfter) {
             if (headers == null) {
                 abort();
-                return "the connection broke";
+                return "the connection dropped";
             }
             if (error == VenueError.TIMEOUT) {
                 // FIX has no message for an unknown outcome.
                 leaveUnanswered();
-                return "no answer";
+                return "no response";
             }
             String reason = FixWireFormat.reason(error, retryAfter);
             sendInTurn(framed(FixWireFormat.rejection(request, error, session).put(Text.FIELD, reason)));

@@ -468,7 +468,7 @@ public final class Front extends VerticleBase {
             var _ = new URI(routing.request().uri());
         } catch (URISyntaxException malformed) {
             // Vert.x's client would neither connect nor fail.
-            throw Problem.of(ErrorCode.MALFORMED_REQUEST, "The address cannot be read: " + malformed.getReason());
+            throw Problem.of(ErrorCode.MALFORMED_REQUEST, "The URL is malformed: " + malformed.getReason());
         }
         WebSocketConnectOptions target = new WebSocketConnectOptions()
                 .setHost(Backends.HOST)
@@ -504,7 +504,7 @@ public final class Front extends VerticleBase {
                             ? failure
                             : Problem.of(
                                     ErrorCode.UNAVAILABLE,
-                                    "The sandbox cannot pass the request on: " + failure.getMessage()));
+                                    "The sandbox cannot forward the request: " + failure.getMessage()));
         }
     }
 

@@ -9,8 +9,9 @@ import io.vertx.core.Future;
 import java.util.function.BooleanSupplier;
 
 /**
- * A type of fault with its effect. It overrides the hooks that it needs, which are listed in the order of a request's
- * life. They run on the front's context whenever the fault is due, until one of them fires it.
+ * The base class for implementing a fault. Override the hooks that you need, which are listed in request lifecycle
+ * order. They run on the front's Vert.x context, so they must not block, and are called whenever the fault is due until
+ * one of them fires it.
  */
 public abstract class InjectedFault extends FaultKind {
     protected InjectedFault(FaultSpec spec) {
@@ -34,7 +35,7 @@ public abstract class InjectedFault extends FaultKind {
     /** Called once when a script with this type is set, so that it can watch requests at which it is not due. */
     protected void arm(FaultInjector venue) {}
 
-    /** Returns true if it keeps the request from the venue, and ends the call itself. */
+    /** Return true to stop the request from reaching the venue. The fault must then complete the call itself. */
     protected boolean intercept(Fault fault, CallInFlight call) {
         return false;
     }
@@ -49,17 +50,20 @@ public abstract class InjectedFault extends FaultKind {
         return Future.succeededFuture();
     }
 
-    /** Returns true if it ends an accepted call itself, in place of the normal response. */
+    /** Return true if the fault completes an accepted call itself, replacing the normal response. */
     protected boolean respond(Fault fault, CallInFlight call, VenueAnswer answer) {
         return false;
     }
 
-    /** A forwarded call has ended, with any outcome. Returns true to defer other such faults to the next event. */
+    /**
+     * Called after a forwarded call completes, with any outcome. Return true to defer other faults that use this hook
+     * to the next event.
+     */
     protected boolean afterResponse(Fault fault, CallInFlight call) {
         return false;
     }
 
-    /** An accepted call has ended. */
+    /** Called after an accepted call completes. */
     protected void afterAcceptance(Fault fault, CallInFlight call, VenueAnswer answer) {}
 
     /** Acts on the connection that is about to carry a message, even during a gap. */

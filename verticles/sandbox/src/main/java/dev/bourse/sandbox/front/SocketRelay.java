@@ -108,7 +108,7 @@ final class SocketRelay extends ClientStream {
             }
         }
         while (!unanswered.isEmpty()) {
-            unanswered.removeFirst().answered.fail("the connection has ended");
+            unanswered.removeFirst().answered.fail("the connection is closed");
         }
     }
 
@@ -210,7 +210,7 @@ final class SocketRelay extends ClientStream {
         @Override
         public Future<VenueAnswer> forward() {
             if (backend.isClosed() || !(isOpen() || postponed)) {
-                answered.fail("the connection has ended");
+                answered.fail("the connection is closed");
                 return answered.future();
             }
             if (unanswered.size() == MAX_UNANSWERED) {

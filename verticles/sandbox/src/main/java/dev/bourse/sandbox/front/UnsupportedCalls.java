@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 final class UnsupportedCalls {
     private static final int MAX_CALLS = 100;
     private static final int MAX_LENGTH = 200;
-    private static final String OTHERS = "further calls";
+    private static final String OTHERS = "other requests";
 
     /** A client can put a key into a path, or into the name of a stream. No name of a call has so long a word. */
     private static final Pattern KEY = Pattern.compile("[A-Za-z0-9]{32,}");

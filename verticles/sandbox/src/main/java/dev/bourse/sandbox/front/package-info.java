@@ -1,7 +1,7 @@
 /**
- * The addresses of a sandbox, which stay while the groups behind them are replaced. All that a trader sends and gets
- * passes its {@code FaultInjector}, in which each fault is written once. A relay for each transport moves the messages,
- * and a dialect for each API recognises them and writes its errors, so the APIs themselves contain no code for faults.
+ * The proxy that keeps a sandbox's addresses stable across resets and injects faults. A relay for each transport passes
+ * a trader's traffic through a {@code FaultInjector}, and a wire format for each API classifies messages and encodes
+ * errors. The APIs themselves contain no fault injection code.
  */
 @NullMarked
 package dev.bourse.sandbox.front;

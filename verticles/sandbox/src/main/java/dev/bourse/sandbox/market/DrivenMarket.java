@@ -158,8 +158,8 @@ public final class DrivenMarket {
         if (!remembers || exchange.commands() > MAX_REPLAYED_COMMANDS) {
             throw Problem.of(
                     ErrorCode.CONFLICT,
-                    "The market has run too long to be saved. The limits are " + MAX_INPUTS
-                            + " commands of clients and " + MAX_REPLAYED_COMMANDS + " in all. Reset it first");
+                    "The market has run too long to be saved. The limits are " + MAX_INPUTS + " client commands and "
+                            + MAX_REPLAYED_COMMANDS + " commands in total. Reset it first");
         }
         return new MarketInputLog(origin.seed(), origin.start(), List.copyOf(inputs), now());
     }

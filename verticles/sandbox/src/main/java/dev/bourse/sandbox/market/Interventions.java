@@ -259,7 +259,7 @@ public final class Interventions {
                                 listed.symbol().equals(symbol) && target / MAX_RISE > listed.referencePrice())) {
             throw Problem.of(
                             ErrorCode.INVALID_FIELD,
-                            "percent must not raise the price above " + MAX_RISE + " times the first price, but is "
+                            "percent must not raise the price above " + MAX_RISE + " times the initial price, but is "
                                     + percent.toPlainString())
                     .field("percent");
         }

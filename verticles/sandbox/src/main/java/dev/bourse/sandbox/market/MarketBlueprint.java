@@ -83,11 +83,12 @@ public final class MarketBlueprint {
      */
     public MarketBlueprint(SandboxScenario scenario, Counterparties counterparties, Supplier<String> credentials) {
         if (counterparties instanceof Counterparties.Recorded && scenario.hasMarket()) {
-            throw new StartFailure("a recording has its own market, so its scenario may have only start, token,"
+            throw new StartFailure("a recording defines the market, so the scenario may set only start, token,"
                     + " rateLimits, listenKeys and traders");
         }
         if (counterparties instanceof Counterparties.Absent && scenario.hasCrowd()) {
-            throw new StartFailure("an empty market has no crowd, so its scenario may have neither crowd nor events");
+            throw new StartFailure(
+                    "an empty market has no simulated traders, so the scenario must not set crowd or events");
         }
         this.scenario = scenario;
         this.counterparties = counterparties;

@@ -224,7 +224,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, On
     public Future<Void> speed(BigDecimal factor) {
         return shared != null
                 ? Future.failedFuture(
-                        Problem.of(ErrorCode.CONFLICT, "The speed is fixed while a program has the clock"))
+                        Problem.of(ErrorCode.CONFLICT, "The speed cannot change while a bot shares the market clock"))
                 : change(() -> setPace(new MarketPace(pace.paused(), factor)));
     }
 
@@ -445,7 +445,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, On
         });
         return accepted
                 ? unlessClosed(answer.future())
-                : Future.failedFuture(Problem.of(ErrorCode.OVERLOADED, "Too many commands wait for the market"));
+                : Future.failedFuture(Problem.of(ErrorCode.OVERLOADED, "The market's command queue is full"));
     }
 
     private <T> Future<T> unlessClosed(Future<T> result) {
@@ -462,7 +462,7 @@ public final class SandboxMarket implements Exchange, FollowedOutputs.Source, On
         Promise<Void> done = Promise.promise();
         return execute(() -> {
                     if (fastForward != null) {
-                        throw Problem.of(ErrorCode.CONFLICT, "Another step is under way. Wait for its answer");
+                        throw Problem.of(ErrorCode.CONFLICT, "Another step is in progress. Wait for it to finish");
                     }
                     long time = target.applyAsLong(market.now());
                     fastForward = new FastForward(time, time + forAuctions, done);

@@ -1,6 +1,6 @@
 /**
- * The core of the exchange with its order flow, in a time that calls drive. Commands of the gateways and calls that
- * drive the market flow in, and numbered outputs flow out.
+ * Runs the exchange core and its order flow on a controllable clock. It takes gateway commands and control requests,
+ * and produces sequenced outputs.
  */
 @NullMarked
 package dev.bourse.sandbox.market;

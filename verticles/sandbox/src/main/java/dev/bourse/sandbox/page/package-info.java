@@ -1,6 +1,6 @@
 /**
- * The page of a sandbox, with the analysis behind it. Trades, candles and news of one market flow in, and browsers and
- * the analysis API are served. Nothing of it runs before somebody asks for it.
+ * The sandbox's web UI and signal pipeline, both started on first use. They consume the market's trades, bars and news,
+ * and serve browsers and the analysis API.
  */
 @NullMarked
 package dev.bourse.sandbox.page;

@@ -1,6 +1,6 @@
 /**
- * What the programs of a sandbox have earned. The executions of the traders' accounts flow in from the gateway's model,
- * and a profit for each currency flows out to the control calls.
+ * Tracks each bot's profit and loss. It reads executions from the gateway's model and reports a total per currency to
+ * the control API.
  */
 @NullMarked
 package dev.bourse.sandbox.profit;

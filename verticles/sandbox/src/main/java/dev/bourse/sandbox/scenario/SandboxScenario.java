@@ -80,7 +80,7 @@ public record SandboxScenario(
 
     /** The same with other pairs in place of all instruments. */
     public static SandboxScenario of(VenuePairs pairs) {
-        return ScenarioFile.parse("the usual scenario", "{}", new SandboxSections(pairs, UserBars.NONE));
+        return ScenarioFile.parse("the default scenario", "{}", new SandboxSections(pairs, UserBars.NONE));
     }
 
     /**
@@ -97,7 +97,7 @@ public record SandboxScenario(
     public static SandboxScenario ofBars(UserBars bars, Optional<Path> file) {
         SandboxSections sections = new SandboxSections(VenuePairs.USUAL, bars);
         return file.map(path -> ScenarioFile.read(path, sections))
-                .orElseGet(() -> ScenarioFile.parse("the usual scenario", "{}", sections));
+                .orElseGet(() -> ScenarioFile.parse("the default scenario", "{}", sections));
     }
 
     /** Reads the text of a file like {@link #read}, with the usual pairs. */

@@ -81,7 +81,7 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
             return pairs.stocks();
         }
         Map<String, CrowdStock> stocks = new LinkedHashMap<>();
-        SandboxScenario.parse("the usual instruments", USUAL_INSTRUMENTS)
+        SandboxScenario.parse("the default instruments", USUAL_INSTRUMENTS)
                 .crowd()
                 .stocks()
                 .forEach(stock -> stocks.put(stock.symbol(), stock));
@@ -117,7 +117,7 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
         }
         Stream.of("tick", "lot", "quote", "feeAsset", "filters")
                 .filter(fields::has)
-                .forEach(name -> fields.fault(name, name + " is not allowed with usStock, give one of them"));
+                .forEach(name -> fields.fault(name, name + " is not allowed with usStock"));
         return UsStocks.of(read);
     }
 
@@ -148,11 +148,11 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
                                 name, Optional.empty(), Optional.empty(), Optional.empty(), FaultScript.NONE))
                         .toList();
         if (top.has("instruments") && pairs.isNarrowed()) {
-            top.fault("instruments", "instruments is not allowed with --symbols, give one of them");
+            top.fault("instruments", "instruments is not allowed with --symbols");
         }
         boolean hasBars = !bars.equals(UserBars.NONE);
         if (top.has("instruments") && hasBars) {
-            top.fault("instruments", "instruments is not allowed with --bars, give one of them");
+            top.fault("instruments", "instruments is not allowed with --bars");
         }
         boolean hasCrowd = top.has("crowd") || top.has("events");
         return new SandboxScenario(
@@ -178,7 +178,8 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
         bars.firstStart()
                 .filter(first -> start.filter(first::isAfter).isPresent())
                 .ifPresent(first -> top.fault(
-                        "start", "start must be after the bars, from " + first + " on, but is " + start.orElseThrow()));
+                        "start",
+                        "start must be after the last bar (" + first + " or later), but is " + start.orElseThrow()));
         return start;
     }
 
@@ -196,13 +197,15 @@ final class SandboxSections implements ScenarioFile.Extension<SandboxScenario> {
     private TraderSpec trader(ScenarioFields fields) {
         fields.require("name");
         Optional<String> name = fields.text(
-                "name", "(?!operator$)[a-z][a-z0-9-]{2,31}", "3 to 32 small letters, digits or '-', but not operator");
+                "name",
+                "(?!operator$)[a-z][a-z0-9-]{2,31}",
+                "3 to 32 lowercase letters, digits or '-', but not operator");
         Optional<String> key = credential(fields, "key", SHORTEST_KEY);
         if (name.isPresent() && !names.add(name.get())) {
-            fields.fault("name", name.get() + " is listed twice, list each trader once");
+            fields.fault("name", name.get() + " is listed twice, but trader names must be unique");
         }
         if (key.isPresent() && !keys.add(key.get())) {
-            fields.fault("key", "another trader has the same key, give each its own");
+            fields.fault("key", "another trader has the same key, but keys must be unique");
         }
         TraderSpec trader = new TraderSpec(
                 name.orElse(""),

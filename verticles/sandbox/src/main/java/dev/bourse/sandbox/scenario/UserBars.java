@@ -72,9 +72,8 @@ public final class UserBars {
         try (Recording recording = Recording.read(files, options, instruments, ReadListener.NONE)) {
             FeedReport report = recording.report();
             if (report.rejections() > 0) {
-                notes.accept(
-                        "--bars: " + report.rejections() + " of " + report.records() + " rows are left out, such as "
-                                + report.newestRejections().getLast());
+                notes.accept("--bars: skipped " + report.rejections() + " of " + report.records() + " rows, such as "
+                        + report.newestRejections().getLast());
             }
             Map<Integer, Series> wanted = new HashMap<>();
             recording.universe().instruments().stream()
@@ -88,12 +87,13 @@ public final class UserBars {
         }
         for (String symbol : symbols) {
             if (!bySymbol.containsKey(symbol)) {
-                throw new IllegalArgumentException("--symbols must be those of --bars, but include " + symbol);
+                throw new IllegalArgumentException(
+                        "--symbols must list only symbols found in --bars, but includes " + symbol);
             }
         }
         if (bySymbol.isEmpty() || bySymbol.size() > CrowdScenario.MAX_STOCKS) {
-            throw new IllegalArgumentException("--bars must have the bars of 1 to " + CrowdScenario.MAX_STOCKS
-                    + " stocks, but has those of " + bySymbol.size());
+            throw new IllegalArgumentException("--bars must contain 1 to " + CrowdScenario.MAX_STOCKS
+                    + " stocks, but contains " + bySymbol.size());
         }
         bySymbol.forEach(UserBars::check);
         notes.accept("--bars lists " + VenuePairs.some(bySymbol.keySet()));
@@ -102,7 +102,7 @@ public final class UserBars {
 
     private static void check(String symbol, List<Bar> bars) {
         if (!symbol.matches(SandboxSections.ASSET) || symbol.equals(UsStocks.CURRENCY)) {
-            throw new IllegalArgumentException("a symbol of --bars must be " + SandboxSections.AN_ASSET
+            throw new IllegalArgumentException("a symbol in --bars must be " + SandboxSections.AN_ASSET
                     + ", and not USD, but is " + symbol + ". Choose others with --symbols");
         }
         BigDecimal close = lastClose(bars);

@@ -31,7 +31,7 @@ public final class VenuePairs {
     /** The usual pairs of all dialects. */
     public static final VenuePairs USUAL = new VenuePairs(
             Dialects.ALL.stream().flatMap(each -> each.usualPairs().stream()).toList(),
-            new Notes("the usual pairs"),
+            new Notes("the default pairs"),
             /* narrowed= */ false);
 
     private static final int MAX_BYTES = 64 << 20;
@@ -128,9 +128,9 @@ public final class VenuePairs {
         List<JsonObject> described = Dialects.ALL.stream()
                 .flatMap(dialect -> dialect.readPairs(answer, wanted, notes).stream())
                 .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException(file
-                        + " must be an answer of exchangeInfo with symbols and their filters, but is "
-                        + ScenarioFields.shown(answer.getString("msg", answer.encode()))));
+                .orElseThrow(() -> new IllegalArgumentException(
+                        file + " must be an exchangeInfo response with symbols and their filters, but is "
+                                + ScenarioFields.shown(answer.getString("msg", answer.encode()))));
         if (described.size() > MAX_PAIRS) {
             throw new IllegalArgumentException(file + " must have at most " + MAX_PAIRS + " pairs, but has "
                     + described.size() + ". Choose some with --symbols");
@@ -150,12 +150,12 @@ public final class VenuePairs {
         try (InputStream in = Files.newInputStream(file)) {
             byte[] bytes = in.readNBytes(MAX_BYTES + 1);
             if (bytes.length > MAX_BYTES) {
-                throw new IllegalArgumentException(file + " is too large for a list of pairs, the limit is 64 MiB");
+                throw new IllegalArgumentException(file + " is too large: the maximum for --exchange-info is 64 MiB");
             }
             return new JsonObject(Buffer.buffer(bytes));
         } catch (DecodeException noObject) {
             throw new IllegalArgumentException(
-                    file + " must be one whole JSON object, as exchangeInfo answers it", noObject);
+                    file + " must be a complete JSON object, as returned by exchangeInfo", noObject);
         } catch (IOException unreadable) {
             String reason = Files.exists(file) ? " cannot be read: " + unreadable.getMessage() : " does not exist";
             throw new IllegalArgumentException("the exchange info " + file + reason, unreadable);
@@ -186,7 +186,7 @@ public final class VenuePairs {
         if (faults.isEmpty()) {
             pairs.put(symbol, new Pair(symbol, instrument.currency(), instrument.tick(), instrument.lot(), terms));
         } else {
-            notes.accept("left out, because " + faults.getFirst().replaceFirst(", but is .*", ""), symbol);
+            notes.accept("skipped because " + faults.getFirst().replaceFirst(", but is .*", ""), symbol);
         }
     }
 
@@ -200,14 +200,14 @@ public final class VenuePairs {
             List<String> known = PairFilters.FIELDS.get(type);
             if (known == null) {
                 filters.remove(type);
-                notes.accept("not obeyed are the filters", type);
+                notes.accept("ignored unsupported filters", type);
                 continue;
             }
             JsonObject filter = filters.getJsonObject(type);
             for (String field : List.copyOf(filter.fieldNames())) {
                 if (!known.contains(field)
                         && !String.valueOf(filter.remove(field)).matches("|0|false|null")) {
-                    notes.accept("not obeyed are the filters", type + "." + field);
+                    notes.accept("ignored unsupported filters", type + "." + field);
                 }
             }
         }
@@ -225,7 +225,7 @@ public final class VenuePairs {
     private CrowdStock stock(Pair pair, CoinPrices prices, Optional<CrowdStock.Cross> cross) {
         double price = prices.of(pair.base()) / prices.of(pair.quote());
         if (price < pair.lowest() || price > pair.highest()) {
-            notes.accept("prices do not agree with those of other pairs, because of PRICE_FILTER", pair.symbol());
+            notes.accept("PRICE_FILTER makes prices inconsistent with other pairs", pair.symbol());
             price = CoinPrices.suggested(pair);
         }
         double value = Math.min(CoinPrices.usualOrder(pair.base()) / prices.of(pair.quote()), MAX_ORDER_VALUE);

@@ -1,6 +1,6 @@
 /**
- * What a sandbox begins with: instruments, calendar, crowd, traders and their keys. A scenario file flows in, and
- * checked values flow out.
+ * A sandbox's initial state: instruments, calendar, simulated traders, accounts and keys. It parses scenario files into
+ * validated values.
  */
 @NullMarked
 package dev.bourse.sandbox.scenario;

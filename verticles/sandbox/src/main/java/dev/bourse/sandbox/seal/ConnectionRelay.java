@@ -64,7 +64,7 @@ final class ConnectionRelay {
     }
 
     private void refuse(String host) {
-        tell("The program looked for " + host + ", which is out of its reach.");
+        tell("The bot tried to reach " + host + ", which is blocked.");
     }
 
     /** Starts to accept the connections of a route. */
@@ -95,9 +95,9 @@ final class ConnectionRelay {
         } catch (IOException failure) {
             // Clients that reject a certificate do not say so in one way. Later, it is a program that was killed.
             if (!trusted) {
-                tell("The program has broken off a TLS handshake. If it does not trust the sandbox's certificate, let"
-                        + " it read the authorities from the file that SSL_CERT_FILE names. On a fast clock, it may"
-                        + " only have timed out.");
+                tell("The bot aborted a TLS handshake. If it does not trust the sandbox's certificate,"
+                        + " configure it to load CA certificates from SSL_CERT_FILE. On a fast clock, the"
+                        + " handshake may simply have timed out.");
             }
             throw failure;
         }
@@ -131,14 +131,15 @@ final class ConnectionRelay {
                     .setOption(StandardSocketOptions.TCP_NODELAY, true);
         } catch (IOException | UnresolvedAddressException failure) {
             String reason = failure instanceof IOException ? failure.getMessage() : "no such host";
-            tell("The program may call " + route.server() + ", but this machine cannot reach it: " + reason + ".");
+            tell("The bot is allowed to connect to " + route.server() + ", but this machine cannot reach it: " + reason
+                    + ".");
             throw new IOException(reason, failure);
         }
     }
 
     private synchronized void tell(String notice) {
         if (told.size() < MAX_NOTICES && told.add(notice)) {
-            out.accept(notice + (told.size() == MAX_NOTICES ? " Further notices are left out." : ""));
+            out.accept(notice + (told.size() == MAX_NOTICES ? " Further notices are suppressed." : ""));
         }
     }
 

@@ -49,7 +49,7 @@ public final class FileChanges {
     /** Copies the writable paths that the program has created to the real file system. */
     public void saveWritable() throws IOException {
         if (!Files.exists(view)) {
-            throw new IOException("the program's file changes are lost, because the relay process has exited");
+            throw new IOException("the bot's file changes are lost, because the relay process has exited");
         }
         for (Path path : writable.missing()) {
             if (Files.exists(below(view, path), NOFOLLOW_LINKS)) {

@@ -87,7 +87,7 @@ final class PrivateFileSystem {
             Namespaces.makeWritable(alias(below(root, path)));
         }
         if (writable && !Files.isWritable(below(root, workingFolder))) {
-            throw new IOException("the file system of " + workingFolder + " takes no overlay");
+            throw new IOException("the file system of " + workingFolder + " does not support overlays");
         }
         bind(store.resolve(LAYERS), store);
         return root;

@@ -18,8 +18,8 @@ public interface ProgramNetwork extends AutoCloseable {
     int MAX_FILES = 50_000;
 
     /** What the user must know of a network without private files. */
-    String ONLY_A_COPY = "Warning: each run gets a copy of the working folder only. What the program writes elsewhere"
-            + " stays, and other runs see it.";
+    String ONLY_A_COPY = "Warning: only the working directory is copied for each run. Files that the bot writes"
+            + " elsewhere persist and are visible to other runs.";
 
     /** Opens the network of a sandbox. */
     interface Opener {

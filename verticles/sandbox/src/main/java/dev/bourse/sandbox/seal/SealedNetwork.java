@@ -56,14 +56,14 @@ public final class SealedNetwork implements ProgramNetwork {
             "([1-9]\\d?|1\\d\\d|2[01]\\d|22[0-3])(\\.([1-9]?\\d|1\\d\\d|2[0-4]\\d|25[0-5])){3}";
 
     private static final String CURES = """
-            A sealed network needs Linux with user namespaces, and unshare and nsenter of util-linux 2.36 or newer.
+            Isolation requires Linux with user namespaces, and unshare and nsenter from util-linux 2.36 or newer.
               On Ubuntu 24.04 and GitHub's runners:  sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
-              Where namespaces are switched off:     sudo sysctl -w user.max_user_namespaces=10000
+              Where namespaces are disabled:         sudo sysctl -w user.max_user_namespaces=10000
               In Docker:  docker run --security-opt seccomp=unconfined --security-opt apparmor=unconfined \
             --security-opt systempaths=unconfined ...
               On macOS and Windows: use a Linux virtual machine, such as WSL 2.
-            Or give --unsealed, which isolates neither network, processes nor files. The program must then take \
-            its address from BOURSE_URL, and nothing keeps it from the real venue.""";
+            Or use --unsealed, which disables network, process and file isolation. The bot must then read \
+            the address from BOURSE_URL, and nothing stops it from trading at the real venue.""";
 
     private final BufferedWriter requests;
     private final Semaphore answers = new Semaphore(0);
@@ -120,13 +120,13 @@ public final class SealedNetwork implements ProgramNetwork {
     public static void requireAllowable(HostPort server) {
         String host = server.host().toLowerCase(Locale.ROOT);
         if (Dialects.ALL.stream().anyMatch(venue -> host.matches("(.*\\.)?" + venue.name() + DOMAIN_ENDING))) {
-            throw new IllegalArgumentException("--allow must not lead to a real venue, but is '" + server + "'");
+            throw new IllegalArgumentException("--allow must not point to a real venue, but is '" + server + "'");
         }
         boolean isServer =
                 HostNames.isAddress(host) ? host.equals("::1") || host.matches(UNICAST) : host.matches("[\\w.-]+");
         if (server.port() == 0 || !isServer) {
-            throw new IllegalArgumentException("--allow must be the name or the IPv4 address of a server, with a port"
-                    + " above 0, but is '" + server + "'");
+            throw new IllegalArgumentException(
+                    "--allow must be a host name or IPv4 address with a port above 0, but is '" + server + "'");
         }
     }
 
@@ -183,14 +183,15 @@ public final class SealedNetwork implements ProgramNetwork {
                 throw cannotSeal(shared.text());
             }
             notices.accept("Warning: process isolation is unavailable ("
-                    + isolated.text().lines().findFirst().orElse("") + "), so the program can"
-                    + " see and kill your other processes. In Docker, add --security-opt systempaths=unconfined.");
+                    + isolated.text().lines().findFirst().orElse("")
+                    + "), so the bot can see and kill your other processes. In Docker, add --security-opt"
+                    + " systempaths=unconfined.");
         }
         return this;
     }
 
     private static StartFailure cannotSeal(String reason) {
-        return new StartFailure("cannot seal the program off: " + reason + "\n" + CURES);
+        return new StartFailure("cannot isolate the bot: " + reason + "\n" + CURES);
     }
 
     private void follow(BufferedReader lines) {
@@ -204,7 +205,7 @@ public final class SealedNetwork implements ProgramNetwork {
             });
         } finally {
             if (!closed) {
-                notices.accept("The relay of the sealed network has ended, so the program reaches nothing any more.");
+                notices.accept("The network relay has exited, so the bot can no longer connect to anything.");
             }
             closed = true;
             answers.release();
@@ -219,7 +220,7 @@ public final class SealedNetwork implements ProgramNetwork {
             answers.acquireUninterruptibly();
         }
         if (closed) {
-            throw new IOException("the sealed network has ended");
+            throw new IOException("the isolated network has shut down");
         }
     }
 
@@ -265,8 +266,9 @@ public final class SealedNetwork implements ProgramNetwork {
         List<String> words = new ArrayList<>(command);
         writable.missing().forEach(path -> words.add(path.toString()));
         Path layers = mountPrivateFiles(words, writable.existing())
-                .orElseThrow(() -> new StartFailure("the program was not started, because it would change your real"
-                        + " files. To allow that, give --write /"));
+                .orElseThrow(() -> new StartFailure(
+                        "the bot was not started, because it would change your real files. To allow that, use"
+                                + " --write /"));
         return new FileChanges(new FileLayers(layers), namespaces.resolveSibling("root"), trust.folder(), writable);
     }
 

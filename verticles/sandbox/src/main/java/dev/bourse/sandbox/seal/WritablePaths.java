@@ -34,7 +34,7 @@ public record WritablePaths(List<Path> existing, List<Path> missing) {
             Path path = resolve(Path.of(name).toAbsolutePath(), MAX_LINKS);
             if (name.isEmpty() || path.toString().matches("(?s)/(proc|sys)(/.*)?|/dev|.*\\R.*") || !canWrite(path)) {
                 throw new IllegalArgumentException(
-                        "--write must be a file or folder that you can write or create, but is '" + name + "'");
+                        "--write must be a file or directory that you can write or create, but is '" + name + "'");
             }
             paths.add(name.endsWith("/") ? Files.createDirectories(path) : path);
             if (!Files.isDirectory(path)) {

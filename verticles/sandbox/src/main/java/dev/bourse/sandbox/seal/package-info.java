@@ -1,8 +1,7 @@
 /**
- * The network in which a program under test runs. A command flows in, and comes out so that it reaches the sandbox
- * under its venue's host names, and nothing else. {@link dev.bourse.sandbox.seal.SealedNetwork} is the entry point, and
- * {@link dev.bourse.sandbox.seal.RelayApplication} is the process that carries the connections. It also isolates the
- * program's processes and files.
+ * Isolates a bot's network, processes and files. {@link dev.bourse.sandbox.seal.SealedNetwork} wraps a command so that
+ * venue host names resolve to the sandbox and everything else is blocked.
+ * {@link dev.bourse.sandbox.seal.RelayApplication} is the process that forwards the connections.
  */
 @NullMarked
 package dev.bourse.sandbox.seal;

@@ -144,7 +144,7 @@ class BrokerMarketIT {
                 .isEqualTo("2024-06-04T09:31:00-04:00");
         assertThat(notes)
                 .satisfiesExactly(
-                        note -> assertThat(note).startsWith("--bars: 1 of 4 rows are left out, such as record 5"),
+                        note -> assertThat(note).startsWith("--bars: skipped 1 of 4 rows, such as record 5"),
                         note -> assertThat(note).isEqualTo("--bars lists ACME"));
         assertThat(past(Period.DAY))
                 .containsExactly(

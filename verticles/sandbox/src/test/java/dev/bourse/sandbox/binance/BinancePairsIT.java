@@ -79,9 +79,9 @@ class BinancePairsIT {
     void whatIsNotListedOrObeyedIsSaid() {
         assertThat(VenuePairs.read(file, List.of()).notes())
                 .containsExactly(
-                        file + ": left out, because the status is BREAK: OLDUSDT",
-                        file + ": not obeyed are the filters: T_PLUS_SELL",
-                        file + ": left out, because symbol must be 1 to 16 letters, digits, '.', '_' or '-': 测试USDT");
+                        file + ": skipped because the status is BREAK: OLDUSDT",
+                        file + ": ignored unsupported filters: T_PLUS_SELL",
+                        file + ": skipped because symbol must be 1 to 16 letters, digits, '.', '_' or '-': 测试USDT");
         assertThat(alice.get("ticker/24hr").list())
                 .hasSize(35)
                 .allSatisfy(ticker -> assertThat(fields(ticker, "bidPrice askPrice lastPrice volume")
@@ -159,7 +159,7 @@ class BinancePairsIT {
                 .withMessageEndingWith("but is Service unavailable");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> VenuePairs.read(cut, List.of()))
-                .withMessageContaining("must be one whole JSON object");
+                .withMessageContaining("must be a complete JSON object");
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> VenuePairs.read(file, List.of("ETHBTC", "OLDUSDT")))
                 .withMessageContainingAll("has no pair OLDUSDT", "the status is BREAK");

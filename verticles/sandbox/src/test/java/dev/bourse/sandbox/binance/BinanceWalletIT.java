@@ -92,7 +92,7 @@ class BinanceWalletIT {
                         "SUBSCRIBE with the stream ethusdt@markPrice",
                         "sor.order.place");
         IntStream.range(0, 100).forEach(number -> alice.get("call" + number));
-        assertThat(sandbox.unsupportedCalls()).hasSize(101).contains("further calls (9 times)");
+        assertThat(sandbox.unsupportedCalls()).hasSize(101).contains("other requests (9 times)");
     }
 
     private Response signed(String route, String query) {

@@ -49,7 +49,7 @@ class FaultCallsIT {
         await(sandbox.reset());
 
         assertThat(await(alice.buy("a", "50.00"))).contains("overloaded");
-        assertThat(control("GET", "?trader=alice", "")).contains("\"fault\":\"refusal\"", "your order was refused");
+        assertThat(control("GET", "?trader=alice", "")).contains("\"fault\":\"refusal\"", "your order was rejected");
     }
 
     @Test

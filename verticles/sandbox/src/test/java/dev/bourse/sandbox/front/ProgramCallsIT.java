@@ -89,7 +89,7 @@ class ProgramCallsIT {
         await(http.query(alice.secret()));
 
         assertThat(control("/program?trader=alice").encode())
-                .contains("cancel order ***", "ask about order ***")
+                .contains("cancel order ***", "query order ***")
                 .doesNotContain(alice.key(), alice.secret());
     }
 

@@ -16,8 +16,8 @@ import java.util.Map;
 
 /** An account and an instrument, for the faults that set up what a program finds at its start. */
 final class AccountPast {
-    static final String REMEDY = "It reads balances and open orders at its start, tells its own orders by their ids,"
-            + " and sends only what the balance and the instrument's filters allow.";
+    static final String REMEDY = "Read balances and open orders at startup, and identify your own orders by client"
+            + " order ID. Check each order against the balance and the instrument's filters.";
 
     final DrivenMarket market;
     final FlowInstrument listed;

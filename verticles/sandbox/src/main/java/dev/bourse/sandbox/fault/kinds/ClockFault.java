@@ -47,7 +47,7 @@ public abstract class ClockFault extends InjectedFault {
     }
 
     String whyNoJump(TradingCalendar calendar) {
-        return "the market's calendar, " + calendar.name() + ", has no such break";
+        return "the " + calendar.name() + " calendar has no such market closure";
     }
 
     /** Runs on the market's thread before the jump. False cancels the jump. */

@@ -4,8 +4,7 @@ import dev.bourse.sandbox.fault.FaultSite;
 
 /** The market closes, and opens on the next day. */
 public final class CloseFault extends MarketClosure {
-    static final String REMEDY =
-            "It carries its position into the new day, and checks which of its orders are still" + " open.";
+    static final String REMEDY = "Carry your position over to the new day, and check which orders are still open.";
 
     public CloseFault() {
         super(fault("close")

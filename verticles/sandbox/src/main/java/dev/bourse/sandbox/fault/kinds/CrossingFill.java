@@ -18,8 +18,8 @@ abstract class CrossingFill extends InjectedFault {
         super(spec.percent(100, 1, 100)
                 .precedence(1)
                 .aimsAt(site -> site.is(Trait.RESTING))
-                .remedy(_ -> "It treats a cancel or replace as a request that can fail, and learns the final"
-                        + " filled quantity before it orders the rest again."));
+                .remedy(_ -> "A cancel or replace can fail. Read the order's final filled quantity before placing"
+                        + " an order for the remainder."));
     }
 
     @Override

@@ -18,8 +18,8 @@ public final class DeadStreamFault extends InjectedFault {
                 .traits(FaultTrait.NEEDS_WATCHDOG)
                 .aimsAt(site -> site.on() == FaultTrigger.UPDATE || site.on() == FaultTrigger.REPORT)
                 .phrase(fault -> fault.stream() + " died without closing")
-                .remedy(_ -> "It sends pings, or reconnects when a stream has been silent for too long."
-                        + " Then it queries what it has missed."));
+                .remedy(_ -> "Send pings, or reconnect when a stream has been silent for too long. Then query for"
+                        + " anything you missed."));
     }
 
     @Override

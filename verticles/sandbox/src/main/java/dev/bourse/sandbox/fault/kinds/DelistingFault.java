@@ -7,7 +7,7 @@ import dev.bourse.sandbox.market.HouseFaults.Target;
 
 /** An instrument is delisted, which cancels its orders. */
 public final class DelistingFault extends OutsideAction {
-    static final String REMEDY = "It reads the instrument and the balances anew when an order is refused or cancelled.";
+    static final String REMEDY = "Reload the instrument and your balances when an order is rejected or cancelled.";
 
     public DelistingFault() {
         super(fault("delisting")

@@ -7,8 +7,8 @@ import dev.bourse.sandbox.front.MessageInFlight;
 
 /** An order report is delivered twice. */
 public final class DoubledReportFault extends InjectedFault {
-    static final String REMEDY = "It keeps the cumulative filled quantity of each order, and never lets an older state"
-            + " replace a newer one.";
+    static final String REMEDY =
+            "Track each order's cumulative filled quantity, and never overwrite newer state with" + " older state.";
 
     public DoubledReportFault() {
         super(fault("doubled-report")
@@ -17,7 +17,7 @@ public final class DoubledReportFault extends InjectedFault {
                 .seedSlot(9)
                 .seededTwice()
                 .priority(5)
-                .phrase(fault -> fault.subject() + " came twice")
+                .phrase(fault -> fault.subject() + " arrived twice")
                 .remedy(_ -> REMEDY));
     }
 

@@ -20,8 +20,8 @@ public final class DustFault extends InjectedFault {
                 .field("symbol", "ETHUSDT")
                 .searchedWith(program -> Map.of("symbol", program.symbol()))
                 .traits(FaultTrait.DEPRIVING, FaultTrait.ON_HOLDINGS)
-                .skippedIf(ProgramProfile::atBroker, "a broker sells any remainder")
-                .phrase(fault -> "the account began with dust of " + fault.symbol())
+                .skippedIf(ProgramProfile::atBroker, "brokerage accounts have no dust")
+                .phrase(fault -> "the account started with a dust balance for " + fault.symbol())
                 .remedy(_ -> AccountPast.REMEDY));
     }
 

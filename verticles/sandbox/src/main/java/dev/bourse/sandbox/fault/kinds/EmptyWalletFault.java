@@ -20,9 +20,9 @@ public final class EmptyWalletFault extends InjectedFault {
                 .searchedWith(program -> Map.of("symbol", program.symbol()))
                 .traits(FaultTrait.ON_BALANCE)
                 .aimsAt(site -> site.is(FaultSite.Trait.SELLS_ONLY_PURCHASES))
-                .skippedIf(ProgramProfile::atBroker, "an account at a broker starts without shares anyway")
-                .phrase(fault -> "the account began without the base asset of " + fault.symbol())
-                .remedy(_ -> "It sells what it has received: the filled quantity, less any fee paid in that asset."));
+                .skippedIf(ProgramProfile::atBroker, "a brokerage account already starts without shares")
+                .phrase(fault -> "the account started without the base asset of " + fault.symbol())
+                .remedy(_ -> "Sell only what you received: the filled quantity minus any fee paid in that asset."));
     }
 
     @Override

@@ -21,7 +21,7 @@ public final class FailoverFault extends InjectedFault {
                 .priority(20)
                 .traits(FaultTrait.BLOCKING, FaultTrait.REJECTS_NEXT_REQUEST)
                 .longerInSearch()
-                .phrase(fault -> "the venue failed over after it had executed " + fault.subject())
+                .phrase(fault -> "the venue failed over after executing " + fault.subject())
                 .remedy(LostAnswerFault::remedy));
     }
 

@@ -26,8 +26,9 @@ public final class FillBeforeAnswerFault extends InjectedFault {
                 .priority(2)
                 .longerInSearch()
                 .aimsAt(site -> site.is(Trait.RESTING) || (site.program().hasReports() && !site.is(Trait.STOP)))
-                .phrase(_ -> "a fill arrived before the answer to your order")
-                .remedy(_ -> "It knows an order by an id of its own, so that a report can precede the answer."));
+                .phrase(_ -> "a fill arrived before the response to your order")
+                .remedy(_ -> "Track orders by client order ID, so that you can handle a report that arrives before"
+                        + " the response."));
     }
 
     @Override

@@ -23,7 +23,7 @@ public final class FillInPiecesFault extends InjectedFault {
                 .seedSlot(7)
                 .priority(20)
                 .aimsAt(site -> !site.is(Trait.STOP))
-                .phrase(_ -> "a fill came in small pieces")
+                .phrase(_ -> "your order was filled in small pieces")
                 .remedy(_ -> DoubledReportFault.REMEDY));
     }
 

@@ -25,7 +25,7 @@ public final class ForeignOrdersFault extends InjectedFault {
                 .field("quantity", "1")
                 .searchedWith(program -> AccountPast.fields(program, program.quantity()))
                 .traits(FaultTrait.DEPRIVING_AT_BROKER, FaultTrait.ON_ORDERS, FaultTrait.ADDS_ORDERS)
-                .phrase(_ -> "the account began with open orders that were not yours")
+                .phrase(_ -> "the account started with open orders that were not yours")
                 .remedy(_ -> AccountPast.REMEDY));
     }
 

@@ -16,7 +16,7 @@ public final class KillFault extends ProcessFault {
                 .precedence(5)
                 .priority(7)
                 .phrase(fault ->
-                        "your program was killed before the answer to " + fault.subject() + " and started again"));
+                        "your bot was killed before the response to " + fault.subject() + " and then restarted"));
     }
 
     @Override

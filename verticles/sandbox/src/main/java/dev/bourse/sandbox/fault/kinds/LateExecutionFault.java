@@ -20,7 +20,7 @@ public final class LateExecutionFault extends InjectedFault {
                 .field("duration", "2s")
                 .precedence(6)
                 .priority(20)
-                .skippedIf(ProgramProfile::fast, "they need a clock at its normal speed")
+                .skippedIf(ProgramProfile::fast, "they require normal clock speed")
                 .phrase(_ -> "your order timed out and was executed later")
                 .remedy(LostAnswerFault::remedy));
     }

@@ -15,8 +15,8 @@ public final class LateRejectionFault extends RoutingFault {
                         .traits(FaultTrait.REJECTS_LATE)
                         .aimsAt(FaultSite::trades)
                         .phrase(fault -> fault.subject() + " was accepted and then rejected")
-                        .remedy(_ -> "It follows each order to a final status, which can be rejected even after a"
-                                + " successful response. After a rejected replace, the old order still works."),
+                        .remedy(_ -> "Track each order to a final status, because it can be rejected after a successful"
+                                + " response. If a replace is rejected, the original order is still live."),
                 /* rejects= */ true);
     }
 }

@@ -16,7 +16,7 @@ public final class LateReportFault extends InjectedFault {
                 .seedSlot(8)
                 .priority(20)
                 .longerInSearch()
-                .phrase(fault -> fault.subject() + " came late")
+                .phrase(fault -> fault.subject() + " arrived late")
                 .remedy(_ -> DoubledReportFault.REMEDY));
     }
 

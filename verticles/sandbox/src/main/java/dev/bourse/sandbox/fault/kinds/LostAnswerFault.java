@@ -26,10 +26,10 @@ public final class LostAnswerFault extends InjectedFault {
 
     static String remedy(Fault fault) {
         return fault.on() == FaultTrigger.ORDER
-                ? "It gives each order an id of its own. Without an answer, it counts the order as open"
-                        + " and asks for it by that id. It sends it again only if the venue still does not know"
-                        + " it after the request has expired and some more seconds have passed."
-                : "It takes a request without an answer for neither done nor failed, and asks until it knows.";
+                ? "Give each order a client order ID. After a timeout, treat the order as open and query"
+                        + " it by that ID. Resend it only if the venue still cannot find it several seconds"
+                        + " after the request has expired."
+                : "Treat a timeout as an unknown outcome, and query the venue until you know the result.";
     }
 
     @Override

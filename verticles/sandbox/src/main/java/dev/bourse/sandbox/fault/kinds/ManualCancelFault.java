@@ -13,7 +13,7 @@ public final class ManualCancelFault extends OutsideAction {
                 .precedence(2)
                 .traits(FaultTrait.ON_ORDERS)
                 .aimsAt(FaultSite::placesOpenOrder)
-                .phrase(_ -> "a person cancelled your order")
+                .phrase(_ -> "your order was cancelled manually")
                 .remedy(_ -> ManualTradeFault.REMEDY));
     }
 

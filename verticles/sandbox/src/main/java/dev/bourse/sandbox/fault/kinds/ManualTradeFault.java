@@ -10,14 +10,14 @@ import dev.bourse.sandbox.market.ManualTrader;
 /** A person sells what the account holds. */
 public final class ManualTradeFault extends OutsideAction {
     static final String REMEDY =
-            "It takes the venue's orders and balances for the truth, and compares its own books" + " with them.";
+            "Treat the venue as the source of truth, and reconcile your orders and balances with it.";
 
     public ManualTradeFault() {
         super(fault("manual-trade")
                 .precedence(1)
                 .traits(FaultTrait.DEPRIVING, FaultTrait.ON_HOLDINGS)
                 .aimsAt(FaultSite::placesOrder)
-                .phrase(_ -> "a person closed the account's position")
+                .phrase(_ -> "the account's position was closed manually")
                 .remedy(_ -> REMEDY));
     }
 

@@ -28,7 +28,7 @@ public final class MissedFillFault extends InjectedFault {
                 .priority(6)
                 .aimsAt(site -> site.placesOrder() && site.is(FaultSite.Trait.MARKETABLE_LIMIT))
                 .phrase(fault -> "your order found " + (fault.percent() == 0 ? "no" : "too little") + " liquidity")
-                .remedy(_ -> "It reads the filled quantity of each order, since one that has ended may have expired."));
+                .remedy(_ -> "Check each order's filled quantity, because an order can expire without filling."));
     }
 
     @Override

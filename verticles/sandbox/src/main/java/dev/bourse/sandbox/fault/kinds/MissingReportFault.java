@@ -8,7 +8,7 @@ import dev.bourse.sandbox.front.MessageInFlight;
 /** An order report is never delivered. */
 public final class MissingReportFault extends InjectedFault {
     static final String REMEDY =
-            "It does not rely on a stream alone: it connects again, and asks for its orders from" + " time to time.";
+            "Do not rely on the stream alone. Reconnect when it fails, and poll your orders" + " periodically.";
 
     public MissingReportFault() {
         super(fault("missing-report")

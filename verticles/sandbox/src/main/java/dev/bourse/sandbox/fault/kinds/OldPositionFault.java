@@ -17,8 +17,8 @@ public final class OldPositionFault extends InjectedFault {
                 .field("quantity", "1")
                 .searchedWith(program -> AccountPast.fields(program, program.quantity()))
                 .traits(FaultTrait.DEPRIVING_AT_BROKER, FaultTrait.ON_HOLDINGS)
-                .phrase(fault ->
-                        "the account had bought " + fault.quantity().toPlainString() + " " + fault.symbol() + " before")
+                .phrase(fault -> "the account started with an existing position of "
+                        + fault.quantity().toPlainString() + " " + fault.symbol())
                 .remedy(_ -> AccountPast.REMEDY));
     }
 

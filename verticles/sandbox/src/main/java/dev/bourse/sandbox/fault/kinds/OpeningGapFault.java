@@ -19,13 +19,14 @@ public final class OpeningGapFault extends MarketClosure {
                 .aimsAt(FaultSite::placesOrder)
                 .phrase(fault -> "the market closed, and opened " + Math.abs(fault.percent()) + " % "
                         + (fault.percent() < 0 ? "lower" : "higher"))
-                .remedy(_ -> "It expects a day to open far from the last close, and beyond its stops."));
+                .remedy(_ -> "Expect the market to open far from the previous close, even beyond your stops."));
     }
 
     @Override
     public Optional<String> timeObstacle(MarketBlueprint market, long now) {
         return super.timeObstacle(market, now)
-                .or(() -> Optional.of("only a crowd can open with a gap").filter(_ -> !market.hasCrowd()));
+                .or(() ->
+                        Optional.of("an opening gap requires simulated traders").filter(_ -> !market.hasCrowd()));
     }
 
     @Override

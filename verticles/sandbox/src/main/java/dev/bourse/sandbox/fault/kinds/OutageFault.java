@@ -23,7 +23,7 @@ public final class OutageFault extends ClockFault {
                 .percent(-1, -50, 50)
                 .traits(FaultTrait.BLOCKING)
                 .aimsAt(FaultSite::placesOrder)
-                .phrase(_ -> "the venue was out of reach for minutes")
+                .phrase(_ -> "the venue was unreachable for several minutes")
                 .remedy(_ -> RefusalFault.REMEDY));
     }
 

@@ -9,7 +9,7 @@ import dev.bourse.sandbox.market.DrivenMarket;
 
 /** A split takes effect while the market is closed. */
 public final class OvernightSplitFault extends MarketClosure {
-    static final String REMEDY = "It reads its positions, its cash and the prices of its orders anew on each day.";
+    static final String REMEDY = "Reload positions, cash and order prices at the start of each trading day.";
 
     public OvernightSplitFault() {
         super(fault("overnight-split")

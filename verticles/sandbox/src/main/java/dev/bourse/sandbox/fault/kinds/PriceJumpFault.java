@@ -11,7 +11,7 @@ import java.math.BigDecimal;
 
 /** The price moves just before a request arrives. */
 public final class PriceJumpFault extends InjectedFault {
-    static final String REMEDY = "It expects that any of its orders can trade at any time, also a stop.";
+    static final String REMEDY = "Be prepared for any order, including a stop, to fill at any time.";
 
     public PriceJumpFault() {
         super(fault("price-jump")

@@ -15,11 +15,9 @@ abstract class ProcessFault extends InjectedFault {
                 .percent(100, 0, 100)
                 .traits(FaultTrait.ENDS_PROGRAM)
                 .aimsAt(FaultSite::trades)
-                .skippedIf(
-                        ProgramProfile::oneShot,
-                        "the program ends by itself and keeps no files, so a second start is a new job")
-                .remedy(_ -> "It saves the id of an order before it sends it. After a start, it asks for these"
-                        + " orders and their fills before it places any."));
+                .skippedIf(ProgramProfile::oneShot, "the bot exits on its own and saves no state to recover")
+                .remedy(_ -> "Persist each client order ID before sending the order. At startup, query those orders"
+                        + " and their fills before placing new ones."));
     }
 
     static boolean canEnd(CallInFlight call) {

@@ -8,8 +8,8 @@ import dev.bourse.sandbox.front.InjectedFault;
 
 /** A request is rejected with an error that invites a retry. */
 public final class RefusalFault extends InjectedFault {
-    static final String REMEDY = "It takes such an error for temporary, waits and tries again, and keeps track of each"
-            + " order until the venue says that it has ended.";
+    static final String REMEDY = "Back off and retry after a transient error, and track each order until the venue"
+            + " reports a final status.";
 
     public RefusalFault() {
         super(fault("refusal")
@@ -17,7 +17,7 @@ public final class RefusalFault extends InjectedFault {
                 .precedence(4)
                 .seedSlot(3)
                 .priority(4)
-                .phrase(fault -> fault.subject() + " was refused with an error that invites a retry")
+                .phrase(fault -> fault.subject() + " was rejected with a retryable error")
                 .remedy(_ -> REMEDY));
     }
 

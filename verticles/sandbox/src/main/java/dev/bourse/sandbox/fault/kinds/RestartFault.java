@@ -13,7 +13,7 @@ public final class RestartFault extends ProcessFault {
                 .precedence(7)
                 .priority(20)
                 .traits(FaultTrait.GRACEFUL_STOP)
-                .phrase(fault -> "your program was stopped after " + fault.subject() + " and started again"));
+                .phrase(fault -> "your bot was restarted after " + fault.subject()));
     }
 
     @Override

@@ -14,8 +14,7 @@ abstract class RoutingFault extends InjectedFault {
 
     RoutingFault(FaultSpec spec, boolean rejects) {
         super(spec.traits(FaultTrait.BLOCKING)
-                .skippedIf(
-                        program -> !program.atBroker(), "only a broker responds before the exchange has the request"));
+                .skippedIf(program -> !program.atBroker(), "only broker APIs have pending requests"));
         this.rejects = rejects;
     }
 

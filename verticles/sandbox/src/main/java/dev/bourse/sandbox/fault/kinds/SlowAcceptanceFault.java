@@ -13,8 +13,9 @@ public final class SlowAcceptanceFault extends RoutingFault {
                         .priority(10)
                         .aimsAt(FaultSite::trades)
                         .phrase(_ -> "your order stayed pending before it reached the exchange")
-                        .remedy(_ ->
-                                "It counts a pending order as open, and waits for the fill instead of a fixed time."),
+                        .remedy(
+                                _ ->
+                                        "Treat a pending order as open, and wait for the fill instead of sleeping for a fixed time."),
                 /* rejects= */ false);
     }
 }

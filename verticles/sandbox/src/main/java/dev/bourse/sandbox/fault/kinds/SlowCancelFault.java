@@ -10,7 +10,7 @@ public final class SlowCancelFault extends PendingChange {
                 .priority(3)
                 .phrase(fault -> "your cancel was accepted but stayed pending, so the order "
                         + (fault.percent() > 0 ? "could still fill" : "still held its shares or buying power"))
-                .remedy(_ -> "It waits until the order is canceled or filled before it reuses the shares. Until"
-                        + " then, a sale is rejected with \"insufficient qty available\"."));
+                .remedy(_ -> "Wait until the order is cancelled or filled before reusing the shares. Until then, a"
+                        + " sell order is rejected with \"insufficient qty available\"."));
     }
 }

@@ -10,6 +10,6 @@ public final class SlowReplaceFault extends PendingChange {
                 .priority(15)
                 .phrase(fault -> "your replace was accepted but stayed pending, so the old order "
                         + (fault.percent() > 0 ? "could still fill" : "could not be changed or cancelled"))
-                .remedy(_ -> "It tracks both orders until the old one is replaced or the new one is rejected."));
+                .remedy(_ -> "Track both orders until the old one is replaced or the new one is rejected."));
     }
 }

@@ -22,7 +22,7 @@ public final class StaleAnswerFault extends InjectedFault {
                 .seedSlot(14)
                 .traits(FaultTrait.FALSIFIES_RESPONSE)
                 .aimsAt(site -> site.is(Trait.CHANGING))
-                .phrase(fault -> fault.subject() + " got a stale answer")
+                .phrase(fault -> fault.subject() + " returned stale data")
                 .remedy(_ -> DoubledReportFault.REMEDY));
     }
 

@@ -18,7 +18,7 @@ public final class StopFiresFault extends OutsideAction {
                 .priority(20)
                 .traits(FaultTrait.ON_ORDERS, FaultTrait.ON_PRICE)
                 .aimsAt(FaultSite::placesStop)
-                .phrase(_ -> "your stop fired")
+                .phrase(_ -> "your stop was triggered")
                 .remedy(_ -> PriceJumpFault.REMEDY));
     }
 

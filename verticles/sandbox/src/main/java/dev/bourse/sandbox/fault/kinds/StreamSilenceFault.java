@@ -14,7 +14,7 @@ public final class StreamSilenceFault extends InjectedFault {
                 .field("duration", "500ms")
                 .seedSlot(12)
                 .longerInSearch()
-                .phrase(fault -> fault.stream() + " fell silent")
+                .phrase(fault -> fault.stream() + " went silent")
                 .remedy(_ -> MissingReportFault.REMEDY));
     }
 

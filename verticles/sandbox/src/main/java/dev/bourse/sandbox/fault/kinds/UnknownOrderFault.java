@@ -31,10 +31,9 @@ public final class UnknownOrderFault extends InjectedFault {
                 .priority(20)
                 .traits(FaultTrait.HIDES_ORDER)
                 .aimsAt(site -> site.is(Trait.FOLLOWED_UP))
-                .skippedIf(ProgramProfile::fast, "they need a clock at its normal speed")
+                .skippedIf(ProgramProfile::fast, "they require normal clock speed")
                 .phrase(_ -> "the venue did not find an order that it had just accepted")
-                .remedy(_ ->
-                        "It does not believe that a new order does not exist, but asks again for some" + " seconds."));
+                .remedy(_ -> "If the venue cannot find a new order, keep querying for several seconds."));
     }
 
     @Override

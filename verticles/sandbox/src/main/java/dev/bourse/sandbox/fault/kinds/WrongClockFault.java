@@ -28,7 +28,7 @@ public final class WrongClockFault extends InjectedFault {
                 .traits(FaultTrait.BLOCKING)
                 .longerInSearch()
                 .aimsAt(site -> site.on() != FaultTrigger.MARKET_QUERY)
-                .skippedIf(ProgramProfile::atBroker, "a broker checks no timestamps")
+                .skippedIf(ProgramProfile::atBroker, "broker APIs do not check timestamps")
                 .phrase(_ -> "the venue's clock fell behind yours")
                 .remedy(_ -> RefusalFault.REMEDY));
     }
