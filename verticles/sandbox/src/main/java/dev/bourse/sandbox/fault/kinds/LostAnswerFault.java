@@ -26,8 +26,8 @@ public final class LostAnswerFault extends InjectedFault {
 
     static String remedy(Fault fault) {
         return fault.on() == FaultTrigger.ORDER
-                ? "Give each order a client order ID. After a timeout, treat the order as open and query"
-                        + " it by that ID. Resend it only if the venue still cannot find it several seconds"
+                ? "Give each order a client order ID. After a timeout, treat the order as open and look"
+                        + " it up by that ID. Resend it only if the venue still cannot find it several seconds"
                         + " after the request has expired."
                 : "Treat a timeout as an unknown outcome, and query the venue until you know the result.";
     }
