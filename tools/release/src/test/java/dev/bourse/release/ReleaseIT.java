@@ -176,7 +176,7 @@ class ReleaseIT {
         String file = sandboxName() + "-linux-" + Program.runOrThrow("uname", "-m") + ".tar.gz";
         Path unpacked = unpack(RELEASE.resolve(file), "for linux").resolve(sandboxName());
         Path home = ownedBy(NOBODY, Files.createDirectory(folder.resolve("a new user")));
-        String bot = Files.readString(unpacked.resolve("README.md")).replaceFirst("(?s).*```python(.*?)```.*", "$1");
+        String bot = Files.readString(unpacked.resolve("README.md")).replaceFirst("(?s).*?```python(.*?)```.*", "$1");
         List<String> command = as(NOBODY);
         command.addAll(List.of(unpacked.resolve("bin/bourse").toString(), "crashtest", "--", "python3", "-c", bot));
         Map<String, String> environment =
