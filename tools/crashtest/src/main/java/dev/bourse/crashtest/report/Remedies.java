@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** What a correct program does, in a sentence or two. {@code docs/guides/faults.md} has the reasons. */
+/** How to fix a finding, in a sentence or two. {@code docs/guides/faults.md} has the reasons. */
 final class Remedies {
     private Remedies() {}
 

@@ -104,7 +104,7 @@ class FaultScriptTest {
     }
 
     @Test
-    void theGuideListsEachFaultWithItsEventsAndDefaults() throws IOException {
+    void theReferenceListsEachFaultWithItsEventsAndDefaults() throws IOException {
         String table = FaultKind.all().stream()
                 .map(kind -> "| `%s` | %s | %s |"
                         .formatted(
@@ -118,7 +118,7 @@ class FaultScriptTest {
                                                 .collect(Collectors.joining(", "))))
                 .collect(Collectors.joining("\n"));
 
-        assertThat(Files.readString(Path.of("../../docs/guides/faults.md"))).contains(table);
+        assertThat(Files.readString(Path.of("../../docs/reference/sandbox.md"))).contains(table);
     }
 
     private static FaultScript read(String json) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The claims of docs/guides/simulated-markets.md with many seeds. It prints the figures that the guide shows. The
+ * The claims of the simulation guide and accuracy reference with many seeds. It prints the figures that they show. The
  * property {@code bourse.crowd.seeds} sets another number of seeds.
  */
 @Tag("long")
