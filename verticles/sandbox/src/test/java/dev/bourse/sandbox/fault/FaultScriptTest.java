@@ -59,7 +59,7 @@ class FaultScriptTest {
             7                                  | script[0] must be an object with the field fault, but is '7'
             {'fault':'halt','on':'fill'}       | script[0].on must be one of order,
             {'fault':'halt','nth':null}        | script[0].nth must be a whole number from 1
-            {'fault':'halt','duration':'2h'}   | script[0].duration must be a time
+            {'fault':'halt','duration':'2h'}   | script[0].duration must be a duration
             {'fault':'refusal','pieces':3} | script[0].pieces is not a field of refusal, expected one of fault, nth, on
             {'fault':'price-jump','percent':0} | script[0].percent must be a whole number from -50
             """)
@@ -104,7 +104,7 @@ class FaultScriptTest {
     }
 
     @Test
-    void theGuideListsEachFaultWithItsEventsAndDefaults() throws IOException {
+    void theReferenceListsEachFaultWithItsEventsAndDefaults() throws IOException {
         String table = FaultKind.all().stream()
                 .map(kind -> "| `%s` | %s | %s |"
                         .formatted(
@@ -118,7 +118,7 @@ class FaultScriptTest {
                                                 .collect(Collectors.joining(", "))))
                 .collect(Collectors.joining("\n"));
 
-        assertThat(Files.readString(Path.of("../../docs/guides/faults.md"))).contains(table);
+        assertThat(Files.readString(Path.of("../../docs/reference/sandbox.md"))).contains(table);
     }
 
     private static FaultScript read(String json) {
