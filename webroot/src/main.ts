@@ -37,7 +37,7 @@ const hasSymbol = parseAddress(location.hash).symbol !== undefined;
 document.body.classList.toggle('own-window', isOwnWindow);
 // Dialogs are loaded when they are needed. An upgrade of the server renames their files.
 addEventListener('vite:preloadError', () =>
-  toast('A part of the page could not be loaded. Reload the page.', 'error', 'load'),
+  toast('Part of the page failed to load. Reload the page.', 'error', 'load'),
 );
 addEventListener('online', () => feed.link.retryNow());
 document.addEventListener('visibilitychange', () => document.hidden || feed.link.retryNow());

@@ -56,7 +56,7 @@ export const PANELS: readonly PanelType[] = [
     title: 'Chart',
     group: 'Analysis',
     linked: true,
-    globalKeys: { '[': 'Shorter bars', ']': 'Longer bars' },
+    globalKeys: { '[': 'Shorter interval', ']': 'Longer interval' },
     load: () => import('./chart/chart-panel.ts'),
   },
   {
@@ -142,7 +142,7 @@ export const PANELS: readonly PanelType[] = [
   },
   {
     id: 'program',
-    title: 'Program',
+    title: 'Bot',
     group: 'Trading',
     needs: 'sandbox',
     linked: true,

@@ -1,4 +1,4 @@
-/* ./bourse screenshots: the pictures of the documents, or with --all those of every panel in every theme. */
+/* ./bourse screenshots: captures the documentation's screenshots, or with --all every panel in every theme. */
 
 import { readFileSync } from 'node:fs';
 import { resolve } from 'node:path';
@@ -13,7 +13,7 @@ import { untilLoaded, withBourse, type Session } from './bourse-process.ts';
 const { values } = parseArgs({ options: { all: { type: 'boolean' }, seconds: { type: 'string', default: '240' } } });
 
 await withBourse([], async (session) => {
-  console.log(`The market trades for ${values.seconds} s, which fills the heat map.`);
+  console.log(`Running the market for ${values.seconds} s to fill the heat map.`);
   const filled = sleep(Number(values.seconds) * 1_000);
   const trader = await open(session);
   if (!values.all) {

@@ -330,7 +330,7 @@ export class Bourse {
   /** Throws if a user has signed in or out since the call began. */
   private checkUser(epoch: number): void {
     if (epoch !== this.session.epoch) {
-      throw new Problem(0, 'signed-out', 'Signed out.');
+      throw new Problem(0, 'signed-out', 'Logged out.');
     }
   }
 

@@ -104,7 +104,7 @@ export class EventStream {
 
   private async request(message: object): Promise<Message> {
     if (!this.isLive) {
-      throw new Problem(0, 'connection-lost', 'There is no connection. Nothing was sent.');
+      throw new Problem(0, 'connection-lost', 'Not connected. Nothing was sent.');
     }
     const id = String(++this.requests);
     const result = await new Promise<Message | Problem>((settle) => {
@@ -121,7 +121,7 @@ export class EventStream {
   private released(): void {
     this.isSignedIn = this.isLive = this.mustPing = false;
     this.waiting.forEach((settle) =>
-      settle(new Problem(504, 'unknown-outcome', 'The connection ended without an answer.')),
+      settle(new Problem(504, 'unknown-outcome', 'The connection closed before a response arrived.')),
     );
     this.listener.live?.(false);
   }

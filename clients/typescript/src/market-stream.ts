@@ -32,7 +32,7 @@ export interface MarketStreamListener {
 
 type Answered = (answer: Message) => void;
 
-const NOT_CONNECTED = { type: 'problem', problem: { detail: 'Market data is not available at the moment' } };
+const NOT_CONNECTED = { type: 'problem', problem: { detail: 'Market data is temporarily unavailable' } };
 
 /** Types of answers. Each request has one answer, in the order of the requests. */
 const ANSWERS: ReadonlySet<unknown> = new Set(['answer', 'problem', 'pong']);

@@ -37,7 +37,7 @@ export class Problem extends Error {
 /** Makes an error from problem details, in an answer or in a message of a WebSocket. */
 export function problemOf(status: number, details: unknown, retryAfter = 0): Problem {
   const { code, detail, title, field } = (details ?? {}) as Partial<Record<string, string>>;
-  const message = detail ?? title ?? `the server answered ${status}`;
+  const message = detail ?? title ?? `The server returned HTTP ${status}.`;
   return new Problem(status, code ?? 'http-error', message, { field, retryAfter });
 }
 
@@ -81,7 +81,7 @@ export async function request(
     if (signal?.aborted === true) {
       throw error;
     }
-    throw new Problem(0, 'connection-lost', 'The server does not answer.', { cause: error });
+    throw new Problem(0, 'connection-lost', 'The server is not responding.', { cause: error });
   }
   if (response.ok) {
     return text === '' ? undefined : JSON.parse(text);

@@ -47,7 +47,9 @@ export class Retry {
       return pause;
     }
     throw this.isUncertain
-      ? new Problem(504, 'unknown-outcome', 'It is not known whether the command was executed.', { cause: problem })
+      ? new Problem(504, 'unknown-outcome', 'Outcome unknown: the command may or may not have been executed.', {
+          cause: problem,
+        })
       : problem;
   }
 }

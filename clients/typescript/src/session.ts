@@ -158,7 +158,7 @@ export class Session {
     try {
       const tokens = await this.exchange(before);
       if (before !== undefined && tokens.user !== before.user) {
-        throw new Problem(401, 'signed-out', 'Another user has signed in with this browser.');
+        throw new Problem(401, 'signed-out', 'Another user has logged in from this browser.');
       }
       if (this.tokens === before) {
         this.take(tokens);

@@ -131,7 +131,7 @@ describe('the stream of market data', () => {
     scene.say(DONE, DONE, { ...DONE, body: { depth: 50 } });
     scene.say(problem('sessions-unknown', 'The gateway does not answer'));
     assert.deepEqual(heard, [
-      [0, 'Market data is not available at the moment'],
+      [0, 'Market data is temporarily unavailable'],
       [50, ''],
       [0, 'The gateway does not answer'],
     ]);

@@ -33,19 +33,19 @@ export function mountAccountBar(slot: HTMLElement): void {
     announced = now?.title;
   });
   session.watch(draw);
-  session.watch(() => session.hasEnded && toast('Your session has ended. Sign in again.', 'warning'));
+  session.watch(() => session.hasEnded && toast('Your session has ended. Log in again.', 'warning'));
   session.watch(() => session.state === 'enrolling' && secondFactorWanted.emit());
 }
 
 function content(): TemplateResult {
   switch (session.state) {
     case 'restoring':
-      return html`<span class="quiet">Signing in…</span>`;
+      return html`<span class="quiet">Logging in…</span>`;
     case 'out':
       return html`${session.hasEnded ? html`<span class="badge account-ended">Session ended</span>` : nothing}${signInButtons(true)}`;
     case 'enrolling':
       return html`<button type="button" class="button primary" aria-haspopup="menu" @click=${showMenu}>
-        Second factor needed${icon('down')}
+        2FA required${icon('down')}
       </button>`;
     case 'in':
       return html`${alarm()}${totals()}${chooser()}<button
@@ -64,7 +64,7 @@ function chooser(): unknown {
   const open = async (): Promise<void> => (await import('./account-chooser.ts')).openAccountChooser();
   return (
     account.firm &&
-    html`<button type="button" class="button" title="Choose an account" aria-haspopup="dialog" @click=${open}>
+    html`<button type="button" class="button" title="Select an account" aria-haspopup="dialog" @click=${open}>
       <span class="account-name">${account.details?.name ?? 'Account'}</span>${icon('down')}
     </button>`
   );
@@ -88,7 +88,7 @@ function totals(): unknown {
         <dd data-testid="equity">${formatAmount(total.equity, total.asset)} ${total.asset}</dd>
       </div>
       <div>
-        <dt>Day</dt>
+        <dt>Day P&amp;L</dt>
         <dd data-testid="day-result">${profit(total.dayProfit, total.asset)}</dd>
       </div>
     </dl>`
@@ -100,9 +100,9 @@ function showMenu(event: Event): void {
   openMenu(event, {
     [heading]: [
       session.isUnnamedDemo
-        ? { label: 'Keep this account…', run: async () => (await import('./demo-dialogs.ts')).openNaming() }
-        : { label: 'Second factor', run: () => secondFactorWanted.emit() },
-      { label: 'Sign out', run: signOut },
+        ? { label: 'Save this account…', run: async () => (await import('./demo-dialogs.ts')).openNaming() }
+        : { label: 'Two-factor authentication', run: () => secondFactorWanted.emit() },
+      { label: 'Log out', run: signOut },
     ],
   });
 }
@@ -111,6 +111,6 @@ async function signOut(): Promise<void> {
   if (!session.isUnnamedDemo || (await (await import('./demo-dialogs.ts')).confirmSignOut())) {
     await session
       .signOut()
-      .catch(() => toast('The server did not confirm the sign-out. Close the browser to be safe.', 'warning'));
+      .catch(() => toast('The server did not confirm the logout. Close your browser to be safe.', 'warning'));
   }
 }

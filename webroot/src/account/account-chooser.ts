@@ -20,13 +20,15 @@ export async function openAccountChooser(): Promise<void> {
     }
   };
   await search('');
-  const chosen = await openDialog<number>(`Accounts of ${trading.account.firm?.name}`, (close, update) => {
+  const chosen = await openDialog<number>(`${trading.account.firm?.name} accounts`, (close, update) => {
     const typed = (event: Event): Promise<void> => search((event.target as HTMLInputElement).value.trim()).then(update);
     const choice = ({ account, name, block, closed }: FirmAccount): unknown =>
       html`<button type="button" class="button ghost" @click=${() => close(account)}>
         ${name}<span class="quiet">${closed ? 'closed' : block ? 'block' : ''} ${account}</span>
       </button>`;
-    const hint = found?.next ? 'Type to find further accounts.' : found?.accounts.length === 0 && 'No account matches.';
+    const hint = found?.next
+      ? 'Type to search for more accounts.'
+      : found?.accounts.length === 0 && 'No matching accounts.';
     return html`${field('Name or number', html`<input type="search" maxlength="36" autofocus @input=${typed} />`, { error })}
       <div class="account-choices">${found?.accounts.map(choice)}</div>
       <p class="quiet" role="status">${hint || ''}</p>`;

@@ -52,7 +52,7 @@ function statusOf(view: AccountView): PanelStatus {
 
 function notice({ purpose }: AccountView): unknown {
   if (session.state === 'out') {
-    return html`<p>Sign in to ${purpose}.</p>
+    return html`<p>Log in to ${purpose}.</p>
       <div class="actions">${signInButtons()}</div>`;
   }
   if (account.state === 'no-account' && account.firm !== undefined) {
@@ -63,6 +63,6 @@ function notice({ purpose }: AccountView): unknown {
       ${registrationButton('Open an account')}`;
   }
   return account.state === 'out'
-    ? html`<p>An ${session.role} has no account. Sign in as a trader to ${purpose}.</p>`
+    ? html`<p>The ${session.role} role has no trading account. Log in as a trader to ${purpose}.</p>`
     : '';
 }

@@ -207,11 +207,11 @@ export class AccountStore extends Store {
     const { accounts } = await firm.accounts({ search: wanted });
     const chosen = accounts.find(({ account }) => account === wanted) ?? found.accounts[0];
     if (chosen === undefined) {
-      throw new Problem(409, 'no-account', 'The user has no account in the firm.');
+      throw new Problem(409, 'no-account', 'This user has no account with the firm.');
     }
     if (chosen.account !== firm.account) {
       this.choose(chosen.account);
-      throw new Problem(0, 'signed-out', 'The chosen account is loaded instead.');
+      throw new Problem(0, 'signed-out', 'Loading the selected account instead.');
     }
   }
 
@@ -324,7 +324,7 @@ export class AccountStore extends Store {
     if (error instanceof Problem && error.code === 'no-account') {
       this.enter('no-account');
     } else {
-      console.warn('events of the account:', error);
+      console.warn('account events:', error);
     }
   }
 

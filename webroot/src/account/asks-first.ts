@@ -13,12 +13,14 @@ export function keepAsksFirst(): void {
 
 export function asksFirstSwitch(): TemplateResult {
   const { asksFirst } = trading.orders;
-  return html`<label class=${asksFirst.value ? 'quiet' : 'warn'} title="Ask before an order is sent, in all panels"
+  return html`<label
+    class=${asksFirst.value ? 'quiet' : 'warn'}
+    title="Confirm orders before sending (applies to all panels)"
     ><input
       type="checkbox"
       .checked=${live(asksFirst.value)}
       ?disabled=${trading.session.role !== 'trader'}
       @change=${() => asksFirst.set(!asksFirst.value)}
-    />Ask first</label
+    />Confirm</label
   >`;
 }

@@ -24,8 +24,8 @@ export function askCode(refusal: Problem): Promise<string | undefined> {
       autofocus
     />`;
     return html`<form class="stack" @submit=${submit}>
-      <p>Enter the six digits of your authenticator app, or a recovery code.</p>
-      ${field('Code', input, { hint: 'Each code works once.', error })}
+      <p>Enter the 6-digit code from your authenticator app, or a recovery code.</p>
+      ${field('Code', input, { hint: 'Each code can be used only once.', error })}
       <div class="actions">
         <button type="button" class="button" @click=${() => close()}>Back</button>
         <button class="button primary">Confirm</button>

@@ -10,7 +10,7 @@ import { trading } from './trading.ts';
 export function openNaming(): void {
   let errors: { user?: string; password?: string } = {};
   let isSending = false;
-  void openDialog('Keep this account', (close, update) => {
+  void openDialog('Save this account', (close, update) => {
     const submit = async (event: SubmitEvent): Promise<void> => {
       event.preventDefault();
       const form = event.target as HTMLFormElement;
@@ -20,7 +20,7 @@ export function openNaming(): void {
       try {
         await trading.session.nameDemo(name, form['password'].value);
         close();
-        toast(`You can now sign in as ${name}.`, 'success');
+        toast(`You can now log in as ${name}.`, 'success');
       } catch (failure) {
         const wrong = failure instanceof Problem && failure.field === 'user' ? 'user' : 'password';
         [errors, isSending] = [{ [wrong]: messageOf(failure) }, false];
@@ -30,13 +30,15 @@ export function openNaming(): void {
     };
     return html`<form class="stack" @submit=${submit}>
       <p>
-        So far, only this browser can open your demo account. With a name and a password, any browser can. Your
-        positions, orders and settings stay, and the money stays play money.
+        Your demo account is only accessible from this browser. Add a username and password to log in from anywhere. You
+        keep your positions, orders and settings, and continue to trade with virtual funds.
       </p>
-      <p class="quiet">The name is for signing in. In the chat and to operators, you stay ${trading.session.user}.</p>
-      ${field('Name', html`<input name="user" autocomplete="username" autocapitalize="none" minlength="3" maxlength="32" required autofocus />`, { hint: '3 to 32 letters or digits', error: errors.user })}
+      <p class="quiet">
+        This username is only for logging in. In chat and to operators, you still appear as ${trading.session.user}.
+      </p>
+      ${field('Username', html`<input name="user" autocomplete="username" autocapitalize="none" minlength="3" maxlength="32" required autofocus />`, { hint: '3 to 32 letters or digits', error: errors.user })}
       ${field('Password', html`<input name="password" type="password" autocomplete="new-password" required />`, { hint: 'At least 12 characters', error: errors.password })}
-      <div class="actions"><button class="button primary" ?disabled=${isSending}>Keep account</button></div>
+      <div class="actions"><button class="button primary" ?disabled=${isSending}>Save account</button></div>
     </form>`;
   });
 }
@@ -44,15 +46,15 @@ export function openNaming(): void {
 /** Warns that a demo account without a name ends with its session. Returns whether the user signs out all the same. */
 export async function confirmSignOut(): Promise<boolean> {
   const choice = await openDialog<'keep' | 'leave'>(
-    'Sign out and lose this account?',
+    'Log out and lose this account?',
     (close) =>
       html`<p>
-          This demo account has no name and password, so you cannot sign in to it again. You lose its positions, orders
-          and settings.
+          This demo account has no username or password, so you cannot log back in. Its positions, orders and settings
+          will be lost.
         </p>
         <div class="actions">
-          <button type="button" class="button danger" @click=${() => close('leave')}>Sign out</button>
-          <button type="button" class="button primary" autofocus @click=${() => close('keep')}>Keep account…</button>
+          <button type="button" class="button danger" @click=${() => close('leave')}>Log out</button>
+          <button type="button" class="button primary" autofocus @click=${() => close('keep')}>Save account…</button>
         </div>`,
   );
   if (choice === 'keep') {

@@ -38,7 +38,7 @@ export function faultOf(input: string, step?: string): string | undefined {
     return 'Enter a number';
   }
   if (number.units <= 0n) {
-    return 'Must be above 0';
+    return 'Must be greater than 0';
   }
   if (step !== undefined && !isMultiple(number, decimal(step))) {
     return step === '1' ? 'Must be a whole number' : `Must be a multiple of ${formatDecimal(step)}`;

@@ -23,7 +23,7 @@ const PATIENCE = 2_000;
 /** A round with more instruments, or an instrument with more kinds of orders, is summed up. */
 const MAX_PARTS = 3;
 const MAX_PORTFOLIOS = 16;
-const SEE_FILLS = 'The panel Fills has them.';
+const SEE_FILLS = 'See the Fills panel for details.';
 
 type Executed = AccountEvent & { readonly event: 'executed' };
 
@@ -231,7 +231,7 @@ function rest({ event: { remainingQuantity }, order, reason }: Fill): string {
   if (isZero(remainingQuantity)) {
     return '';
   }
-  return reason === undefined ? ` Still open: ${left}.` : ` Cancelled: ${left} (${reasonText(reason)}).`;
+  return reason === undefined ? ` Remaining: ${left}.` : ` Cancelled: ${left} (${reasonText(reason)}).`;
 }
 
 /** The result is left out unless the two holdings differ by exactly these fills. */

@@ -33,7 +33,7 @@ export function marginAlarm(margin: Margin | undefined): { readonly title: strin
   if (showsMargin(margin) && !lends()) {
     return {
       title: 'Loan outstanding',
-      text: 'This market no longer lends. Repay with a deposit or by closing positions. Until then you cannot withdraw, and operators can close your positions.',
+      text: 'This market no longer offers margin. Repay your loan by depositing funds or closing positions. Until then, withdrawals are blocked and operators may close your positions.',
     };
   }
   if (!showsMargin(margin) || margin.state === 'normal') {
@@ -42,7 +42,7 @@ export function marginAlarm(margin: Margin | undefined): { readonly title: strin
   // The state is that of the last review, and can rest on the mark prices. So the figures need not show a gap.
   const missing = minus(decimal(margin.maintenanceMargin), decimal(margin.equity));
   const deposit =
-    missing.units > 0n ? `at least ${formatAmount(text(missing), margin.asset)} ${margin.asset}` : 'money';
+    missing.units > 0n ? `at least ${formatAmount(text(missing), margin.asset)} ${margin.asset}` : 'funds';
   return {
     'margin-call': {
       title: 'Margin call',
@@ -50,11 +50,11 @@ export function marginAlarm(margin: Margin | undefined): { readonly title: strin
     },
     liquidation: {
       title: 'Liquidation',
-      text: `The exchange is closing your positions, as soon as they can trade. Deposit ${deposit} to stop it.`,
+      text: `The exchange is liquidating your positions as soon as they can be traded. Deposit ${deposit} to stop the liquidation.`,
     },
     deficit: {
       title: 'Deficit',
-      text: `You owe more than you have, so the exchange closes all your positions. Deposit ${deposit} to pay the debt.`,
+      text: `Your equity is negative, so the exchange is liquidating all your positions. Deposit ${deposit} to cover the deficit.`,
     },
   }[margin.state];
 }

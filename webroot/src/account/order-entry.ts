@@ -20,7 +20,8 @@ import { describeAlgorithm, describeAnswer, describeOrder, SIDES, type EnteredOr
 import { closedBy, hasChanged, hasMoved, remember, termsOfOrder, type Facts } from './outdated.ts';
 import { messageOf } from './problem-text.ts';
 
-const WHY_ASKED = 'A capital letter may be meant as text, so it asks. Add Alt to the key to send at once.';
+const WHY_ASKED =
+  'Shift shortcuts always need confirmation, in case you meant to type a capital letter. Add Alt to send immediately.';
 const SESSION_ENDED = 'The session has ended. Nothing was sent.';
 
 type Sent = OrderAnswer | ParentOrder;
@@ -107,7 +108,7 @@ export class OrderEntry {
         return false;
       }
       await this.bourse.call('PUT', `/v1/orders/${id}`, change);
-      return this.done('The order was changed.');
+      return this.done('Order modified.');
     });
   }
 
@@ -119,7 +120,7 @@ export class OrderEntry {
     }
     return this.attempt({}, async () => {
       await this.bourse.cancel(id);
-      return this.done('The order was cancelled.');
+      return this.done('Order cancelled.');
     });
   }
 
@@ -127,9 +128,13 @@ export class OrderEntry {
   cancelRow(orders: readonly OpenOrder[]): Promise<boolean> {
     return this.attempt({}, async () => {
       const what = orders.length === 1 ? 'the order' : `${orders.length} orders`;
-      const question = { title: `Cancel ${what}`, text: `Cancel ${what} in this row?`, action: `Cancel ${what}` };
+      const question = {
+        title: `Cancel ${what}`,
+        text: `Cancel ${what} at this price level?`,
+        action: `Cancel ${what}`,
+      };
       const outdated = remember(() => ({
-        'The row': orders.map(({ id }) => termsOfOrder(this.account.orders.get(id))).join(),
+        'The price level': orders.map(({ id }) => termsOfOrder(this.account.orders.get(id))).join(),
       }));
       return (
         (await this.askIfNeeded({ ...question, tone: 'danger', outdated }, {})) &&
@@ -158,13 +163,13 @@ export class OrderEntry {
   /** Cancels the orders and algorithms of one instrument or of all, on one side or both. It always asks. */
   cancelAll(symbol: string | undefined, side?: Side, options: EntryOptions = {}): Promise<boolean> {
     return this.attempt(options, async () => {
-      const orders = side === undefined ? 'orders' : `orders to ${side}`;
-      const text = `Cancel all open ${orders} in ${symbol ?? 'all instruments'}? This includes stops that protect a position.`;
+      const orders = side === undefined ? 'orders' : `${side} orders`;
+      const text = `Cancel all open ${orders} in ${symbol ?? 'all instruments'}? This includes protective stops.`;
       if (!(await this.ask({ title: 'Cancel all orders', text, action: 'Cancel all', tone: 'danger' }))) {
         return false;
       }
       const count = await this.cancelOpen(symbol, side);
-      return this.done(count === 1 ? '1 order was cancelled.' : `${count} orders were cancelled.`);
+      return this.done(count === 1 ? '1 order cancelled.' : `${count} orders cancelled.`);
     });
   }
 
@@ -194,11 +199,11 @@ export class OrderEntry {
         (error: Problem) => error.code.startsWith('insufficient-') || Promise.reject(error),
       );
       if (this.account.orders.get(id)?.remainingQuantity !== before.quantity) {
-        refuse('The order has changed or ended meanwhile. Nothing was sent.');
+        refuse('The order has changed or is no longer open. Nothing was sent.');
       }
       const [cancelled, placed] = await this.bourse.batch([{ cancel: { id } }, { place: order }]);
       if (placed?.problem === undefined) {
-        return this.done('The order was changed.');
+        return this.done('Order modified.');
       }
       const isLost =
         cancelled?.problem === undefined &&
@@ -206,7 +211,7 @@ export class OrderEntry {
           () => false,
           () => true,
         ));
-      return refuse(placed.problem.detail + (isLost ? ' The order before it was cancelled. Check your position.' : ''));
+      return refuse(placed.problem.detail + (isLost ? ' The previous order was cancelled. Check your position.' : ''));
     });
   }
 
@@ -271,7 +276,7 @@ export class OrderEntry {
     );
     const question = {
       ...this.questionAbout(order, '', run),
-      text: `${describeOrder(order, '')} Your open orders in ${symbol} are cancelled first, stops included.`,
+      text: `${describeOrder(order, '')} Your open orders in ${symbol}, including stops, will be cancelled first.`,
     };
     if (!(await this.askIfNeeded(question, options))) {
       return false;
@@ -287,7 +292,7 @@ export class OrderEntry {
     } finally {
       if (!isPlaced) {
         this.page.notify(
-          `Your orders in ${symbol} were cancelled, stops included, but no new order is confirmed.`,
+          `Your orders in ${symbol}, including stops, were cancelled, but the new order was not confirmed.`,
           'error',
         );
       }
@@ -304,7 +309,7 @@ export class OrderEntry {
     try {
       this.requireSession(epoch);
       const quantity = closed.status === 'filled' ? closed.filledQuantity : undefined;
-      await this.send(opening(symbol, side, quantity ?? refuse('It could not be closed at once.')), randomId());
+      await this.send(opening(symbol, side, quantity ?? refuse('It could not be closed immediately.')), randomId());
     } catch (error) {
       this.page.notify(`The position in ${symbol} was not reversed. ${messageOf(error)}`, 'error');
     }
@@ -336,7 +341,7 @@ export class OrderEntry {
 
   private questionAbout(order: EnteredOrder, quote: string, run: DryRun | undefined): OrderQuestion {
     return {
-      title: 'Confirm the order',
+      title: 'Confirm order',
       text: describeOrder(order, quote),
       warnings: warningsOf(order, this.page.marketPrice(order.symbol), run),
       action: SIDES[order.side],
@@ -353,8 +358,8 @@ export class OrderEntry {
     id?: string,
   ): Promise<boolean> {
     const outdated = this.watchFacts(order, undefined, id);
-    const question = { title: 'Change the order', text: describeOrder(order, ''), warnings, outdated };
-    return this.askIfNeeded({ ...question, action: 'Change', tone: order.side }, options);
+    const question = { title: 'Modify order', text: describeOrder(order, ''), warnings, outdated };
+    return this.askIfNeeded({ ...question, action: 'Modify', tone: order.side }, options);
   }
 
   /** The facts of a question about an order: the position that it closes, the market, and its dry run if it has one. */
@@ -398,7 +403,7 @@ export class OrderEntry {
       if (epoch === this.bourse.session.epoch) {
         this.asksFirst.set(false);
         this.page.notify(
-          'Orders are now sent at once. “Ask first” in the ticket or the ladder undoes that.',
+          'Orders are now sent without confirmation. To undo this, turn on “Confirm” in the ticket or ladder.',
           'warning',
         );
       }
@@ -462,8 +467,8 @@ export class OrderEntry {
   }
 
   private async sendAgain(order: EnteredOrder, clientOrderId: string): Promise<Sent | undefined> {
-    const text = 'It is not known if the order was placed. You can send it again. It is placed only once.';
-    const isWanted = await this.ask({ title: 'No answer', text, action: 'Send again', tone: order.side });
+    const text = 'The order status is unknown. It is safe to resend: the order will not be placed twice.';
+    const isWanted = await this.ask({ title: 'No response', text, action: 'Resend', tone: order.side });
     return isWanted ? this.send(order, clientOrderId) : undefined;
   }
 
@@ -499,7 +504,7 @@ export class OrderEntry {
 
   private async attempt({ failed }: EntryOptions, command: () => Promise<boolean>): Promise<boolean> {
     try {
-      return this.account.state === 'out' ? refuse('Sign in as a trader first.') : await command();
+      return this.account.state === 'out' ? refuse('Log in as a trader first.') : await command();
     } catch (error) {
       if (failed === undefined) {
         this.page.notify(messageOf(error), 'error');

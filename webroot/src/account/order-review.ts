@@ -47,10 +47,15 @@ export function warningsOf(order: NewOrder, market: string | undefined, run?: Dr
   const isBehind = waits && price !== undefined && stop !== undefined && compare(stop, price) === worse;
   return [
     waits
-      ? far('The limit', price, 'stop price', stop)
-      : far(price ? 'The limit' : 'The expected price', price ?? numberOf(run?.averagePrice), 'market price', last),
+      ? far('The limit price', price, 'stop price', stop)
+      : far(
+          price ? 'The limit price' : 'The expected price',
+          price ?? numberOf(run?.averagePrice),
+          'market price',
+          last,
+        ),
     isBehind
-      ? `The limit is ${worse > 0 ? 'below' : 'above'} the stop price, so the order may not trade when it is triggered.`
+      ? `The limit price is ${worse > 0 ? 'below' : 'above'} the stop price, so the order may not fill when triggered.`
       : '',
     isReached ? `The market price of ${shown(last)} has already reached the stop price.` : '',
     exitWarning(order, run),
@@ -58,7 +63,7 @@ export function warningsOf(order: NewOrder, market: string | undefined, run?: Dr
     loss && entry && compare(entry, loss) === worse ? far('The stop loss', loss, 'entry price', entry) : '',
     run === undefined || isZero(run.cancelledQuantity)
       ? ''
-      : `Only ${formatQuantity(run.filledQuantity)} of ${formatQuantity(run.quantity)} can trade now. The rest is cancelled.`,
+      : `Only ${formatQuantity(run.filledQuantity)} of ${formatQuantity(run.quantity)} can be filled now. The remainder will be cancelled.`,
   ].filter(Boolean);
 }
 
@@ -71,7 +76,7 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun, ac
   const price = open.units === 0n ? ZERO : numberOf(dearerLeg ?? order.price ?? order['stopPrice']);
   const facts: Fact[] = order.amount === undefined ? [] : [['Quantity', formatQuantity(run.quantity)]];
   if (run.averagePrice !== undefined) {
-    facts.push(['Trades now', `${formatQuantity(run.filledQuantity)} at ${formatAverage(run.averagePrice)}`]);
+    facts.push(['Immediate fill', `${formatQuantity(run.filledQuantity)} at ${formatAverage(run.averagePrice)}`]);
   }
   if (run.margin !== undefined && !isZero(run.margin)) {
     const asset = account?.margin?.asset ?? instrument.quote;
@@ -79,12 +84,12 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun, ac
     const cash = decimal(account?.balances.find((each) => each.asset === instrument.quote)?.available ?? '0');
     const loan = minus(decimal(run.held), cash.units < 0n ? ZERO : cash);
     if (order.side === 'buy' && loan.units > 0n) {
-      facts.push(['On credit', money(loan)]);
+      facts.push(['On margin', money(loan)]);
     }
   }
   if (price === undefined) {
     // A market buy that waits for an auction has no cost yet.
-    return order.side === 'buy' ? [...facts, ['Cost at most', money(decimal(run.held))]] : facts;
+    return order.side === 'buy' ? [...facts, ['Max. cost', money(decimal(run.held))]] : facts;
   }
   const shares = plus(open, decimal(run.filledQuantity));
   const feeOf = (amount: Decimal): Decimal => highestFee(instrument, amount, shares, decimalsOf(run.value));
@@ -94,7 +99,7 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun, ac
   const fee = open.units === 0n && !inBase ? decimal(run.fee) : feeOf(value);
   const total = order.side === 'buy' ? plus(value, fee) : minus(value, fee);
   facts.push(
-    [open.units === 0n ? 'Fee' : 'Fee at most', inBase ? `${instrument.base} worth ${money(fee)}` : money(fee)],
+    [open.units === 0n ? 'Fee' : 'Max. fee', inBase ? `${instrument.base} worth ${money(fee)}` : money(fee)],
     [order.side === 'buy' ? 'Cost' : 'Proceeds', money(inBase ? value : total)],
   );
 
@@ -105,20 +110,20 @@ export function factsOf(order: NewOrder, instrument: Instrument, run: DryRun, ac
   };
   const [gain, loss] = [resultAt('takeProfitPrice'), resultAt('stopLossPrice')];
   if (gain !== undefined) {
-    facts.push(['Result at take profit', money(gain)]);
+    facts.push(['P&L at take profit', money(gain)]);
   }
   if (loss !== undefined) {
-    facts.push(['Result at stop loss', money(loss)]);
+    facts.push(['P&L at stop loss', money(loss)]);
   }
   const ratio = gain && loss && gain.units > 0n && loss.units < 0n && average(gain, abs(loss), 1);
-  return ratio ? [...facts, ['Reward to risk', `${shown(trimmed(ratio, 0))} : 1`]] : facts;
+  return ratio ? [...facts, ['Reward/risk', `${shown(trimmed(ratio, 0))} : 1`]] : facts;
 }
 
 /** An algorithm has no dry run. It is valued at its limit, or else at the last price. */
 export function algorithmFacts(order: EnteredOrder, instrument: Instrument, last: string | undefined): readonly Fact[] {
   const [price, quantity] = [numberOf(order.price ?? last), numberOf(order.quantity)];
   const value = price && quantity && order.algorithm && times(price, quantity);
-  const label = order.price === undefined ? 'Value at the last price' : 'Value at the limit';
+  const label = order.price === undefined ? 'Value at last price' : 'Value at limit price';
   return value ? [[label, `${formatAmount(text(value), instrument.quote)} ${instrument.quote}`]] : [];
 }
 
@@ -126,8 +131,8 @@ function exitWarning(order: NewOrder, run: DryRun | undefined): string {
   const [entry, loss, gain] = [run?.averagePrice, order['stopLossPrice'], order['takeProfitPrice']].map(numberOf);
   const up = order.side === 'buy' ? 1 : -1;
   const isOutside = entry && ((loss && compare(entry, loss) !== up) || (gain && compare(gain, entry) !== up));
-  const closed = up > 0 ? 'sold again' : 'bought back';
-  return isOutside ? `The expected price is outside the bracket, so the position may be ${closed} at once.` : '';
+  const closed = up > 0 ? 'sold' : 'bought back';
+  return isOutside ? `The expected price is outside the bracket, so the position may be ${closed} immediately.` : '';
 }
 
 function numberOf(value: unknown): Decimal | undefined {

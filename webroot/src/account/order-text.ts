@@ -23,23 +23,23 @@ export const SIDES: Record<Side, string> = { buy: 'Buy', sell: 'Sell' };
 const TRADED: Record<Side, string> = { buy: 'Bought', sell: 'Sold' };
 
 export const TIMES_IN_FORCE: Record<TimeInForce, string> = {
-  gtc: 'Until cancelled',
-  day: 'For the day',
-  gtd: 'Until a time',
+  gtc: 'Good till cancelled',
+  day: 'Good for day',
+  gtd: 'Good till date',
   ioc: 'Immediate or cancel',
   fok: 'Fill or kill',
-  'fok-budget': 'Fill within a budget',
+  'fok-budget': 'Fill or kill (budget)',
   opg: 'At the open',
   cls: 'At the close',
-  gfa: 'Auctions only',
+  gfa: 'Good for auction',
 };
 
 export const ALGORITHMS: Record<Algorithm, string> = {
   twap: 'TWAP',
   vwap: 'VWAP',
-  pov: 'Share of volume',
+  pov: 'Percent of volume',
   iceberg: 'Iceberg',
-  sweep: 'Best venue',
+  sweep: 'Sweep',
 };
 
 /** Reasons of cancellations that the trader has asked for, or that the message of a fill implies. */
@@ -48,26 +48,26 @@ const REQUESTED = ['requested', 'account', 'position-closed'];
 /** Explanations of why an order has ended or waits, for codes that are not self-explanatory. */
 const REASONS: Readonly<Record<string, string | undefined>> = {
   requested: 'on request',
-  unfilled: 'nothing more to trade with',
-  'end-of-day': 'the day has ended',
-  'self-trade': 'it met your own order',
+  unfilled: 'insufficient liquidity',
+  'end-of-day': 'end of day',
+  'self-trade': 'self-trade prevention',
   'price-band': 'outside the price band',
   'price-collar': 'too far from the last price',
-  'replaced-below-filled': 'reduced to its filled part',
-  account: 'with all other orders',
-  'mass-cancelled': 'with all other orders',
+  'replaced-below-filled': 'reduced to the filled quantity',
+  account: 'mass cancel',
+  'mass-cancelled': 'mass cancel',
   instrument: 'by the exchange',
   'kill-switch': 'the account was blocked',
   'corporate-action': 'split or dividend',
   liquidation: 'the account was liquidated',
   'credit-limit': 'the credit limit was lowered',
-  'insufficient-margin': 'the account could not afford it',
-  'trade-amended': 'a trade was cancelled or corrected',
-  'exit-reached': 'an exit needed the position',
-  'max-trades': 'too many trades at once',
-  'tick-size': 'the tick size has changed',
-  'no-liquidity': 'nothing to trade with',
-  'min-order-value': 'the slice is too small',
+  'insufficient-margin': 'insufficient margin',
+  'trade-amended': 'a trade was busted or corrected',
+  'exit-reached': 'an exit order took priority',
+  'max-trades': 'too many fills in one match',
+  'tick-size': 'tick size change',
+  'no-liquidity': 'no liquidity',
+  'min-order-value': 'slice below the minimum order value',
 };
 
 export function isRequested(reason: string): boolean {
@@ -128,9 +128,9 @@ export function describeOrder(order: EnteredOrder, quote: string): string {
   const { side, symbol, orderType, timeInForce, algorithm } = order;
   const part = (field: keyof NewOrder, words: string): string => phrase(order, field, words);
   const size = part('quantity', `# ${symbol}`) || part('amount', `${symbol} for # ${quote}`);
-  const limit = part('price', orderType === 'stop' ? 'at # at most' : 'at # or better') || 'at the market';
+  const limit = part('price', orderType === 'stop' ? 'at up to #' : 'at # or better') || 'at market';
   const stop = part('stopPrice', 'when the price reaches #');
-  const otherLeg = `or ${part('stopLimitPrice', 'at # or better') || 'at the market'} ${stop}`;
+  const otherLeg = `or ${part('stopLimitPrice', 'at # or better') || 'at market'} ${stop}`;
   const funds = part('funds', `for ${side === 'buy' ? 'at most' : 'at least'} # ${quote}`);
   const lasts =
     timeInForce === 'gtd'
@@ -159,23 +159,23 @@ export function describeOptions(order: Described): readonly string[] {
       phrase(
         order,
         'suspended',
-        order.side === 'buy' ? 'another order covers its position' : 'another order sells its position',
+        order.side === 'buy' ? 'another order is covering the position' : 'another order is selling the position',
       ),
     startTime === undefined ? '' : `from ${formatMinute(Number(startTime) / 1_000)}`,
     durationSeconds === undefined ? '' : `over ${formatDecimal(minutesOf(durationSeconds))} min`,
     phrase(order, 'intervalSeconds', 'a slice every # s'),
-    participationBps === undefined ? '' : `${percent(participationBps)} % of the volume`,
+    participationBps === undefined ? '' : `${percent(participationBps)} % of volume`,
     phrase(order, 'paper', 'simulated'),
-    phrase(order, 'trailingDistance', 'the stop trails by #'),
-    trailingBps === undefined ? '' : `the stop trails by ${percent(trailingBps)} %`,
+    phrase(order, 'trailingDistance', 'trailing by #'),
+    trailingBps === undefined ? '' : `trailing by ${percent(trailingBps)} %`,
     phrase(order, 'takeProfitPrice', 'take profit at #'),
-    phrase(order, 'stopLossPrice', 'stop loss at #') + phrase(order, 'stopLossLimitPrice', ' with the limit #'),
-    phrase(order, 'displayQuantity', 'shows #'),
-    phrase(order, 'minimumQuantity', 'at least # at once'),
+    phrase(order, 'stopLossPrice', 'stop loss at #') + phrase(order, 'stopLossLimitPrice', ' with limit #'),
+    phrase(order, 'displayQuantity', 'display size #'),
+    phrase(order, 'minimumQuantity', 'minimum fill #'),
     phrase(order, 'postOnly', 'post-only'),
     phrase(order, 'closePosition', 'closes the position') || phrase(order, 'reduceOnly', 'reduce only'),
-    phrase(order, 'triggerAtOnce', 'may trigger at once'),
-    order['selfTradeScope'] === 'firm' ? 'no trades within the firm' : '',
+    phrase(order, 'triggerAtOnce', 'may trigger immediately'),
+    order['selfTradeScope'] === 'firm' ? 'firm-wide self-trade prevention' : '',
     phrase(order, 'cancelOnDisconnect', 'cancel on disconnect'),
     phrase(order, 'triggered', 'triggered'),
   ].filter(Boolean);
@@ -208,28 +208,28 @@ export function describeAlgorithm(order: ParentOrder): string {
     paused: 'is paused',
     filled: 'is complete',
     cancelled: 'was cancelled',
-    expired: 'has ended',
+    expired: 'has expired',
     failed: 'has failed',
   }[status];
   const subject = `The ${paper ? 'simulated ' : ''}${ALGORITHMS[algorithm]} order to ${side} ${formatQuantity(quantity)} ${symbol}`;
   const traded =
     averagePrice &&
-    ` It has ${TRADED[side].toLowerCase()} ${formatQuantity(filledQuantity)} at ${formatAverage(averagePrice)} on average.`;
+    ` It ${TRADED[side].toLowerCase()} ${formatQuantity(filledQuantity)} at an average price of ${formatAverage(averagePrice)}.`;
   return `${subject} ${state}${reason ? `: ${reasonText(reason)}` : ''}.${(!isOpen(order) && traded) || ''}`;
 }
 
 export function describeAnswer(order: NewOrder, answer: OrderAnswer): string {
   const { side, symbol } = order;
-  const level = phrase(order, 'stopPrice', ' with the stop #');
+  const level = phrase(order, 'stopPrice', ' with stop #');
   const limit = order.orderType === 'stop' ? '' : phrase(order, 'price', ' at #');
   const { status, filledQuantity = '0', remainingQuantity = '0', averagePrice, cancelReason = 'unknown' } = answer;
   const hasTraded = !isZero(filledQuantity);
   const price = averagePrice === undefined ? '' : ` at ${formatAverage(averagePrice)}`;
   return [
-    answer.repeated && 'The order was placed before.',
+    answer.repeated && 'This order was already placed.',
     hasTraded && `${TRADED[side]} ${formatQuantity(filledQuantity)} ${symbol}${price}.`,
     status === 'new' && `The order to ${side} ${formatQuantity(remainingQuantity)} ${symbol}${limit}${level} is open.`,
-    status === 'cancelled' && `The ${hasTraded ? 'rest' : 'order'} was cancelled: ${reasonText(cancelReason)}.`,
+    status === 'cancelled' && `The ${hasTraded ? 'remainder' : 'order'} was cancelled: ${reasonText(cancelReason)}.`,
   ]
     .filter(Boolean)
     .join(' ');
@@ -258,7 +258,7 @@ export function describeAdjustment(event: AccountEvent, order: OpenOrder | undef
     stopPrice && `stop ${formatDecimal(stopPrice)}`,
   ];
   const subject = `the order to ${order.side} ${formatQuantity(order.remainingQuantity)} ${order.symbol}`;
-  return `A ${reason} has changed ${subject}. It is now for ${terms.filter(Boolean).join(', ')}.`;
+  return `A ${reason} adjusted ${subject}. New quantity: ${terms.filter(Boolean).join(', ')}.`;
 }
 
 /** Describes what the exchange has done to a trade, if the event is about that. */
@@ -269,8 +269,8 @@ export function describeAmendment(event: AccountEvent): string | undefined {
   const { side, symbol, before, reason } = event;
   const trade = `your ${side === 'buy' ? 'purchase' : 'sale'} of ${formatQuantity(before.quantity)} ${symbol} at ${formatDecimal(before.price)}`;
   return event.event === 'trade-cancelled'
-    ? `The exchange has cancelled ${trade}: ${reason}`
-    : `The exchange has corrected ${trade} to ${formatQuantity(event.quantity)} at ${formatDecimal(event.price)}: ${reason}`;
+    ? `The exchange busted ${trade}: ${reason}`
+    : `The exchange corrected ${trade} to ${formatQuantity(event.quantity)} at ${formatDecimal(event.price)}: ${reason}`;
 }
 
 /** The words with the value of a field in place of `#`, or nothing if the order lacks the field. */

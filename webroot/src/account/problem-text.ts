@@ -2,8 +2,8 @@ import { Problem } from '../../../clients/typescript/src/bourse.ts';
 
 /** Replacement texts for errors whose original messages refer to the API. */
 const OWN_WORDS: Readonly<Record<string, string | undefined>> = {
-  'code-required': 'This needs a code of your second factor.',
-  'second-factor-required': 'Set up a second factor first. You find it in the menu under your name.',
+  'code-required': 'A 2FA code is required.',
+  'second-factor-required': 'Set up two-factor authentication first, from the menu under your username.',
 };
 
 /** Returns the message of an error. Unexpected errors go to the console. */
@@ -12,5 +12,5 @@ export function messageOf(error: unknown): string {
     return OWN_WORDS[error.code] ?? error.message;
   }
   console.error('trading:', error);
-  return 'An unexpected error occurred. The console of the browser has the details.';
+  return 'An unexpected error occurred. See the browser console for details.';
 }

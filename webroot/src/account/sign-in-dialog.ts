@@ -19,7 +19,7 @@ export const secondFactorWanted = new Emitter<void>();
 export function openSignIn(): void {
   let error: string | undefined;
   let isSending = false;
-  void openDialog('Sign in', (close, update) => {
+  void openDialog('Log in', (close, update) => {
     const submit = async (event: SubmitEvent): Promise<void> => {
       event.preventDefault();
       const { user, password } = event.target as HTMLFormElement;
@@ -35,10 +35,10 @@ export function openSignIn(): void {
       }
     };
     return html`<form class="stack" @submit=${submit}>
-      ${field('User', html`<input name="user" data-testid="user" autocomplete="username" autocapitalize="none" required autofocus />`)}
+      ${field('Username', html`<input name="user" data-testid="user" autocomplete="username" autocapitalize="none" required autofocus />`)}
       ${field('Password', html`<input name="password" data-testid="password" type="password" autocomplete="current-password" required />`, { error })}
       <div class="actions">
-        <button class="button primary" ?disabled=${isSending}>Sign in</button>
+        <button class="button primary" ?disabled=${isSending}>Log in</button>
       </div>
       <p class="quiet">New here? ${registrationButton('Open an account', close)}</p>
     </form>`;
@@ -60,7 +60,7 @@ export function signInButtons(isHeader = false): TemplateResult {
     type="button"
     class="button primary"
     data-testid=${isHeader ? 'try-out' : nothing}
-    title="Try it with 100,000 of play money"
+    title="Try a demo with 100,000 in virtual funds"
     @click=${signInAsDemo}
   >
     Try it
@@ -71,7 +71,7 @@ export function signInButtons(isHeader = false): TemplateResult {
       data-testid=${isHeader ? 'sign-in' : nothing}
       @click=${() => openSignIn()}
     >
-      Sign in</button
+      Log in</button
     >${configuration.value.demo ? demo : nothing}`;
 }
 
@@ -81,7 +81,7 @@ async function signInAsDemo(event: Event): Promise<void> {
   try {
     await session.signInAsDemo();
     toast(
-      'You have a demo account with play money. This browser keeps it. To give it a name, open its menu.',
+      'Your demo account is ready, with virtual funds. It is tied to this browser until you save it from the account menu.',
       'success',
     );
   } catch (error) {

@@ -53,7 +53,7 @@ export function marketPrice(symbol: string): string | undefined {
 export function marketFacts(symbol: string): Facts {
   const market = markets.get(symbol);
   return {
-    'The phase of the market': market?.phase || undefined,
+    'The trading phase': market?.phase || undefined,
     'The instrument': String(applied.value.filter((action) => action.symbol === symbol).length),
   };
 }
@@ -115,6 +115,6 @@ async function warnIfUnprotected({ symbol, side }: OpenOrder): Promise<void> {
   await account.refresh();
   const [position, missing] = [account.position(symbol), missingStop(account, symbol)];
   if (position && missing && position.quantity.startsWith('-') === (side === 'buy')) {
-    toast(`${positionText(position)} ${symbol} has lost its protection. ${missing}.`, 'error', `no stop ${symbol}`);
+    toast(`${positionText(position)} ${symbol} is no longer protected. ${missing}.`, 'error', `no stop ${symbol}`);
   }
 }

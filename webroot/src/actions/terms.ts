@@ -82,5 +82,5 @@ export function termsText(action: Action): string {
     const cash = cashInLieuPrice ? `, cash in lieu at ${cashInLieuPrice} ${asset} per pre-split share` : '';
     return `${newShares} for ${oldShares}${cash}`;
   }
-  return type === 'dividend' ? `${amount} ${asset} a share` : `${oldSymbol} becomes ${newSymbol}`;
+  return type === 'dividend' ? `${amount} ${asset} per share` : `${oldSymbol} becomes ${newSymbol}`;
 }

@@ -24,8 +24,8 @@ const TYPES = [
 const CLASSES: Readonly<Record<string, string>> = {
   NEW_HIGH: 'New high',
   NEW_LOW: 'New low',
-  ABOVE: 'Short average crosses above the long one',
-  BELOW: 'Short average crosses below the long one',
+  ABOVE: 'Fast average crosses above slow average',
+  BELOW: 'Fast average crosses below slow average',
   HIGH: 'Far above the average',
   LOW: 'Far below the average',
 };
@@ -35,7 +35,7 @@ const { session } = trading;
 
 /** Says when an alert can fire. Only the alerts of a signed-in user are kept on the server. */
 function whileWhat(): string {
-  return session.state === 'in' ? 'even if this page is closed' : 'as long as this page is open';
+  return session.state === 'in' ? 'even if this page is closed' : 'while this page is open';
 }
 
 export async function openAlertForm(draft: AlertDraft): Promise<void> {
@@ -68,7 +68,7 @@ export async function openAlertForm(draft: AlertDraft): Promise<void> {
       try {
         const set = await changeAlerts((await keeper()).alerts.set(id, alert));
         close();
-        toast(`Alert for ${set.symbol} is set. ${conditionText(set)}.`);
+        toast(`Alert set for ${set.symbol}. ${conditionText(set)}.`);
       } catch (refusal) {
         [error, isBusy] = [messageOf(refusal), false];
       }
@@ -89,15 +89,16 @@ export async function openAlertForm(draft: AlertDraft): Promise<void> {
     const select = html`<select @change=${(event: Event) => (chosen = (event.target as HTMLSelectElement).value)}>
       ${options}
     </select>`;
-    return html`${field('Signal', select, { error, hint: `Fires with the next such signal, ${whileWhat()}.` })}
+    return html`${field('Signal', select, { error, hint: `Triggers on the next matching signal, ${whileWhat()}.` })}
       <label class="alert-choice">
-        <input type="checkbox" .checked=${repeat} @change=${() => (repeat = !repeat)} />Each time, at most once a minute
+        <input type="checkbox" .checked=${repeat} @change=${() => (repeat = !repeat)} />Every time (at most once a
+        minute)
       </label>`;
   };
 
   const closed = openDialog(`Alert for ${symbol}`, (close, update) => {
     redraw = update;
-    const hint = `Fires once when a trade reaches this price, ${whileWhat()}.`;
+    const hint = `Triggers once when a trade reaches this price, ${whileWhat()}.`;
     return html`<form class="stack alert-form" @submit=${(event: Event) => submit(event, close)}>
       ${segments({ label: 'Alert on', options: TYPES, value: type, change: choose })}
       ${type === 'price' ? field('Price', input, { hint, error }) : onSignal()}

@@ -31,7 +31,7 @@ const COLUMNS: readonly Column<Row>[] = [
     cell: ({ alert, firing }) => [conditionText(alert), note(firing && reasonOf(firing))],
   },
   {
-    title: 'Fired',
+    title: 'Triggered',
     wrap: true,
     text: ({ firing }) => String(firing?.time ?? ''),
     cell: ({ alert, firing }) => (firing === undefined ? notFired(alert) : fired(firing)),
@@ -42,11 +42,11 @@ const COLUMNS: readonly Column<Row>[] = [
     cell: ({ alert, firing }) => {
       const { id, symbol, ...again } = alert;
       if (firing === undefined) {
-        const change = symbol && iconButton('edit', 'Change', () => openAlertForm({ ...alert, symbol }));
+        const change = symbol && iconButton('edit', 'Edit', () => openAlertForm({ ...alert, symbol }));
         return [change, iconButton('trash', 'Remove', () => removeAlert({ id }))];
       }
       return !alert.repeat && symbol
-        ? iconButton('refresh', 'Set again', () => openAlertForm({ ...again, symbol }))
+        ? iconButton('refresh', 'Reactivate', () => openAlertForm({ ...again, symbol }))
         : nothing;
     },
   },
@@ -58,7 +58,7 @@ export function mount(panel: Panel): void {
     label: 'Alerts',
     columns: COLUMNS,
     key: ({ alert, firing }) => (firing === undefined ? `waits ${alert.id}` : firing.id),
-    empty: 'No alerts. An alert tells you when a price is reached, a signal is given or a scan finds something.',
+    empty: 'No alerts. Create one to be notified of a price level, a signal or a new scan match.',
     activate: (row) => {
       const symbol = symbolOf(row);
       return symbol && panel.select(symbol);
@@ -90,8 +90,8 @@ function symbolOf({ alert, firing }: Row): string | undefined {
 
 function notFired(alert: AnyAlert): unknown {
   return alert.missing === undefined
-    ? html`<span class="quiet">Waiting</span>`
-    : [html`<span class="error">Cannot fire</span>`, note(missingText(alert))];
+    ? html`<span class="quiet">Active</span>`
+    : [html`<span class="error">Inactive</span>`, note(missingText(alert))];
 }
 
 function fired(firing: Firing): unknown {
@@ -114,15 +114,15 @@ function tools(symbol: string | undefined): unknown {
   };
   const isFailing = alertList.value?.webhook?.last?.delivered === false;
   const webhook = html`<button type="button" class="button" @click=${openWebhookDialog}>
-    Webhook${isFailing ? html`<span class="error">fails</span>` : alertList.value?.webhook && icon('check')}
+    Webhook${isFailing ? html`<span class="error">failing</span>` : alertList.value?.webhook && icon('check')}
   </button>`;
   const remedy = configuration.value.signIn
-    ? 'Sign in, and they also fire while it is closed.'
-    : 'This server has no accounts that could keep them.';
+    ? 'Log in to keep them active after you close it.'
+    : 'This server has no user accounts, so it cannot store them.';
   return html`${symbol && html`<button type="button" class="button" title="Alert for ${symbol}" @click=${() => openAlertForm({ symbol })}>${icon('plus')}New alert</button>`}
     ${session.state === 'in' ? webhook : nothing}
     <label><input type="checkbox" .checked=${alertSound.value} @change=${switchSound} />Sound</label>
     <span class="quiet" ?hidden=${globalThis.Notification?.permission !== 'denied'}
-      >The browser blocks notifications</span
-    >${session.state === 'in' ? nothing : html`<p class="quiet alerts-note">Alerts wait only while this page is open. ${remedy}</p>`}`;
+      >Notifications are blocked by your browser</span
+    >${session.state === 'in' ? nothing : html`<p class="quiet alerts-note">Alerts are only active while this page is open. ${remedy}</p>`}`;
 }

@@ -46,7 +46,7 @@ function show(all: readonly Firing[], prefix: string): void {
   const firings = all.filter((each) => each === all.find(({ alert }) => alert.id === each.alert.id));
   const texts =
     firings.length > MAX_ANNOUNCED
-      ? [`${firings.length} alerts have fired. The panel Alerts lists them.`]
+      ? [`${firings.length} alerts triggered. See the Alerts panel for details.`]
       : firings.toReversed().map(firingText);
   texts.forEach((text) => toast(prefix + text, 'warning'));
 }
@@ -62,7 +62,7 @@ function signal(firings: readonly Firing[]): void {
       new Notification('Alert', { body: firingText(firing), tag: firing.id }).onclick = () => focus();
     }
   } catch (error) {
-    console.warn('the browser refused a sound or a notification:', error);
+    console.warn('the browser blocked a sound or notification:', error);
   }
 }
 

@@ -35,7 +35,7 @@ export async function importEarlierAlerts(until: AbortSignal): Promise<void> {
       copy.set(null);
     }
   } catch (error) {
-    console.debug('earlier alerts wait for the next visit:', error);
+    console.debug('alert migration postponed until the next visit:', error);
   }
 }
 
@@ -54,16 +54,16 @@ async function moveAll(all: readonly KeptAlert[], until: AbortSignal): Promise<R
         throw error;
       }
       if (!REFUSALS.includes(error.status)) {
-        toast(`Earlier alerts that do not wait until your next visit: ${left.size}. ${error.message}`, 'warning');
+        toast(`Older alerts that will stay inactive until your next visit: ${left.size}. ${error.message}`, 'warning');
         break;
       }
       const name = `${alert.symbol ?? 'All'}: ${conditionText(documentOf(alert))}`;
-      toast(`An earlier alert is removed (${name}). ${error.message}`, 'warning');
+      toast(`An older alert was removed (${name}). ${error.message}`, 'warning');
     }
     left.delete(alert.id);
   }
   if (waiting.length < all.length) {
-    toast('Your alerts now wait on the server. Those that had fired before are no longer listed.');
+    toast('Your alerts have moved to the server. Previously triggered alerts are no longer listed.');
   }
   return left;
 }

@@ -42,13 +42,21 @@ export const inBrowser: AlertCalls = {
     const [now] = await check([present(terms)]);
     const others = keptAlerts.read().filter((each) => each.id !== id);
     if (now === undefined || now.status === 'unavailable') {
-      throw new Problem(503, 'unavailable', now?.detail ?? 'Alerts need the analysis, which does not answer');
+      throw new Problem(
+        503,
+        'unavailable',
+        now?.detail ?? 'Alerts are unavailable because the signal service is not responding',
+      );
     } else if (now.status === 'unknown' || (terms.price !== undefined && now.price === undefined)) {
       throw new Problem(400, 'invalid-field', now.detail ?? `${terms.symbol} has no price yet`);
     } else if (others.length >= MAX_ALERTS) {
-      throw new Problem(409, 'too-many-alerts', `You have ${MAX_ALERTS} alerts. Remove one first`);
+      throw new Problem(409, 'too-many-alerts', `You have reached the limit of ${MAX_ALERTS} alerts. Remove one first`);
     } else if (terms.scan !== undefined && others.filter(({ scan }) => scan).length >= MAX_SCANS) {
-      throw new Problem(409, 'too-many-alerts', `You have ${MAX_SCANS} alerts on scans. Remove one first`);
+      throw new Problem(
+        409,
+        'too-many-alerts',
+        `You have reached the limit of ${MAX_SCANS} scan alerts. Remove one first`,
+      );
     }
     const { price } = terms;
     const usual = price && { direction: directionTo(price, now.price ?? price) };

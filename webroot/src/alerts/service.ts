@@ -92,5 +92,5 @@ function showWaiting(): void {
 
 function refused(error: unknown): void {
   showWaiting();
-  toast(`The alert was not changed. ${messageOf(error)}`, 'error');
+  toast(`Could not update the alert. ${messageOf(error)}`, 'error');
 }

@@ -48,20 +48,20 @@ export async function openWebhookDialog(): Promise<void> {
   };
   const withoutWebhook = (): TemplateResult =>
     html`<form class="stack alert-form" @submit=${save}>
-      <p>Each alert that fires is also sent to your server, as a signed request.</p>
-      ${field('URL', input, { error, hint: 'A public address that begins with https://' })}
+      <p>Triggered alerts are also sent to your server as signed requests.</p>
+      ${field('URL', input, { error, hint: 'A public URL starting with https://' })}
       <div class="actions"><button class="button primary">Save</button></div>
     </form>`;
   const withWebhook = ({ origin, last }: Schema<'AlertWebhook'>): TemplateResult => {
     const select = (event: Event): void => (event.target as HTMLInputElement).select();
-    const hint = 'It signs each request. Copy it now, because it cannot be shown again.';
+    const hint = 'Used to sign each request. Copy it now, because it will not be shown again.';
     const outcome =
       last && `${last.delivered ? 'Delivered' : 'Failed'}, ${formatMinute(last.time / 1_000)}: ${last.result}`;
     return html`<div class="stack alert-form">
-      <p>Each alert that fires is also sent to <strong>${origin}</strong></p>
+      <p>Triggered alerts are also sent to <strong>${origin}</strong></p>
       ${secret ? field('Secret', html`<input readonly .value=${secret} @focus=${select} />`, { hint }) : nothing}
       <p role="status" class=${busyWith || last?.delivered !== false ? 'quiet' : 'error'}>
-        ${busyWith ?? outcome ?? 'Nothing was sent yet.'}
+        ${busyWith ?? outcome ?? 'No deliveries yet.'}
       </p>
       ${error ? html`<p class="error" role="alert">${error}</p>` : nothing}
       <div class="actions">
@@ -74,7 +74,7 @@ export async function openWebhookDialog(): Promise<void> {
           autofocus
           @click=${() => run('Sending…', () => alerts.testWebhook(), false)}
         >
-          Send a test
+          Send test
         </button>
       </div>
     </div>`;

@@ -16,7 +16,7 @@ export function conditionText({ direction, price, class: name, engine, repeat, .
     return `${humanise(direction)} to ${formatPrice(price)}`;
   }
   const signal = name === undefined ? 'Any signal' : `Signal: ${humanise(name)}`;
-  return `${signal}${engine === undefined ? '' : ` of ${engine}`}${repeat ? ', each time' : ''}`;
+  return `${signal}${engine === undefined ? '' : ` of ${engine}`}${repeat ? ', every time' : ''}`;
 }
 
 /** Why an alert cannot fire. */
@@ -24,10 +24,10 @@ export function missingText({ missing, symbol, engine }: AnyAlert): string | und
   return (
     missing &&
     {
-      symbol: `${symbol} is not traded now`,
-      engine: `The engine ${engine} is not running`,
-      scan: 'A column of the scan no longer exists',
-      class: 'No engine gives this signal now',
+      symbol: `${symbol} is not currently trading`,
+      engine: `Engine ${engine} is not running`,
+      scan: 'The scan uses a column that no longer exists',
+      class: 'No running engine emits this signal',
     }[missing]
   );
 }
@@ -56,7 +56,7 @@ export function deliveryText({ delivery: { status, result } }: Firing): string |
   return {
     none: undefined,
     delivered: 'Webhook sent',
-    pending: result === undefined ? 'Webhook waits' : `Webhook tries again: ${result}`,
+    pending: result === undefined ? 'Webhook pending' : `Webhook retrying: ${result}`,
     failed: `Webhook failed: ${result}`,
   }[status];
 }

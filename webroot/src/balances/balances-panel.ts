@@ -12,7 +12,7 @@ export function mount(panel: Panel): void {
   const table = new DataTable<Balance>({
     label: 'Balances',
     key: (row) => row.asset,
-    empty: 'The account is empty.',
+    empty: 'No balances yet.',
     filter: true,
     csv: 'balances',
     tools: () => [transferButtons(), marginTotals(trading.account.details), marginWarning(trading.account.details)],

@@ -25,18 +25,18 @@ export async function destinationOptions(): Promise<readonly (readonly [id: stri
 
 const NEW_DESTINATION: Form = {
   title: 'Add a destination',
-  text: 'Withdrawals only go to a destination that you have added. It must be in the name of the account’s owner.',
+  text: 'You can only withdraw to a saved destination in the account holder’s name.',
   inputs: [
-    { name: 'label', label: 'Name', hint: 'Of your choice, such as Savings' },
+    { name: 'label', label: 'Name', hint: 'A nickname, such as Savings' },
     {
       name: 'type',
-      label: 'Kind',
+      label: 'Type',
       options: [
-        ['iban', 'Bank account with an IBAN'],
-        ['other', 'Other account, depot or wallet'],
+        ['iban', 'Bank account (IBAN)'],
+        ['other', 'Other bank account, brokerage account or wallet'],
       ],
     },
-    { name: 'address', label: 'IBAN or number' },
+    { name: 'address', label: 'IBAN or account number' },
     { name: 'institution', label: 'BIC or institution (optional)', optional: true },
   ],
   action: 'Add destination',
@@ -46,7 +46,7 @@ const NEW_DESTINATION: Form = {
 function removal(destination: Destination): Form {
   return {
     title: `Remove ${destination.label}`,
-    text: `Withdrawals that you have already requested still go to ${destinationText(destination)}.`,
+    text: `Pending withdrawals will still be sent to ${destinationText(destination)}.`,
     action: 'Remove',
     danger: true,
     submit: () => change('DELETE', `/v1/destinations/${destination.id}`),
@@ -78,7 +78,7 @@ async function showDestinations(title: string): Promise<void> {
           </div>`,
       );
       return html`<div class="stack console-form">
-        ${rows.length > 0 ? rows : html`<p>There is no destination yet.</p>`}
+        ${rows.length > 0 ? rows : html`<p>No destinations yet.</p>`}
         <div class="actions">
           <button type="button" class="button" @click=${() => close()}>Close</button>
           <button type="button" class="button primary" @click=${() => close(NEW_DESTINATION)}>Add destination</button>

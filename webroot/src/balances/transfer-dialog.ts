@@ -41,7 +41,7 @@ function openTransfer(title: string, destinations?: readonly (readonly [id: stri
     const made = await (destinations
       ? bourse.transfers.withdraw(...terms, destination.value, reference)
       : bourse.transfers.deposit(...terms, reference, costOf(cost.value)));
-    const state = made.status === 'requested' ? 'waits for an operator' : `is ${made.status}`;
+    const state = made.status === 'requested' ? 'is awaiting approval' : `is ${made.status}`;
     toast(`The ${made.type} of ${formatAmount(made.amount, made.asset)} ${made.asset} ${state}.`, 'success');
     await account.refresh();
   };
@@ -67,12 +67,12 @@ function openTransfer(title: string, destinations?: readonly (readonly [id: stri
           html`<select name="destination">
             ${destinations.map(([id, name]) => html`<option value=${id}>${name}</option>`)}
           </select>`,
-          { hint: `Paid to ${account.details?.legalName ?? 'the owner of the account'}` },
+          { hint: `Paid to ${account.details?.legalName ?? 'the account holder'}` },
         )
       }
       ${field('Asset', html`<input name="asset" value=${account.totals[0]?.asset ?? 'USD'} required />`)}
       ${field('Amount', html`<input name="amount" inputmode="decimal" autofocus />`, { error })}
-      ${destinations ? '' : field('Cost', html`<input name="cost" inputmode="decimal" />`, { hint: 'Only for shares and coins: what they have cost together. Otherwise 0.' })}
+      ${destinations ? '' : field('Cost basis', html`<input name="cost" inputmode="decimal" />`, { hint: 'Total acquisition cost of shares or coins. Enter 0 for cash.' })}
       <div class="actions"><button class="button primary">${title}</button></div>
     </form>`;
   };

@@ -33,7 +33,7 @@ export function mount(panel: Panel): void {
         (row) => row.asset,
       ),
       { title: 'Asset', text: (row) => row.asset },
-      numberColumn('Cost', (row) => row.cost, formatAmount),
+      numberColumn('Cost basis', (row) => row.cost, formatAmount),
       { title: 'Status', text: (row) => (row.reason === undefined ? row.status : `${row.status}: ${row.reason}`) },
       { title: 'Reference', text: (row) => row.reference },
       { title: 'Destination', text: ({ destination }) => (destination ? destinationText(destination) : '') },
@@ -67,9 +67,9 @@ export function mount(panel: Panel): void {
 function cancellation({ id, type, amount, asset }: Transfer): Form {
   return {
     title: `Cancel the ${type} of ${formatAmount(amount, asset)} ${asset}`,
-    text: 'This works until the bank has sent the payment.',
+    text: 'You can cancel until the bank sends the payment.',
     action: `Cancel ${type}`,
-    done: `The ${type} is cancelled.`,
+    done: `The ${type} was cancelled.`,
     submit: () => bourse.transfers.cancel(id).then(() => account.refresh()),
   };
 }
@@ -78,12 +78,13 @@ function freezeButton(): unknown {
   const { details } = account;
   if (details === undefined || details.withdrawalsFrozen) {
     return (
-      details && html`<span class="badge down" title="Only an operator can release them">Withdrawals frozen</span>`
+      details &&
+      html`<span class="badge down" title="Only an operator can unfreeze withdrawals">Withdrawals frozen</span>`
     );
   }
   const form: Form = {
     title: 'Freeze withdrawals',
-    text: 'Do this if somebody may have your password or a key. No money leaves your account until an operator releases it. You can still trade.',
+    text: 'Do this if your password or an API key may be compromised. No funds can leave your account until an operator lifts the freeze. You can still trade.',
     action: 'Freeze withdrawals',
     danger: true,
     submit: () => bourse.transfers.freeze(details.account).then(() => account.refresh()),

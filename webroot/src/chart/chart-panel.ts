@@ -37,7 +37,7 @@ import { comparisonTool, menuButton, periodsFor, periodTools, studyTool, styleTo
 
 const ZOOM = 1.25;
 const BARS_BEFORE = 60;
-const NO_TICKS = 'Waiting for the first tick. Start your feed, and its most active instrument appears here.';
+const NO_TICKS = 'Waiting for the first tick. Start your feed to see its most active instrument here.';
 
 let addressed: Panel | undefined;
 
@@ -208,7 +208,7 @@ class ChartPanel {
     } else if (data.isLoaded && (data.isComplete || data.reaches(visit.span.from, BARS_BEFORE))) {
       visit.isShown = true;
       if (!data.reaches(visit.span.to, 0)) {
-        toast(`The candles of ${period} do not reach back to ${formatMinute(visit.span.from)}.`, 'warning');
+        toast(`No ${period} bars are available as far back as ${formatMinute(visit.span.from)}.`, 'warning');
       }
       this.chart.showSpan(visit.span.from, visit.span.to);
     } else {
@@ -255,7 +255,7 @@ class ChartPanel {
 
   private draw(content: Content, change: BarChange): void {
     const { data, period } = content;
-    const title = `${this.symbol}, candles of ${period}`;
+    const title = `${this.symbol}, ${period} chart`;
     this.changedBars.clear();
     reserveTurn();
     this.chart.draw(content, change);
@@ -293,7 +293,7 @@ class ChartPanel {
     ];
     this.markedBars = bars.length;
     this.marks.show(marks);
-    this.chart.element.ariaDescription = `Marks of signals and fills: ${marks.length}`;
+    this.chart.element.ariaDescription = `Signal and fill markers: ${marks.length}`;
     this.refresh();
   }
 
@@ -334,18 +334,18 @@ class ChartPanel {
       const { period } = this.choices.value;
       this.choose({ period: PERIODS[PERIODS.indexOf(period) + by] ?? period });
     };
-    panel.hotkey({ key: '[', label: 'Shorter bars', global: true, run: () => step(-1) });
-    panel.hotkey({ key: ']', label: 'Longer bars', global: true, run: () => step(1) });
+    panel.hotkey({ key: '[', label: 'Shorter interval', global: true, run: () => step(-1) });
+    panel.hotkey({ key: ']', label: 'Longer interval', global: true, run: () => step(1) });
     panel.hotkey({ key: '+', label: 'Zoom in', run: () => chart.zoom(ZOOM) });
     panel.hotkey({ key: '-', label: 'Zoom out', run: () => chart.zoom(1 / ZOOM) });
-    panel.hotkey({ key: 'ArrowLeft', label: 'Older bars', run: () => chart.scroll(-0.25) });
-    panel.hotkey({ key: 'ArrowRight', label: 'Newer bars', run: () => chart.scroll(0.25) });
-    panel.hotkey({ key: 'End', label: 'Newest bars', run: () => this.backToNow() });
-    panel.hotkey({ key: 'ArrowUp', label: 'Higher price for an order', run: () => cursor.step(1) });
-    panel.hotkey({ key: 'ArrowDown', label: 'Lower price for an order', run: () => cursor.step(-1) });
+    panel.hotkey({ key: 'ArrowLeft', label: 'Scroll back', run: () => chart.scroll(-0.25) });
+    panel.hotkey({ key: 'ArrowRight', label: 'Scroll forward', run: () => chart.scroll(0.25) });
+    panel.hotkey({ key: 'End', label: 'Go to latest bar', run: () => this.backToNow() });
+    panel.hotkey({ key: 'ArrowUp', label: 'Move price cursor up', run: () => cursor.step(1) });
+    panel.hotkey({ key: 'ArrowDown', label: 'Move price cursor down', run: () => cursor.step(-1) });
     panel.hotkey({ key: 'Shift+ArrowUp', label: 'Ten ticks higher', run: () => cursor.step(10) });
     panel.hotkey({ key: 'Shift+ArrowDown', label: 'Ten ticks lower', run: () => cursor.step(-10) });
-    panel.hotkey({ key: 'Enter', label: 'Order or alert at the price', run: () => void cursor.open() });
+    panel.hotkey({ key: 'Enter', label: 'Add order or alert at cursor', run: () => void cursor.open() });
     Object.assign(chart.element, { tabIndex: 0, role: 'img', ariaLabel: 'Candles' });
     chart.element.dataset['autofocus'] = '';
   }
@@ -361,7 +361,7 @@ class ChartPanel {
       const [status, text] = market === undefined ? (['ready'] as const) : statusOf(market, undefined);
       this.panel.status(status, text);
     } else if (isLoaded || isUntraded) {
-      this.panel.status('empty', `No candles of ${this.symbol} yet.`);
+      this.panel.status('empty', `No chart data for ${this.symbol} yet.`);
     } else if (this.symbol === '' && summary.value !== undefined && summary.value.lastTick === undefined) {
       this.panel.status('empty', NO_TICKS);
     } else {
@@ -378,7 +378,7 @@ class ChartPanel {
       this.backToNow();
       chart.element.focus();
     };
-    const back = html`<button type="button" class="pill" @click=${reveal}>Back to now</button>`;
+    const back = html`<button type="button" class="pill" @click=${reveal}>Back to live</button>`;
     const { showsSignals } = this;
     // Only an exchange computes one-second bars by default.
     const periods = this.periods.value.filter((period) => period !== '1s' || configuration.value.orderBooks);
@@ -388,7 +388,7 @@ class ChartPanel {
           ${periodTools(choices, choose, periods)} ${styleTool(this.style)} ${studyTool(choices, choose)}
           ${comparisonTool(choices, choose)} ${this.drawingTool(bars.length === 0)}
           ${tool('signal', 'Signals', () => showsSignals.set(!showsSignals.value), { isPressed: showsSignals.value })}
-          ${iconButton('bell', 'Add an alert', () => editAlert({ symbol: this.symbol, price: this.last() }))}
+          ${iconButton('bell', 'Add alert', () => editAlert({ symbol: this.symbol, price: this.last() }))}
         </div>
         <div class="chart-stage" ?data-waiting=${bars.length === 0}>
           ${chart.element} ${this.marks.element} ${this.handles.element} ${this.cursor.element} ${this.handles.lane}
@@ -406,9 +406,9 @@ class ChartPanel {
     const items = [
       { label: 'Trend line', run: () => sketch(2) },
       { label: 'Horizontal line', run: () => sketch(1) },
-      { label: `Remove all of ${symbol}`, run: () => removeDrawings(symbol) },
+      { label: `Remove all ${symbol} drawings`, run: () => removeDrawings(symbol) },
     ];
-    return menuButton('edit', 'Draw', () => ({ Lines: items }), isDisabled);
+    return menuButton('edit', 'Draw', () => ({ Drawings: items }), isDisabled);
   }
 
   private engineSwitches(): unknown {

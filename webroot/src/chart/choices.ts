@@ -7,7 +7,7 @@ export const MAX_COMPARED = 3;
 
 /** The indicators of the analysis with their usual parameters, by their place on the chart. */
 export const STUDIES = {
-  'On the candles': {
+  Overlays: {
     'sma:20': 'SMA',
     'ema:20': 'EMA',
     'wma:20': 'WMA',
@@ -16,7 +16,7 @@ export const STUDIES = {
     'donchian:20': 'Donchian',
     'sar:0.02:0.2': 'SAR',
   },
-  Below: {
+  Oscillators: {
     'rsi:14': 'RSI',
     'macd:12:26:9': 'MACD',
     'atr:14': 'ATR',

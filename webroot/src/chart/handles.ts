@@ -255,7 +255,7 @@ export class Handles {
     };
     const open = (event: Event): void =>
       openMenu(event, {
-        'Show the tag of': hidden
+        'Show label': hidden
           .toSorted((one, other) => Number(other.anchor.price) - Number(one.anchor.price))
           .map((handle) => ({ label: textOf(handle), run: () => choose(handle) })),
       });
@@ -320,7 +320,7 @@ export class Handles {
       aria-orientation="vertical"
       aria-label=${label}
       aria-valuenow=${price}
-      aria-valuetext=${formatDecimal(price) + (result ? `, result ${formatAmount(result)}` : '')}
+      aria-valuetext=${formatDecimal(price) + (result ? `, P&L ${formatAmount(result)}` : '')}
       title="${label}: drag, or use the arrow keys and Enter"
       @pointerdown=${(event: PointerEvent) => this.grab(event)}
       @pointermove=${(event: PointerEvent) => this.drag(handle, event)}
@@ -396,7 +396,7 @@ export class Handles {
     this.dragStart = undefined;
     const isOffer = 'letters' in figure;
     if (isOffer && to === undefined) {
-      toast(`Drag ${figure.letters} to its price, or use the arrow keys and Enter.`);
+      toast(`Drag ${figure.letters} to a price, or use the arrow keys and Enter.`);
     }
     if (to !== undefined && !this.sent.has(key) && (isOffer || to.price !== from?.price || to.time !== from.time)) {
       this.sent.add(key);

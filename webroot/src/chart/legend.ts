@@ -15,9 +15,7 @@ export function legend(content: Content, index: number, choices: Choices, choose
   const bar = content.data.bars[index];
   const vwap = html`<p>
     ${iconButton('close', 'Remove VWAP', () => choose({ vwap: false }))} VWAP
-    <b class="chart-line-${VWAP_COLOUR}" title="VWAP of the session"
-      >${formatPlain(content.vwap?.at(index), decimals + 2)}</b
-    >
+    <b class="chart-line-${VWAP_COLOUR}" title="Session VWAP">${formatPlain(content.vwap?.at(index), decimals + 2)}</b>
   </p>`;
   const comparisons = content.compared.map(
     ({ symbol, data }, index) =>

@@ -30,7 +30,7 @@ export function addDrawing(symbol: string, anchors: readonly Anchor[]): void {
   if (drawings.value.length < MAX_DRAWINGS) {
     drawings.set([...drawings.value, { id: newClientId(), symbol, anchors, pricedAt: pricingTime() }]);
   } else {
-    toast(`You have ${MAX_DRAWINGS} lines. Remove one first.`, 'error');
+    toast(`You have reached the limit of ${MAX_DRAWINGS} drawings. Remove one first.`, 'error');
   }
 }
 

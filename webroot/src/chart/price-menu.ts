@@ -44,7 +44,7 @@ export async function openPriceMenu(request: PriceMenu): Promise<void> {
   const typed = { quantity: fieldText(orderSize.value), price: fieldText(price) };
   // The buttons keep their meaning while the market moves.
   const market = last();
-  const menu = Object.assign(make('div', 'menu chart-menu'), { role: 'dialog', ariaLabel: `${symbol} at a price` });
+  const menu = Object.assign(make('div', 'menu chart-menu'), { role: 'dialog', ariaLabel: `${symbol} price actions` });
   const opened = new AbortController();
   const close = (): void => opened.abort();
   const choose = (action: () => unknown) => (): void => {
@@ -95,9 +95,9 @@ export async function openPriceMenu(request: PriceMenu): Promise<void> {
         </div>
         <div @keydown=${focusByArrow}>
           ${ticks ? sides.map((side) => orderItem(side, level, size, (priceFault ?? sizeFault) !== undefined)) : nothing}
-          ${item(`Add an alert at ${formatDecimal(level)}`, () => editAlert({ symbol, price: level }), !!priceFault)}
-          ${item(`Draw a line at ${formatDecimal(level)}`, () => addDrawing(symbol, [{ price: level }]), !!priceFault)}
-          ${isHeld ? item('Close the position', () => orders.close(symbol)) : nothing}
+          ${item(`Add alert at ${formatDecimal(level)}`, () => editAlert({ symbol, price: level }), !!priceFault)}
+          ${item(`Draw line at ${formatDecimal(level)}`, () => addDrawing(symbol, [{ price: level }]), !!priceFault)}
+          ${isHeld ? item('Close position', () => orders.close(symbol)) : nothing}
         </div>`,
       menu,
     );

@@ -30,24 +30,24 @@ export function periodTools({ period }: Choices, choose: Choose, offered: readon
   const accept = (text: string): void => {
     const typed = parsePeriod(text);
     if (typed === undefined) {
-      throw new Error('Enter a period such as 30s, 4h or 3mo.');
+      throw new Error('Enter an interval such as 30s, 4h or 3mo.');
     }
     choose({ period: typed });
   };
   const question = {
-    title: 'Other period',
-    label: 'Length of a bar',
-    hint: 'Such as 30s, 4h or 3mo',
-    action: 'Show',
+    title: 'Custom interval',
+    label: 'Bar interval',
+    hint: 'For example: 30s, 4h or 3mo',
+    action: 'Apply',
     accept,
   };
   const items = [
     ...PERIODS.map((each) => ({ label: each, checked: each === period, run: () => choose({ period: each }) })),
-    { label: 'Other period…', run: () => ask(question) },
+    { label: 'Custom interval…', run: () => ask(question) },
   ];
   return [
-    segments({ label: 'Period', options, value: period, change: (value) => choose({ period: value }) }),
-    iconButton('down', 'All periods', (event) => openMenu(event, { Period: items })),
+    segments({ label: 'Interval', options, value: period, change: (value) => choose({ period: value }) }),
+    iconButton('down', 'All intervals', (event) => openMenu(event, { Interval: items })),
   ];
 }
 
@@ -57,8 +57,12 @@ export function styleTool(style: Value<Style>): unknown {
     checked: style.value[field] === value,
     run: () => style.set({ ...style.value, [field]: value }),
   });
-  return menuButton('candles', 'Style', () => ({
-    Style: [item('Automatic', 'isLine', undefined), item('Candles', 'isLine', false), item('Line', 'isLine', true)],
+  return menuButton('candles', 'Chart type', () => ({
+    'Chart type': [
+      item('Automatic', 'isLine', undefined),
+      item('Candles', 'isLine', false),
+      item('Line', 'isLine', true),
+    ],
     Scale: [item('Linear', 'isLogarithmic', false), item('Logarithmic', 'isLogarithmic', true)],
   }));
 }
@@ -70,10 +74,10 @@ export function studyTool({ studies, vwap = false }: Choices, choose: Choose): u
     run: () => choose({ studies: toggled(studies, name) }),
   });
   const groups = (): Record<string, MenuItem[]> => ({
-    'Of the session': [{ label: 'VWAP', checked: vwap, run: () => choose({ vwap: !vwap }) }],
+    Session: [{ label: 'VWAP', checked: vwap, run: () => choose({ vwap: !vwap }) }],
     ...Object.fromEntries(Object.entries(STUDIES).map(([place, group]) => [place, Object.entries(group).map(item)])),
   });
-  return menuButton('study', 'Studies', groups, studies.length >= MAX_STUDIES);
+  return menuButton('study', 'Indicators', groups, studies.length >= MAX_STUDIES);
 }
 
 export function comparisonTool({ compared }: Choices, choose: Choose): unknown {
@@ -91,7 +95,7 @@ export function comparisonTool({ compared }: Choices, choose: Choose): unknown {
     }
     choose({ compared: [...new Set([...compared, found])] });
   };
-  const hint = 'The axis then shows the change since the first visible bar.';
+  const hint = 'The axis will show the change since the first visible bar.';
   const question = { title: 'Compare with', label: 'Symbol', hint, action: 'Add', accept };
   return tool('compare', 'Compare', () => ask(question), { isDisabled: compared.length >= MAX_COMPARED });
 }

@@ -124,7 +124,7 @@ class ChatView {
       panel.status('ready');
       render(
         html`<div class="chat-invitation stack nothing">
-          <p>Sign in to talk to your desk.</p>
+          <p>Log in to chat with your desk.</p>
           <div class="actions">${signInButtons()}</div>
         </div>`,
         panel.root,
@@ -199,7 +199,7 @@ class ChatView {
 
   private pending(text: Unsent): unknown {
     const failure = html`<span class="warn" title=${text.error ?? ''}>Not confirmed.</span>
-      <button type="button" @click=${() => this.send(text)}>Send again</button>`;
+      <button type="button" @click=${() => this.send(text)}>Resend</button>`;
     return html`<p class="quiet">
       <span></span><span>${text.text} ${text.error === undefined ? nothing : failure}</span>
     </p>`;

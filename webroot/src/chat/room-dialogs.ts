@@ -64,12 +64,12 @@ export function openMembers(room: ChatRoom, user: string): Promise<void> {
       return isOwner ? iconButton('trash', `Remove ${member}`, () => remove(member)) : nothing;
     };
     const name = html`<input required maxlength="64" autocomplete="off" autofocus ?disabled=${!isOwner} />`;
-    const hint = isOwner ? 'New members see the earlier messages.' : 'Only the owner adds members.';
+    const hint = isOwner ? 'New members can see earlier messages.' : 'Only the owner can add members.';
     return html`<form class="stack" @submit=${add}>
       <ul class="chat-members">
         ${members.map((member) => html`<li>${member} ${beside(member)}</li>`)}
       </ul>
-      ${field('User name', name, { hint, error: attempt.error })}
+      ${field('Username', name, { hint, error: attempt.error })}
       <div class="actions">
         <button type="button" class="button danger" @click=${() => remove(user)}>
           ${members.length === 1 ? 'Delete room' : 'Leave room'}

@@ -48,14 +48,14 @@ export function ifOperator(content: unknown): unknown {
 function invitation(roles: readonly Role[]): HTMLElement {
   const isForStaff = !roles.includes('trader');
   const hint = html`<p class="quiet">
-    The first user is <b>operator</b>. Its password is in the file <code>.bourse/gateway/operator-password</code>.
+    The initial user is <b>operator</b>. The password is in <code>.bourse/gateway/operator-password</code>.
   </p>`;
   const element = make('div', 'scroll console-invitation');
   render(
-    html`<p>${isForStaff ? 'This panel is for operators and auditors.' : 'Sign in to use this panel.'}</p>
+    html`<p>${isForStaff ? 'This panel is for operators and auditors.' : 'Log in to use this panel.'}</p>
       ${isForStaff && configuration.value.demo ? hint : nothing}
       <button type="button" class="button" @click=${() => openSignIn()}>
-        ${isForStaff ? 'Sign in as operator' : 'Sign in'}
+        ${isForStaff ? 'Log in as operator' : 'Log in'}
       </button>`,
     element,
   );

@@ -76,7 +76,7 @@ export async function openForm(definition: Form): Promise<boolean> {
             title,
             text: error.message,
             action: 'Propose',
-            done: 'The proposal waits for a second operator.',
+            done: 'Proposal submitted for four-eyes approval.',
             submit: error.propose,
           });
           return;
@@ -126,7 +126,7 @@ export function formButton(form: Form, label = form.action): TemplateResult {
 export function showSecrets(
   title: string,
   secrets: Values,
-  text = 'Copy this now. It cannot be shown again.',
+  text = 'Copy this now. It will not be shown again.',
 ): Promise<void> {
   const select = (event: Event): void => (event.target as HTMLInputElement).select();
   return openDialog(

@@ -47,7 +47,7 @@ export interface Rule {
 
 /** Shows the limits of an instrument or account, with a form to change them. */
 export function ruleSection(subject: string, limits: Limits, rule: Rule): TemplateResult {
-  const { title, save, labels, text = 'An empty field is no limit, and 0 allows nothing.' } = rule;
+  const { title, save, labels, text = 'Leave a field blank for no limit. A limit of 0 allows nothing.' } = rule;
   const inputs = Object.entries(labels).map(([name, label]) => ({
     name,
     label,
@@ -63,7 +63,7 @@ export function ruleSection(subject: string, limits: Limits, rule: Rule): Templa
   return section(
     title,
     facts(shown),
-    formButton({ title: `${title} of ${subject}`, text, inputs, action: 'Save', submit }, 'Edit'),
+    formButton({ title: `${title} for ${subject}`, text, inputs, action: 'Save', submit }, 'Edit'),
   );
 }
 

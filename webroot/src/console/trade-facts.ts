@@ -17,7 +17,7 @@ export function tradeFacts({ match, symbol, time, status, revision, buyer, selle
     Trade: html`${match} ${badge(status)}`,
     Time: timeText(time),
     Terms: status === 'cancelled' ? undefined : terms(buyer),
-    'As matched': amendment && terms(amendment.matched),
+    'Original terms': amendment && terms(amendment.matched),
     Buyer: party(buyer),
     Seller: party(seller),
     Amended: amendment && `${timeText(amendment.time)}, revision ${revision}: ${amendment.reason}`,

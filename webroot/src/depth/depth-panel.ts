@@ -16,7 +16,7 @@ export function mount(panel: Panel): void {
   const marked = (): Level | undefined => (curve && pointed !== undefined ? levelNear(curve, pointed) : undefined);
   const legend = make('p', 'toolbar number quiet');
   const surface: Surface = new Surface(
-    'Depth chart. The left and right arrows read its levels.',
+    'Depth chart. Use the left and right arrow keys to step through price levels.',
     (context, width, height, colours) => {
       curve = market && curveOf(market.bids, market.asks, market.tick);
       setText(legend, market && curve ? describe(curve, market, marked()) : '–');
@@ -57,7 +57,7 @@ export function mount(panel: Panel): void {
   canvas.addEventListener('click', pick);
   panel.hotkey({ key: 'ArrowLeft', label: 'Lower level', run: () => step(-1) });
   panel.hotkey({ key: 'ArrowRight', label: 'Higher level', run: () => step(1) });
-  panel.hotkey({ key: 'Enter', label: 'Copy the price to the ticket', run: pick });
+  panel.hotkey({ key: 'Enter', label: 'Copy price to ticket', run: pick });
   setText(legend, '–');
   panel.root.append(legend, surface.element, announcement);
   followMarket(panel, (changed) => {

@@ -28,7 +28,7 @@ type Fact = readonly [name: string, value: unknown];
 /** The state of one instrument in the analysis. Its price is in the header of the page. */
 export function mount(panel: Panel): void {
   const body = make('div', 'scroll stack padded details-sections');
-  Object.assign(body, { tabIndex: 0, role: 'group', ariaLabel: 'Figures' });
+  Object.assign(body, { tabIndex: 0, role: 'group', ariaLabel: 'Key stats' });
   panel.root.append(body);
   panel.status('empty', 'Select an instrument.');
   panel.whileShowing((symbol, until) => {
@@ -67,9 +67,9 @@ function sections(state: InstrumentState): unknown {
       ['VWAP', session.vwap && fine(session.vwap, state)],
       ['Volume', session.volume && formatQuantity(session.volume)],
       ['Trades', session.trades ? formatPlain(session.trades, 0) : undefined],
-      ['Day began', session.start && formatMinute(session.start)],
+      ['Day start', session.start && formatMinute(session.start)],
       ['Index', percent(index?.return)],
-      ['Against the index', percent(index?.relative)],
+      ['vs. index', percent(index?.relative)],
     ]),
     section('Company', [
       ['Name', company?.name || undefined],

@@ -33,8 +33,8 @@ const FIRST_LOOK: HeatmapSettings = {
 const LAYERS = [
   ['trades', 'Trades', 'Trades as bubbles'],
   ['candles', 'Candles', 'Candles'],
-  ['delta', 'Delta', 'Cumulative delta: bought minus sold since the left edge'],
-  ['profile', 'Profile', 'Volume of the day at each price'],
+  ['delta', 'Delta', 'Cumulative delta: buy volume minus sell volume in the visible range'],
+  ['profile', 'Profile', 'Today’s volume by price'],
 ] as const;
 /** Further orders are shown only in the panel Orders. */
 const MAX_LINES = 30;
@@ -61,7 +61,7 @@ class HeatmapPanel {
   constructor(private readonly panel: Panel) {
     this.saved = panel.setting<Partial<HeatmapSettings>>('look', FIRST_LOOK);
     this.surface = new Surface(
-      'Heat map of the order book. Arrow keys move the cursor, Enter picks its price, and Page Up goes back in time.',
+      'Order book heat map. Arrow keys move the cursor, Enter selects a price, and Page Up scrolls back in time.',
       (...canvas) => {
         this.picture?.draw(...canvas, this.look, this.extras(this.picture.market));
         this.render();
@@ -74,8 +74,8 @@ class HeatmapPanel {
     panel.hotkey({ key: '-', label: 'Zoom out', run: () => this.zoom(ZOOM) });
     panel.hotkey({ key: 'PageUp', label: 'Earlier', run: () => this.scroll(-0.5) });
     panel.hotkey({ key: 'PageDown', label: 'Later', run: () => this.scroll(0.5) });
-    panel.hotkey({ key: 'Home', label: 'Oldest books', run: () => this.scroll(-Infinity) });
-    panel.hotkey({ key: 'End', label: 'Back to now', run: () => this.scroll(Infinity) });
+    panel.hotkey({ key: 'Home', label: 'Start of recording', run: () => this.scroll(-Infinity) });
+    panel.hotkey({ key: 'End', label: 'Back to live', run: () => this.scroll(Infinity) });
     this.render();
   }
 
@@ -219,12 +219,12 @@ class HeatmapPanel {
       this.surface.canvas.focus();
     };
     const past = html`<div class="heatmap-past" .style=${`top:${picture?.view?.height ?? 0}px`}>
-      ${picture?.isAtStart ? html`<span role="status">The recording begins here</span>` : nothing}
-      <button type="button" class="pill" title="Back to now (End)" @click=${goBack}>Back to now</button>
+      ${picture?.isAtStart ? html`<span role="status">Start of recording</span>` : nothing}
+      <button type="button" class="pill" title="Back to live (End)" @click=${goBack}>Back to live</button>
     </div>`;
     render(
       html`<div class="toolbar heatmap-tools">
-          ${segments({ label: 'Time across the map', options: SPANS, value: look.span, change: (span) => this.change({ span }) })}
+          ${segments({ label: 'Time range', options: SPANS, value: look.span, change: (span) => this.change({ span }) })}
           ${LAYERS.map(toggle)}
           <span class="heatmap-legend number">
             <span>${few}</span>
@@ -232,7 +232,7 @@ class HeatmapPanel {
               type="range"
               min="-4"
               max="4"
-              title="Colours of the resting sizes. Drag for the brightness"
+              title="Colour scale for resting size. Drag to adjust brightness"
               aria-label="Brightness"
               .value=${String(look.brightness)}
               @input=${slid}

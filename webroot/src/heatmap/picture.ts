@@ -99,7 +99,7 @@ export class Picture {
       `bought ${size(trades?.buy.size)}`,
       `sold ${size(trades?.sell.size)}`,
       this.delta.length > 0 && `delta ${layers.deltaText(this.delta[column] ?? 0, market.scale)}`,
-      this.volumes.size > 0 && `day's volume here ${size(volume)}`,
+      this.volumes.size > 0 && `volume at price ${size(volume)}`,
     ]
       .filter(Boolean)
       .join(' · ');

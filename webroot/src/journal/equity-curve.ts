@@ -29,7 +29,7 @@ export class EquityCurve {
   constructor(until: AbortSignal) {
     this.surface = new Surface('Equity curve', (...canvas) => this.draw(...canvas), until);
     const { element } = this.surface;
-    Object.assign(element, { tabIndex: 0, role: 'slider', ariaLabel: 'Time in the equity curve', ariaValueMin: '0' });
+    Object.assign(element, { tabIndex: 0, role: 'slider', ariaLabel: 'Equity curve cursor', ariaValueMin: '0' });
     element.addEventListener('pointermove', ({ offsetX }) => this.moveTo(this.nearest(offsetX)));
     element.addEventListener('pointerleave', () => this.moveTo(undefined));
     element.addEventListener('blur', () => this.moveTo(undefined));
@@ -62,14 +62,14 @@ export class EquityCurve {
       const time = formatSecond(point.time / 1_000);
       render(
         html`<span><span class="quiet">Equity</span> ${formatAmount(point.equity)}</span>
-          <span><span class="quiet">Profit</span> ${profit(point.profit)}</span>
+          <span><span class="quiet">P&amp;L</span> ${profit(point.profit)}</span>
           <span class="quiet">${this.cursor === undefined ? '' : formatMinute(point.time / 1_000)}</span>`,
         this.readout,
       );
       Object.assign(this.surface.element, {
         ariaValueMax: String(last),
         ariaValueNow: String(this.cursor ?? last),
-        ariaValueText: `${time}: equity ${formatAmount(point.equity)}, profit ${formatAmount(point.profit)}`,
+        ariaValueText: `${time}: equity ${formatAmount(point.equity)}, P&L ${formatAmount(point.profit)}`,
       });
     }
     this.surface.invalidate();

@@ -42,7 +42,7 @@ const PERIODS = [
   { value: 0, label: 'All' },
 ];
 const MEASURES = [
-  { value: 'profit', label: 'Profit' },
+  { value: 'profit', label: 'P&L' },
   { value: 'equity', label: 'Equity' },
 ] as const;
 
@@ -55,7 +55,7 @@ const COLUMNS: readonly Column<RoundTrip>[] = [
     cell: ({ side }) => (side === 'long' ? html`<span class="up">Long</span>` : html`<span class="down">Short</span>`),
   },
   amountColumn(
-    'Profit',
+    'P&L',
     (trip) => trip.profit,
     (trip) => trip.asset,
     profit,
@@ -69,7 +69,7 @@ const COLUMNS: readonly Column<RoundTrip>[] = [
     (trip) => trip.asset,
   ),
   {
-    title: 'Held',
+    title: 'Duration',
     numeric: true,
     text: ({ opened, closed }) => (closed === undefined ? '' : String((closed - opened) / 1_000_000)),
     cell: ({ opened, closed }) => (closed === undefined ? 'open' : formatDuration((closed - opened) / 1_000)),
@@ -81,7 +81,7 @@ export function mount(panel: Panel): void {
     new JournalPanel(panel);
   } else {
     const text =
-      'A sandbox keeps no records, so it has no journal and no equity curve. Fills and Positions show what you have traded.';
+      'The journal and equity curve are not available in a sandbox. See Fills and Positions for your trades.';
     render(html`<p class="account-notice">${text}</p>`, panel.root);
     panel.status('ready');
   }
@@ -110,7 +110,7 @@ class JournalPanel {
     this.table = new DataTable({
       label: 'Round trips',
       key: (trip) => `${trip.symbol} ${trip.side} ${trip.opened}`,
-      empty: 'No round trips. One begins with your next trade, and ends when the position is flat.',
+      empty: 'No round trips yet. A round trip starts when you open a position and ends when you are flat.',
       activate: (trip) => void this.reveal(trip),
       columns: COLUMNS,
     });

@@ -11,7 +11,7 @@ export const KEEP_KEYS: Input = {
   name: 'keepKeys',
   label: 'API keys',
   options: [
-    ['revoke', 'Revoke them, because a thief may have made one'],
+    ['revoke', 'Revoke them, in case an attacker created one'],
     ['keep', 'Keep them'],
   ],
 };
@@ -30,8 +30,8 @@ export function limitsOf({ symbols = '', collarBps = '', ...values }: Values): o
 export function limitsText({ symbols, asset, maxOrderValue, maxDayValue, collarBps }: Key['limits'] = {}): string {
   const parts = [
     symbols?.join(', '),
-    maxOrderValue && `${maxOrderValue} ${asset} an order`,
-    maxDayValue && `${maxDayValue} ${asset} a day`,
+    maxOrderValue && `${maxOrderValue} ${asset} per order`,
+    maxDayValue && `${maxDayValue} ${asset} per day`,
     collarBps && `within ${collarBps / 100} %`,
   ];
   return parts.filter(Boolean).join('; ') || 'None';
@@ -43,8 +43,8 @@ export function revokeButton(
   text = 'Revoke',
 ): unknown {
   const form: Form = {
-    title: `Revoke the key ${label || key}`,
-    text: 'Programs that use it are disconnected at once. Their orders stay.',
+    title: `Revoke key ${label || key}`,
+    text: 'Clients using this key are disconnected immediately. Revoking does not cancel their orders.',
     action: 'Revoke',
     danger: true,
     submit: () => change('DELETE', `${keys}/${key}`),

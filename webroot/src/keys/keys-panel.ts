@@ -20,47 +20,47 @@ const COLUMNS: readonly Column<Key>[] = [
   { title: 'Key', text: (key) => key.key },
   { title: 'Scopes', text: (key) => key.scopes.join(', ') },
   { title: 'Limits', text: (key) => limitsText(key.limits), wrap: true },
-  { title: 'Addresses', text: (key) => key.addresses.join(', ') || 'Any', wrap: true },
+  { title: 'Allowed IPs', text: (key) => key.addresses.join(', ') || 'Any', wrap: true },
   { title: 'Created', text: (key) => timeText(key.creationTime) },
   { title: 'Expires', text: (key) => (key.expireTime === undefined ? 'Never' : timeText(key.expireTime)) },
   { title: '', cell: (key) => revokeButton('/v1/keys', key) },
 ];
 
 const LIMITS: readonly Input[] = [
-  { name: 'symbols', label: 'Symbols', optional: true, hint: 'With commas. Empty allows all.' },
-  { name: 'maxOrderValue', type: 'number', label: 'Largest order', optional: true, hint: 'Its value, such as 1000.' },
+  { name: 'symbols', label: 'Symbols', optional: true, hint: 'Comma-separated. Leave blank to allow all.' },
+  { name: 'maxOrderValue', type: 'number', label: 'Max. order value', optional: true, hint: 'For example: 1000' },
   {
     name: 'maxDayValue',
     type: 'number',
-    label: 'Value in a day',
+    label: 'Max. daily value',
     optional: true,
-    hint: 'A thief of the key can lose this much a day.',
+    hint: 'Caps your daily loss if the key is stolen.',
   },
   {
     name: 'collarBps',
-    label: 'Distance from the last price',
+    label: 'Price collar (bps)',
     type: 'number',
     optional: true,
-    hint: 'In basis points: 200 is 2 %.',
+    hint: 'Maximum distance from the last price. 200 bps is 2 %.',
   },
-  { name: 'asset', label: 'Currency of the values', optional: true, hint: 'Only if the market has several.' },
+  { name: 'asset', label: 'Limit currency', optional: true, hint: 'Required only in a multi-currency market.' },
 ];
 
 const PASSWORD: Form = {
   title: 'Change your password',
-  text: 'All your sessions end.',
+  text: 'You will be logged out of all sessions.',
   inputs: [
     { name: 'password', label: 'Current password', type: 'password', autocomplete: 'current-password' },
     {
       name: 'newPassword',
       label: 'New password',
       type: 'password',
-      hint: '12 characters or more, and not a common password',
+      hint: 'At least 12 characters. Common passwords are not allowed.',
     },
     KEEP_KEYS,
   ],
   action: 'Change password',
-  done: 'Your password is changed.',
+  done: 'Password changed.',
   submit: async (values) => {
     await trading.bourse.call('PUT', '/v1/user/password', { ...values, keepKeys: values.keepKeys === 'keep' });
     await trading.session.signIn(trading.session.user, values.newPassword).catch(() => trading.session.ended());
@@ -75,7 +75,7 @@ export function mount(panel: Panel): void {
       label: 'API keys',
       columns: COLUMNS,
       key: ({ key }) => key,
-      empty: 'You have no keys. A program needs one to call the API in your name.',
+      empty: 'No API keys yet. Create one to give a bot or script access to the API.',
       tools: () => [formButton(newKey()), formButton(PASSWORD)],
       page: async () => ({ rows: (await get('/v1/keys')).keys }),
     });
@@ -87,15 +87,15 @@ function newKey(): Form {
   return {
     title: 'New API key',
     inputs: [
-      { name: 'label', label: 'Label', hint: 'Such as the name of the program' },
+      { name: 'label', label: 'Label', hint: 'For example, the name of your bot' },
       { name: 'scopes', label: 'Scopes', options: SCOPES[trading.session.role ?? 'auditor'] },
       {
         name: 'addresses',
-        label: 'Addresses',
+        label: 'Allowed IPs',
         optional: true,
-        hint: 'Such as 192.0.2.0/24, with commas. Empty allows any.',
+        hint: 'Comma-separated, such as 192.0.2.0/24. Leave blank to allow any.',
       },
-      { name: 'expireTime', label: 'Last day', type: 'date', optional: true, hint: 'Empty never expires.' },
+      { name: 'expireTime', label: 'Valid until', type: 'date', optional: true, hint: 'Leave blank for no expiry.' },
       ...(trading.session.role === 'trader' ? LIMITS : []),
     ],
     action: 'Create key',

@@ -21,12 +21,12 @@ const KEYS: Input = {
     ['revoke', 'Revoke them'],
     ['keep', 'Keep them'],
   ],
-  hint: 'Keep them only if you have created them all. Your other sessions end.',
+  hint: 'Keep them only if you created all of them. Your other sessions will be logged out.',
 };
 
 const RENEW: Form = {
   title: 'New recovery codes',
-  text: 'Your present recovery codes stop working.',
+  text: 'Your current recovery codes will stop working.',
   inputs: [PASSWORD],
   action: 'New recovery codes',
   submit: (values) => change('POST', '/v1/user/recoveryCodes', values),
@@ -34,11 +34,11 @@ const RENEW: Form = {
 };
 
 const REMOVE: Form = {
-  title: 'Remove your second factor',
-  text: 'Your password alone will sign you in. A real market allows no withdrawals without a second factor.',
+  title: 'Remove two-factor authentication',
+  text: 'You will log in with only your password. A real market requires 2FA for withdrawals.',
   action: 'Remove',
   danger: true,
-  done: 'Your second factor is removed.',
+  done: 'Two-factor authentication removed.',
   submit: () => change('DELETE', PATH),
 };
 
@@ -50,12 +50,12 @@ export function openSecondFactor(): void {
 async function showState(state: Schema<'SecondFactor'>): Promise<unknown> {
   const forms = [RENEW, enrolment(state), ...(state.required ? [] : [REMOVE])];
   const chosen = await openDialog<Form>(
-    'Second factor',
+    'Two-factor authentication',
     (close) =>
       html`<div class="stack console-form">
         <p>Your authenticator app is set up. Recovery codes left: <b>${state.recoveryCodesLeft}</b>.</p>
         <div class="console-buttons">
-          ${forms.map((form) => html`<button type="button" class="button" @click=${() => close(form)}>${form === RENEW || form === REMOVE ? form.action : 'Replace the app'}</button>`)}
+          ${forms.map((form) => html`<button type="button" class="button" @click=${() => close(form)}>${form === RENEW || form === REMOVE ? form.action : 'Replace app'}</button>`)}
         </div>
       </div>`,
   );
@@ -63,10 +63,10 @@ async function showState(state: Schema<'SecondFactor'>): Promise<unknown> {
 }
 
 function enrolment({ enrolled, required }: Schema<'SecondFactor'>): Form {
-  const why = `${required ? 'Your role needs a second factor. ' : ''}An authenticator app on your phone shows a code for each sign-in and withdrawal, so that a stolen password is not enough.`;
+  const why = `${required ? 'Your role requires 2FA. ' : ''}Protect your account against password theft by requiring a code from an authenticator app for every login and withdrawal.`;
   return {
-    title: enrolled ? 'Replace your authenticator app' : 'Set up a second factor',
-    text: enrolled ? 'The present app and its recovery codes work until you have confirmed the new one.' : why,
+    title: enrolled ? 'Replace your authenticator app' : 'Set up two-factor authentication',
+    text: enrolled ? 'Your current app and recovery codes keep working until you confirm the new app.' : why,
     inputs: [PASSWORD],
     action: 'Continue',
     submit: (values) => trading.bourse.call('POST', PATH, values),
@@ -77,11 +77,11 @@ function enrolment({ enrolled, required }: Schema<'SecondFactor'>): Form {
 function confirmation({ secret, uri, enrolmentToken }: Schema<'Enrolment'>): Form {
   return {
     title: 'Scan the QR code',
-    text: html`<p>Scan it with your authenticator app, or type the key below it into the app.</p>
+    text: html`<p>Scan the code with your authenticator app, or enter the key below manually.</p>
       ${qrCode(uri)}
       <code class="factor-secret" data-testid="factor-secret">${secret.match(/.{4}/g)?.join(' ')}</code>`,
     inputs: [
-      { name: 'code', label: 'Code', hint: 'The six digits that the app shows now', autocomplete: 'one-time-code' },
+      { name: 'code', label: 'Code', hint: 'The 6-digit code from your app', autocomplete: 'one-time-code' },
       ...(session.state === 'enrolling' ? [] : [KEYS]),
     ],
     action: 'Confirm',
@@ -112,8 +112,8 @@ function showRecoveryCodes(codes: readonly string[]): Promise<void> {
     (close) =>
       html`<div class="stack console-form">
         <p>
-          If you lose your phone, each of these works once in place of a code. Keep them in a safe place. They cannot be
-          shown again.
+          If you lose your phone, you can use each recovery code once instead of a 2FA code. Store them somewhere safe.
+          They will not be shown again.
         </p>
         <ul class="factor-codes">
           ${codes.map((code) => html`<li><code>${code}</code></li>`)}

@@ -42,7 +42,7 @@ function write(key: string, value: unknown): string | undefined {
     localStorage.setItem(key, text);
     return text;
   } catch (error) {
-    console.warn(`${key} lasts only until the page is closed:`, error);
+    console.warn(`${key} could not be saved and will be lost when the page closes:`, error);
     return undefined;
   }
 }

@@ -124,7 +124,7 @@ export class DataTable<Row> {
   private table({ rows, gone }: HeldRows<Row>): TemplateResult {
     const { label, columns, key, inPlace, empty = 'Nothing here yet.' } = this.options;
     const identity = (row: Row, index: number): unknown => (inPlace ? index : key(row));
-    const none = html`<p class="nothing">${this.rows.length > 0 ? 'No row matches the filter.' : empty}</p>`;
+    const none = html`<p class="nothing">${this.rows.length > 0 ? 'No rows match the filter.' : empty}</p>`;
     const more = html`<button type="button" class="button ghost" @click=${() => this.showMore()}>Show more</button>`;
     return html`<table class="table" aria-label=${label}>
         <thead>

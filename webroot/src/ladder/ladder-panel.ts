@@ -28,7 +28,7 @@ import './ladder.css';
 const QUEUE_PAUSE = 500;
 /** A line of status takes up to this many rows, and must not move the prices. A larger change centres them again. */
 const STATUS_ROWS = 3;
-const PART_OF_THE_DAY = 'Volume of a part of the day';
+const PART_OF_THE_DAY = 'Partial-day volume';
 
 /** Formats a size for a cell in which other text takes some characters. */
 type SizeText = (units: number, taken?: number) => string;
@@ -72,7 +72,7 @@ class Ladder {
     const { panel, tools, grid, check } = this;
     let units = '';
     panel.root.append(tools.element, grid.element, this.position.element);
-    grid.describe(QUEUE, 'Queue', 'Size that trades before your order');
+    grid.describe(QUEUE, 'Queue', 'Size ahead of your order in the queue');
     // Otherwise the next Space would activate the control again, and could turn the confirmation off.
     panel.root.addEventListener('click', ({ detail, target }) => {
       const control = (target as Element).closest('label, button');
@@ -115,7 +115,7 @@ class Ladder {
     const atCursor = (): readonly OwnOrderMark[] => {
       const marks = grid.element.matches(':focus') ? this.marksAt(grid.cursor) : [];
       if (marks.length === 0) {
-        toast('You have no order at the cursor of the ladder.', 'warning');
+        toast('You have no orders at the selected price.', 'warning');
       }
       return marks;
     };
@@ -126,18 +126,18 @@ class Ladder {
     panel.hotkey({ key: 'Space', label: 'Centre', run: () => this.centre() });
     panel.hotkey({
       key: 'Shift+X',
-      label: 'Cancel the orders of the instrument',
+      label: 'Cancel all orders in this instrument',
       run: () => void trading.orders.cancelAll(panel.symbol.value ?? ''),
     });
     panel.hotkey({
       key: 'Shift+C',
-      label: 'Flatten: cancel the orders and close the position',
+      label: 'Flatten: cancel orders and close position',
       run: (mayBeText) => void trading.orders.close(panel.symbol.value ?? '', byKey(mayBeText)),
     });
-    panel.hotkey({ key: 'Delete', label: 'Cancel the orders at the cursor', run: () => this.cancel(atCursor()) });
-    panel.hotkey({ key: 'Shift+ArrowUp', label: 'Move them up, until Enter', run: () => move(-1) });
-    panel.hotkey({ key: 'Shift+ArrowDown', label: 'Move them down, until Enter', run: () => move(1) });
-    panel.hotkey({ key: 'Escape', label: 'Leave them at their price', run: () => this.carry([]) });
+    panel.hotkey({ key: 'Delete', label: 'Cancel orders at cursor', run: () => this.cancel(atCursor()) });
+    panel.hotkey({ key: 'Shift+ArrowUp', label: 'Move orders up (Enter to confirm)', run: () => move(-1) });
+    panel.hotkey({ key: 'Shift+ArrowDown', label: 'Move orders down (Enter to confirm)', run: () => move(1) });
+    panel.hotkey({ key: 'Escape', label: 'Discard the move', run: () => this.carry([]) });
     grid.element.addEventListener('blur', () => this.carry([]));
   }
 
@@ -246,7 +246,7 @@ class Ladder {
   private fit(priceLength: number): Fit {
     const { grid } = this;
     const fit = fitOf(grid.width, priceLength, density.value === 'comfortable' ? 13 : 12);
-    const titles = this.profile?.isComplete === false ? PART_OF_THE_DAY : 'Volume of the day';
+    const titles = this.profile?.isComplete === false ? PART_OF_THE_DAY : 'Today’s volume';
     if (JSON.stringify([fit, titles]) !== this.fitted) {
       this.fitted = JSON.stringify([fit, titles]);
       grid.reach = fit.hasVolume ? COLUMNS.length : VOLUME;

@@ -70,10 +70,10 @@ export class LadderTools {
         />
         ${segments({ label: 'Size presets', options: PRESETS, value: size.value, change: (preset) => size.set(preset) })}
         ${iconButton('centre', 'Centre (Space)', this.centre)}
-        ${iconButton('settings', 'Rows of the ladder', (event) => this.openSettings(event))}
+        ${iconButton('settings', 'Ladder settings', (event) => this.openSettings(event))}
       </div>
       <div>
-        <span title="Type of the orders. A click or Enter with Shift also places a stop.">
+        <span title="Order type. Shift+click or Shift+Enter also places a stop.">
           ${segments({ label: 'Order type', options: ORDER_TYPES, value: orderType.value, change: (type) => orderType.set(type) })}
         </span>
         ${asksFirstSwitch()} ${this.check}
@@ -84,11 +84,11 @@ export class LadderTools {
     const { ticks, isCumulative } = this;
     openMenu(event, {
       Sizes: [false, true].map((sums) => ({
-        label: sums ? 'Cumulative' : 'Of each price',
+        label: sums ? 'Cumulative' : 'Per level',
         checked: sums === isCumulative.value,
         run: () => isCumulative.set(sums),
       })),
-      'Ticks in a row': TICKS.map((count) => ({
+      'Ticks per row': TICKS.map((count) => ({
         label: count === 0 ? 'Auto' : `${count} ${count === 1 ? 'tick' : 'ticks'}`,
         checked: count === ticks.value,
         run: () => ticks.set(count),

@@ -48,10 +48,10 @@ export class PositionBar {
       </div>`;
     render(
       html`<dl class="number">
-          ${figure(html`Position ${protectionBadge(account, symbol)}`, 'What you hold', held ? html`<b>${positionText(held)}</b>` : 'Flat')}
-          ${figure('Average', 'Average price, with fees', average)}
-          ${figure('Profit', `Open profit at the last price${held ? `, in ${held.asset}` : ''}`, open && profit(open, held?.asset))}
-          ${figure('Day', 'Profit of the day in this instrument', day && profit(day, held?.asset))}
+          ${figure(html`Position ${protectionBadge(account, symbol)}`, 'Current position', held ? html`<b>${positionText(held)}</b>` : 'Flat')}
+          ${figure('Average', 'Average price, including fees', average)}
+          ${figure('Open P&L', `Unrealized P&L at the last price${held ? `, in ${held.asset}` : ''}`, open && profit(open, held?.asset))}
+          ${figure('Day P&L', 'Today’s P&L in this instrument', day && profit(day, held?.asset))}
         </dl>
         <div>
           ${CANCELS.map(
@@ -70,7 +70,7 @@ export class PositionBar {
           <button
             type="button"
             class="button ladder-flatten"
-            title="Cancel the orders, and close the position at the market (Shift+C)"
+            title="Cancel orders and close the position at market (Shift+C)"
             ?disabled=${held === undefined}
             @click=${() => void orders.close(symbol)}
           >

@@ -7,10 +7,10 @@ import { make } from '../kit/dom.ts';
 import type { BookCheck, InstrumentMarket } from './instrument-market.ts';
 
 const VERDICTS = {
-  pending: { word: 'Verifying…', text: 'This book has not been compared with that of the exchange yet.' },
-  equal: { word: '✓ Verified', text: 'This book was equal to that of the exchange at the last comparison.' },
-  mismatch: { word: '⚠ Mismatch', text: 'This book differs from that of the exchange, and is being loaded again.' },
-  repaired: { word: '⚠ Repaired', text: 'This book differed from that of the exchange. It is right again.' },
+  pending: { word: 'Verifying…', text: 'This order book has not been verified against the exchange yet.' },
+  equal: { word: '✓ Verified', text: 'This order book matched the exchange at the last check.' },
+  mismatch: { word: '⚠ Mismatch', text: 'This order book is out of sync with the exchange and is reloading.' },
+  repaired: { word: '⚠ Resynced', text: 'This order book was out of sync with the exchange and has been reloaded.' },
 };
 
 /** Says in a word whether a book equals that of the exchange, or which venue it is from. A click shows the proof. */
@@ -30,7 +30,7 @@ export class CheckLine {
           ${word}
         </button>
         ${verdict === 'mismatch' ? html`<span class="unseen" role="alert">${text}</span>` : nothing}`;
-      render(isListed ? button : venue && html`<span>Book of ${humanise(venue)}</span>`, this.element);
+      render(isListed ? button : venue && html`<span>${humanise(venue)} order book</span>`, this.element);
     }
   }
 
@@ -38,16 +38,17 @@ export class CheckLine {
     const { check } = this;
     if (check !== undefined) {
       const proof = facts({
-        "Hash of the exchange's book": check.hash,
-        'At sequence': formatScaled(check.sequence, 0),
-        Repairs: formatScaled(check.mismatches, 0),
+        'Exchange book hash': check.hash,
+        'Sequence number': formatScaled(check.sequence, 0),
+        Resyncs: formatScaled(check.mismatches, 0),
       });
       void openDialog(
-        'Check of the order book',
+        'Order book verification',
         () =>
           html`<p>${VERDICTS[verdictOf(check)].text}</p>
             <p class="quiet">
-              Every few seconds, the exchange and this page each hash their book, and compare the results.
+              Every few seconds, your browser hashes its copy of the order book and compares the result with the
+              exchange’s hash.
             </p>
             ${check.result === 'pending' ? nothing : proof}`,
       );

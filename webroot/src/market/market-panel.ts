@@ -31,7 +31,7 @@ export function emptyBookText({ symbol, isListed, bids, asks }: InstrumentMarket
   if (bids.length + asks.length > 0) {
     return undefined;
   }
-  return isListed ? `${symbol} has no orders.` : `No order book is available for ${symbol}.`;
+  return isListed ? `The ${symbol} order book is empty.` : `No order book is available for ${symbol}.`;
 }
 
 /** The status of a panel in the trading phase. */

@@ -55,7 +55,7 @@ export function mount(panel: Panel): void {
       if (latest.length > 0) {
         panel.status('ready');
       } else {
-        panel.status('empty', symbol === undefined ? 'No news yet.' : `No news about ${symbol}.`);
+        panel.status('empty', symbol === undefined ? 'No news yet.' : `No news for ${symbol}.`);
       }
       drawInTurn();
     };

@@ -15,17 +15,17 @@ import { openDialog } from '../kit/dialog.ts';
 const LABELS = {
   price: 'Limit',
   stopPrice: 'Stop price',
-  quantity: 'Quantity, with the filled part',
-  displayQuantity: 'Displayed size',
+  quantity: 'Total quantity (including filled)',
+  displayQuantity: 'Display size',
   expireTime: 'Expires',
   trailingDistance: 'Trail by',
   trailingBps: 'Trail by (%)',
   takeProfitPrice: 'Take profit',
   stopLossPrice: 'Stop loss',
-  stopLossLimitPrice: 'Loss limit',
-  durationSeconds: 'Duration from the start (min)',
-  intervalSeconds: 'Slice every (s)',
-  participationBps: 'Share of the volume (%)',
+  stopLossLimitPrice: 'Stop-loss limit',
+  durationSeconds: 'Total duration (min)',
+  intervalSeconds: 'Slice interval (s)',
+  participationBps: 'Participation (%)',
 };
 type Name = keyof typeof LABELS;
 const OF_EXITS: Partial<Record<Name, string>> = { price: 'Take profit', stopPrice: 'Stop loss' };
@@ -146,11 +146,11 @@ export function openChange(order: OpenOrder | ParentOrder): void {
     };
     return html`<form class="stack" autocomplete="off" @submit=${submit}>
       ${names.map(input)}
-      ${waits ? html`<label><input type="checkbox" name="triggerAtOnce" />The stop may trigger at once</label>` : nothing}
+      ${waits ? html`<label><input type="checkbox" name="triggerAtOnce" />Allow the stop to trigger immediately</label>` : nothing}
       ${faults.order ? html`<p class="error" role="alert">${faults.order}</p>` : nothing}
       <div class="actions">
         <button type="button" class="button" @click=${() => close()}>Back</button
-        ><button class="button primary">Change</button>
+        ><button class="button primary">Modify</button>
       </div>
     </form>`;
   };

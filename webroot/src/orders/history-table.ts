@@ -114,7 +114,10 @@ export class HistoryTable<Row extends HistoryRow> {
       const { rows, next } = await this.read(MAX_EXPORTED);
       saveFile(new Blob([toCsv(rows, this.options.columns)], { type: 'text/csv' }), `${this.options.report}.csv`);
       if (next !== undefined) {
-        toast(`The file has the newest ${rows.length} rows. Choose earlier dates for the others.`, 'warning');
+        toast(
+          `The export contains only the latest ${rows.length} rows. Select earlier dates to export the rest.`,
+          'warning',
+        );
       }
     } catch (error) {
       toast(messageOf(error), 'error');
@@ -139,7 +142,7 @@ export class HistoryTable<Row extends HistoryRow> {
     };
     const hasOlder = this.loaded?.next !== undefined && this.wanted < MAX_SHOWN;
     return html`${this.options.tools?.()}
-      ${input('symbol', 'text', 'Symbol')}${input('from', 'date', 'First day')}${input('to', 'date', 'Last day')}
+      ${input('symbol', 'text', 'Symbol')}${input('from', 'date', 'Start date')}${input('to', 'date', 'End date')}
       ${hasOlder ? html`<button type="button" class="button" @click=${() => this.loadOlder()}>Load older</button>` : nothing}
       <button type="button" class="button ghost" @click=${() => this.save()}>${icon('download')}CSV</button>
       <span role="status" class=${this.error ? 'error' : 'quiet'}

@@ -51,7 +51,7 @@ const OPEN: readonly Column<Row>[] = [
     ...numberColumn<Row>('Filled', (order) => (isParent(order) ? order.filledQuantity : filled(order))),
     cell: (order) => (isParent(order) ? progress(order) : formatQuantity(filled(order))),
   },
-  { title: 'In force', text: (order) => (isParent(order) ? stateOf(order) : inForce(order)) },
+  { title: 'TIF', text: (order) => (isParent(order) ? stateOf(order) : inForce(order)) },
   timeColumn((order) => (isParent(order) ? order.startTime : order.creationTime)),
   {
     title: 'Details',
@@ -69,7 +69,7 @@ function buttons(order: Row): unknown {
   if (!isParent(order)) {
     return [
       iconButton('close', `Cancel order ${id}`, () => orders.cancel(order)),
-      iconButton('edit', `Change order ${id}`, change),
+      iconButton('edit', `Modify order ${id}`, change),
     ];
   }
   const name = `${ALGORITHMS[order.algorithm]} order ${id}`;
@@ -79,7 +79,7 @@ function buttons(order: Row): unknown {
     iconButton('close', `Cancel ${name}`, () => orders.cancelAlgorithm(id)),
     order.algorithm !== 'sweep'
       ? [
-          iconButton('edit', `Change ${name}`, change),
+          iconButton('edit', `Modify ${name}`, change),
           iconButton(paused ? 'pause' : 'play', `${paused ? 'Pause' : 'Resume'} ${name}`, toggle),
         ]
       : nothing,
@@ -89,7 +89,7 @@ function buttons(order: Row): unknown {
 function progress({ filledQuantity, quantity }: ParentOrder): unknown {
   return html`<progress
       class="orders-progress"
-      aria-label="Filled part"
+      aria-label="Fill progress"
       max=${quantity}
       value=${filledQuantity}
     ></progress
@@ -108,7 +108,7 @@ function detailsOf({ startTime: _, reason, averagePrice, flatProfile, ...order }
     reason ? reasonText(reason) : '',
     averagePrice ? `average ${formatAverage(averagePrice)}` : '',
     ...describeOptions(order),
-    flatProfile ? 'equal slices, as no earlier volume is known' : '',
+    flatProfile ? 'equal slices (no volume history)' : '',
   ].filter(Boolean);
 }
 
@@ -126,7 +126,7 @@ const HISTORY: readonly Column<ReportedOrder>[] = [
   numberColumn('Limit', (order) => order.price),
   numberColumn('Stop', (order) => order.stopPrice),
   {
-    title: 'In force',
+    title: 'TIF',
     text: (order) => order.timeInForce?.toUpperCase() ?? '',
     cell: ({ timeInForce }) => timeInForce && TIMES_IN_FORCE[timeInForce],
   },

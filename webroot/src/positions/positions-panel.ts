@@ -29,11 +29,11 @@ export function mount(panel: Panel): void {
       { ...SYMBOL, cell: ({ symbol }) => html`${symbol} ${protectionBadge(account, symbol)}` },
       numberColumn('Quantity', (row) => row.quantity, formatQuantity),
       secondary(numberColumn('Average', (row) => row.averagePrice, formatAverage)),
-      amountColumn('Unrealised', (row) => row.unrealisedProfit, assetOf, profit),
-      secondary(numberColumn('Valued at', (row) => row.markPrice)),
+      amountColumn('Unrealized', (row) => row.unrealisedProfit, assetOf, profit),
+      secondary(numberColumn('Mark price', (row) => row.markPrice)),
       secondary(amountColumn('Value', (row) => row.value, assetOf)),
-      secondary(amountColumn('Realised', (row) => row.realisedProfit, assetOf, profit)),
-      secondary(amountColumn('Day', (row) => row.dayProfit, assetOf, profit)),
+      secondary(amountColumn('Realized', (row) => row.realisedProfit, assetOf, profit)),
+      secondary(amountColumn('Day P&L', (row) => row.dayProfit, assetOf, profit)),
       secondary(amountColumn('Fees', (row) => row.fees, assetOf)),
       secondary(amountColumn('Dividends', (row) => row.dividends, assetOf)),
       { title: '', cell: buttons },
@@ -68,11 +68,11 @@ function total(sum: PositionTotal): unknown {
       <dd>${formatAmount(sum.value, sum.asset)} ${sum.asset}</dd>
     </div>
     <div>
-      <dt>Unrealised</dt>
+      <dt>Unrealized</dt>
       <dd>${profit(sum.unrealisedProfit, sum.asset)}</dd>
     </div>
     <div>
-      <dt>Realised</dt>
+      <dt>Realized</dt>
       <dd>${profit(sum.realisedProfit, sum.asset)}</dd>
     </div>
   </dl>`;

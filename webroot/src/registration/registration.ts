@@ -22,11 +22,11 @@ const CHECK_EVERY = 1_000;
 const MAX_BYTES = 2_000_000;
 
 const EXPLANATIONS: Record<Verification['verification'], string> = {
-  none: 'The exchange has no documents of yours.',
-  pending: 'Your documents are being checked. You can close this window and come back later.',
-  verified: 'Your account is ready. Deposit money to start trading.',
-  rejected: 'Your documents were not accepted. You can send other ones.',
-  suspended: 'Your account is suspended. Contact the operator of the exchange.',
+  none: 'You have not submitted any documents yet.',
+  pending: 'Your documents are under review. You can close this window and come back later.',
+  verified: 'Your account is ready. Deposit funds to start trading.',
+  rejected: 'Your documents were not accepted. You can submit new ones.',
+  suspended: 'Your account is suspended. Contact the exchange operator.',
 };
 
 /** Leads from a new user to a verified account. It continues at the first step that is not done. */
@@ -78,21 +78,21 @@ function userForm(): Form {
     inputs: [
       {
         name: 'user',
-        label: 'User name',
+        label: 'Username',
         autocomplete: 'username',
-        hint: '3 to 32 small letters, digits, dots, dashes or underscores',
+        hint: '3 to 32 lowercase letters, digits, dots, dashes or underscores',
       },
       {
         name: 'password',
         label: 'Password',
         type: 'password',
-        hint: '12 characters or more, and not a common password',
+        hint: 'At least 12 characters. Common passwords are not allowed.',
       },
-      { name: 'repeated', label: 'Password again', type: 'password' },
+      { name: 'repeated', label: 'Confirm password', type: 'password' },
     ],
     action: 'Continue',
     submit: async ({ user, password, repeated }) => {
-      check(password === repeated, 'repeated', 'The two passwords differ.');
+      check(password === repeated, 'repeated', 'The passwords do not match.');
       await bourse.call('POST', '/v1/user', { user, password });
       await session.signIn(user, password);
     },
@@ -101,10 +101,10 @@ function userForm(): Form {
 
 function documentsForm(legalName: string | undefined): Form {
   const note = configuration.value.demo
-    ? 'This exchange is a simulation. Any file will do, so send no real document.'
+    ? 'This exchange is a simulation and accepts any file. Do not upload real documents.'
     : 'The files are stored encrypted. Only operators, auditors and the identity service can read them.';
   return {
-    title: 'Prove your identity',
+    title: 'Verify your identity',
     text: html`${steps('Documents')}
       <p>${note}</p>`,
     inputs: [
@@ -113,19 +113,19 @@ function documentsForm(legalName: string | undefined): Form {
         label: 'Full name',
         value: legalName,
         autocomplete: 'name',
-        hint: 'As in the document. Withdrawals are paid to this name.',
+        hint: 'As shown on your document. Withdrawals are paid to this name.',
       },
       {
         name: 'type',
-        label: 'Kind of document',
+        label: 'Document type',
         options: ['passport', 'identity-card', 'driving-licence', 'residence-permit'],
       },
-      { name: 'country', label: 'Country', options: [['', 'Choose…'], ...countries()] },
-      { name: 'expires', label: 'Valid until (optional)', type: 'date', optional: true },
-      { name: 'identity', label: 'Picture or PDF of the document', type: 'file', hint: 'Up to 2 MB' },
+      { name: 'country', label: 'Country', options: [['', 'Select…'], ...countries()] },
+      { name: 'expires', label: 'Expiry date (optional)', type: 'date', optional: true },
+      { name: 'identity', label: 'Document image or PDF', type: 'file', hint: 'Up to 2 MB' },
       { name: 'address', label: 'Proof of address (optional)', type: 'file', optional: true },
     ],
-    action: 'Send documents',
+    action: 'Submit documents',
     submit: sendDocuments,
   };
 }
@@ -140,7 +140,7 @@ async function sendDocuments({ legalName, type, country, expires }: Values, data
       check(
         file.size > 0 && file.size <= MAX_BYTES,
         name,
-        `The file must be 1 byte to 2 MB in size, but has ${formatPlain(file.size, 0)} bytes.`,
+        `The file size must be between 1 byte and 2 MB, but is ${formatPlain(file.size, 0)} bytes.`,
       );
       uploads.push({ ...description, ...(await readDocument(file)) });
     }
@@ -177,7 +177,7 @@ async function showStatus(first: Verification): Promise<'documents' | 'deposit' 
           ?hidden=${verification === 'suspended'}
           @click=${() => close(isReady ? 'deposit' : 'documents')}
         >
-          ${isReady ? 'Deposit money' : 'Send other documents'}
+          ${isReady ? 'Deposit funds' : 'Submit new documents'}
         </button>
       </div>
     </div>`;
@@ -196,18 +196,18 @@ async function depositForm(): Promise<Form> {
   const currencies = [...new Set(instruments.flatMap(({ quote }) => quote ?? []))];
   const reference = randomId();
   return {
-    title: 'Deposit money',
+    title: 'Deposit funds',
     inputs: [
       {
         name: 'amount',
         label: 'Amount',
         value: configuration.value.demo ? '10000' : '',
-        hint: 'A large amount waits for an operator.',
+        hint: 'Large amounts require operator approval.',
       },
       { name: 'asset', label: 'Currency', options: currencies.map((currency) => [currency, currency]) },
     ],
     action: 'Request deposit',
-    done: 'The deposit is requested. Your balance changes when it is paid.',
+    done: 'Deposit requested. Your balance will update when the payment arrives.',
     submit: (values) => bourse.call('POST', '/v1/deposits/requests', { ...values, reference }, { repeatable: true }),
   };
 }

@@ -67,7 +67,7 @@ const OWN: Readonly<Record<string, Report>> = {
     columns: [
       ['sold', 'Sold', 'time'],
       ['acquired', 'Acquired', 'time'],
-      ['kind', 'Kind', 'word'],
+      ['kind', 'Type', 'word'],
       SYMBOL,
       QUANTITY,
       ['cost', 'Cost', 'amount'],
@@ -89,11 +89,11 @@ const OWN: Readonly<Record<string, Report>> = {
       SIDE,
       QUANTITY,
       ['averagePrice', 'Average price', 'number'],
-      ['touch', 'Best price at arrival', 'number'],
-      ['costBps', 'Cost in bps', 'number'],
+      ['touch', 'Arrival price', 'number'],
+      ['costBps', 'Slippage (bps)', 'number'],
     ],
     hasLimit: true,
-    none: 'No orders with trades.',
+    none: 'No executed orders.',
   },
   settlement: {
     title: 'Settlement',
@@ -128,7 +128,7 @@ export const OF_FIRMS: Readonly<Record<string, Report>> = {
       ['asset', 'Asset', 'word'],
     ],
     hasLimit: false,
-    none: 'No trades of customers.',
+    none: 'No customer trades.',
   },
 };
 
@@ -167,7 +167,7 @@ const ALL: Readonly<Record<string, Report>> = {
       QUANTITY,
       ['entryPrice', 'Entry', 'number'],
       ['exitPrice', 'Exit', 'number'],
-      ['profit', 'Profit', 'amount'],
+      ['profit', 'P&L', 'amount'],
       ['asset', 'Asset', 'word'],
     ],
     hasLimit: false,
@@ -218,7 +218,7 @@ const ALL: Readonly<Record<string, Report>> = {
       ['difference', 'Difference', 'quantity'],
     ],
     hasLimit: false,
-    none: 'All balances are equal.',
+    none: 'All balances reconcile.',
   },
 };
 

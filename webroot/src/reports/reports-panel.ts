@@ -109,7 +109,7 @@ function tableOf(view: ConsoleView, name: string, report: Report, filter: Value<
     tools: () => [inputs(), report.isLive ? nothing : file],
     page: async (after) => {
       if (['tax', 'journal'].includes(name) && report.fields.includes('account') && filter.value.account === '') {
-        throw new Problem(400, 'missing-field', 'Enter the account for this report.');
+        throw new Problem(400, 'missing-field', 'Enter an account to run this report.');
       }
       const answer = await get(report.readFrom, { ...query(report.isLive ? RANKED : PAGE), after });
       const { rows, instruments = rows, next } = answer as Page<Row> & { instruments?: readonly Row[] };
@@ -124,7 +124,7 @@ async function save(name: string, query: Query): Promise<void> {
   const headers = { authorization: `Bearer ${await trading.bourse.session.token()}` };
   const answer = await fetch(pathOf(`v1/reports/${name}`, { ...query, format: 'csv' }), { headers });
   if (!answer.ok) {
-    throw new Problem(answer.status, 'http-error', `The file is not available (status ${answer.status}).`);
+    throw new Problem(answer.status, 'http-error', `Download failed (HTTP ${answer.status}).`);
   }
   saveFile(await answer.blob(), `${name}.csv`);
 }

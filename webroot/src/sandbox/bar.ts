@@ -30,17 +30,15 @@ export function mountBar(root: HTMLElement): void {
 
 function locked(): unknown {
   return token.value === ''
-    ? html`<span>To drive the market, open the link that the sandbox has printed.</span
-        >${formButton(forms.unlocking, 'Enter the token')}`
+    ? html`<span>To control the market, open the link that the sandbox printed at startup.</span
+        >${formButton(forms.unlocking, 'Enter token')}`
     : nothing;
 }
 
 function controls(now: SandboxState): TemplateResult {
   const count = fired.value.length;
   const pace = stepsUnderWay.value > 0 ? 'Stepping' : now.paused ? 'Paused' : 'Running';
-  return html`<span class="number sandbox-clock" role="timer" aria-label="Time of the market"
-      >${timeText(now.time)}</span
-    >
+  return html`<span class="number sandbox-clock" role="timer" aria-label="Market time">${timeText(now.time)}</span>
     <span class="sandbox-pace ${now.paused ? 'warn' : 'up'}" role="status">${pace}</span>
     <div role="group" aria-label="Clock">
       <button
@@ -60,7 +58,7 @@ function controls(now: SandboxState): TemplateResult {
     </div>
     <div role="group" aria-label="State">
       <span class="quiet">Seed ${now.seed}</span>
-      ${menuButton('saves', 'Saves', () => savesMenu(now))}
+      ${menuButton('saves', 'Saved states', () => savesMenu(now))}
       <button
         type="button"
         class="button"
@@ -124,21 +122,21 @@ function marketMenu(): Menu {
 
 function tradersMenu(now: SandboxState): Menu {
   return {
-    'Sign in as': [...now.traders.map(({ name }) => name), 'operator'].map((name) => ({
+    'Log in as': [...now.traders.map(({ name }) => name), 'operator'].map((name) => ({
       label: name,
       checked: name === trading.session.user,
       run: () => attempt(signInAs(name)),
     })),
     Accounts: [
-      { label: 'Set a balance…', run: () => openForm(forms.balance(now)) },
-      ...now.traders.map((trader) => ({ label: `Key of ${trader.name}…`, run: () => forms.showKey(now, trader) })),
+      { label: 'Set balance…', run: () => openForm(forms.balance(now)) },
+      ...now.traders.map((trader) => ({ label: `API key for ${trader.name}…`, run: () => forms.showKey(now, trader) })),
     ],
   };
 }
 
 function savesMenu(now: SandboxState): Menu {
   return {
-    Save: [{ label: 'Save the market…', run: () => openForm(forms.save(now)) }],
+    Save: [{ label: 'Save state…', run: () => openForm(forms.save(now)) }],
     Restore: now.saves.map((name) => ({ label: name, run: () => openForm(forms.restore(name)) })),
   };
 }

@@ -44,7 +44,7 @@ export async function control(method: string, path: string, body?: object, beare
     body: body ? JSON.stringify(body) : null,
     cache: 'no-store',
   }).catch((cause: unknown) => {
-    throw new Problem(0, 'connection-lost', 'The sandbox does not answer.', { cause });
+    throw new Problem(0, 'connection-lost', 'The sandbox is not responding.', { cause });
   });
   const answer: unknown = await response.json().catch(() => undefined);
   if (!response.ok) {
@@ -81,9 +81,7 @@ export async function refresh(): Promise<void> {
 /** Keeps a token if it is right, and signs in as the first trader, whose key most programs use. */
 export async function unlock(given: string): Promise<void> {
   const read = (await control('GET', '', undefined, given).catch((error: unknown) => {
-    throw isRefusal(error)
-      ? new Problem(401, 'wrong-token', 'This is not the token of this sandbox.', { field: 'token' })
-      : error;
+    throw isRefusal(error) ? new Problem(401, 'wrong-token', 'Invalid sandbox token.', { field: 'token' }) : error;
   })) as SandboxState;
   changes++;
   token.set(given);

@@ -34,13 +34,13 @@ export async function refreshFaults(): Promise<void> {
 export function faultsMenu(trader: string): Record<string, readonly MenuItem[]> {
   const clear = async (): Promise<void> => {
     await control('DELETE', pathOf('/faults', { trader }));
-    toast(`${trader} has no faults now.`, 'success');
+    toast(`All faults removed for ${trader}.`, 'success');
   };
   return {
-    [`Faults of ${trader}`]: [
+    [`Faults for ${trader}`]: [
       { label: 'Arm a fault…', run: () => attempt(byKind(trader).then(openForm)) },
-      { label: 'Arm the faults of a seed…', run: () => openForm(bySeed(trader)) },
-      { label: 'Show those that fired…', run: () => showFired(trader) },
+      { label: 'Arm faults from a seed…', run: () => openForm(bySeed(trader)) },
+      { label: 'Show fired faults…', run: () => showFired(trader) },
       { label: 'Remove all', run: () => attempt(clear()) },
     ],
   };
@@ -55,13 +55,19 @@ async function byKind(trader: string): Promise<Form> {
       { name: 'fault', label: 'Fault', options: kinds, value: 'lost-answer' },
       {
         name: 'nth',
-        label: 'At which occasion',
+        label: 'Occurrence',
         value: '1',
-        hint: '1 is the next order, cancel or report that it applies to.',
+        hint: '1 targets the next matching order, cancel or report.',
       },
-      { name: 'duration', label: 'Duration', optional: true, hint: 'For a fault that lasts, such as 5s.' },
-      { name: 'symbol', label: 'Instrument', optional: true, hint: 'For what a program finds at its start.' },
-      { name: 'quantity', label: 'Quantity', type: 'number', optional: true, hint: 'For the same faults.' },
+      { name: 'duration', label: 'Duration', optional: true, hint: 'For faults with a duration. For example: 5s' },
+      { name: 'symbol', label: 'Instrument', optional: true, hint: 'For faults that set up the bot’s starting state.' },
+      {
+        name: 'quantity',
+        label: 'Quantity',
+        type: 'number',
+        optional: true,
+        hint: 'For faults that set up the bot’s starting state.',
+      },
     ],
     submit: (values) => control('POST', '/faults', { trader, script: [filled(values)] }),
   };
@@ -70,15 +76,15 @@ async function byKind(trader: string): Promise<Form> {
 function bySeed(trader: string): Form {
   return {
     ...arming(trader),
-    title: 'Arm the faults of a seed',
-    inputs: [{ name: 'seed', label: 'Seed', value: '1', hint: 'The same seed always gives the same faults.' }],
+    title: 'Arm faults from a seed',
+    inputs: [{ name: 'seed', label: 'Seed', value: '1', hint: 'The same seed always produces the same faults.' }],
     submit: ({ seed }) => control('POST', '/faults', { trader, seed: seedOf(seed) }),
   };
 }
 
 function arming(trader: string): Pick<Form, 'text' | 'action' | 'next'> {
   return {
-    text: `This replaces the faults of ${trader}. Only programs meet them, so the page still shows the truth.`,
+    text: `This replaces the faults armed for ${trader}. Faults only affect bots, so the web UI still shows the true state.`,
     action: 'Arm',
     next: (answer) => {
       const armed = (answer as { script: Fault[] }).script.map(
@@ -93,10 +99,10 @@ async function showFired(trader: string): Promise<void> {
   const closed = new AbortController();
   let redraw = (): void => {};
   fired.watch(() => redraw(), closed.signal);
-  await openDialog(`Faults that ${trader} has met`, (_, update) => {
+  await openDialog(`Faults fired for ${trader}`, (_, update) => {
     redraw = update;
     return fired.value.length === 0
-      ? html`<p>None has fired yet.</p>`
+      ? html`<p>No faults have fired yet.</p>`
       : html`<ol class="sandbox-faults">
           ${fired.value.map(({ time, fault, phrase }) => html`<li><span class="number quiet">${formatMillis(Math.floor(time / 1_000))}</span> <b>${wordText(fault)}:</b> ${phrase}</li>`)}
         </ol>`;

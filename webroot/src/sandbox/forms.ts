@@ -5,23 +5,23 @@ import { filled } from '../console/values.ts';
 import { mainGroup } from '../workspace/links.ts';
 import { drive, seedOf, unlock, watchedTrader, type SandboxState, type SandboxTrader } from './control.ts';
 
-const DISCONNECTS = 'Programs lose their connections, and keep their address and keys.';
+const DISCONNECTS = 'Bots will be disconnected, and can reconnect with the same address and keys.';
 const PERCENT: Input = {
   name: 'percent',
-  label: 'Change of the price in percent',
+  label: 'Price change (%)',
   type: 'number',
-  hint: 'Such as 2 or -5.5',
+  hint: 'For example: 2 or -5.5',
 };
 
 export const unlocking: Form = {
-  title: 'Drive the sandbox',
+  title: 'Control the sandbox',
   inputs: [
     {
       name: 'token',
       label: 'Token',
       type: 'password',
       autocomplete: 'off',
-      hint: 'The sandbox prints it at its start.',
+      hint: 'Printed by the sandbox at startup.',
     },
   ],
   action: 'Continue',
@@ -34,20 +34,20 @@ export function news(): Form {
     inputs: [
       symbol(),
       { name: 'headline', label: 'Headline' },
-      { ...PERCENT, optional: true, hint: 'Leave it empty to keep the price.' },
+      { ...PERCENT, optional: true, hint: 'Leave blank to keep the price unchanged.' },
     ],
     action: 'Publish',
-    done: 'The news is published.',
+    done: 'News published.',
   });
 }
 
 export function jump(): Form {
   return calling('jump', {
-    title: 'Move the price',
-    text: 'Orders in the way are filled, and stop orders are triggered.',
+    title: 'Move price',
+    text: 'The move fills resting orders and triggers stops along the way.',
     inputs: [symbol(), PERCENT],
     action: 'Move',
-    done: 'The price has moved.',
+    done: 'Price moved.',
   });
 }
 
@@ -60,21 +60,21 @@ export function halt(): Form {
         name: 'duration',
         label: 'Duration',
         optional: true,
-        hint: "Of the market's time, such as 30s. Leave it empty to end the halt yourself.",
+        hint: 'In market time, such as 30s. Leave blank to resume manually.',
       },
     ],
     action: 'Halt',
-    done: 'Trading is halted.',
+    done: 'Trading halted.',
   });
 }
 
 export function unhalt(): Form {
-  return calling('unhalt', { title: 'End a halt', inputs: [symbol()], action: 'End the halt' });
+  return calling('unhalt', { title: 'Resume trading', inputs: [symbol()], action: 'Resume trading' });
 }
 
 export function balance(now: SandboxState): Form {
   return calling('balance', {
-    title: 'Set a balance',
+    title: 'Set balance',
     inputs: [
       {
         name: 'trader',
@@ -83,28 +83,33 @@ export function balance(now: SandboxState): Form {
         options: now.traders.map(({ name }) => [name, name]),
       },
       { name: 'asset', label: 'Asset', value: trading.account.instrument(mainGroup.symbol.value ?? '')?.quote },
-      { name: 'amount', label: 'Available amount', type: 'number', hint: 'What open orders hold comes on top.' },
+      { name: 'amount', label: 'Available amount', type: 'number', hint: 'Excludes funds held for open orders.' },
     ],
     action: 'Set',
-    done: 'The balance is set.',
+    done: 'Balance updated.',
   });
 }
 
 export function save({ saves }: SandboxState): Form {
   return calling('save', {
-    title: 'Save the market',
+    title: 'Save state',
     inputs: [
-      { name: 'name', label: 'Name', value: `save-${saves.length + 1}`, hint: 'A save lasts until the sandbox ends.' },
+      {
+        name: 'name',
+        label: 'Name',
+        value: `save-${saves.length + 1}`,
+        hint: 'Saved states are kept until the sandbox exits.',
+      },
     ],
     action: 'Save',
-    done: 'The market is saved.',
+    done: 'State saved.',
   });
 }
 
 export function restore(name: string): Form {
   return {
     title: `Restore ${name}`,
-    text: `Clock, orders and balances become those of the save. ${DISCONNECTS}`,
+    text: `The clock, orders and balances revert to the saved state. ${DISCONNECTS}`,
     action: 'Restore',
     submit: () => drive('restore', { name }),
   };
@@ -112,15 +117,15 @@ export function restore(name: string): Form {
 
 export function reset({ seed }: SandboxState): Form {
   return {
-    title: 'Reset the sandbox',
-    text: `The market begins again. ${DISCONNECTS}`,
+    title: 'Reset sandbox',
+    text: `The market restarts from the beginning. ${DISCONNECTS}`,
     inputs: [
       {
         name: 'seed',
         label: 'Seed',
         value: Number.isSafeInteger(seed) ? String(seed) : '',
         optional: true,
-        hint: 'Another seed gives another market.',
+        hint: 'The seed determines the simulated prices.',
       },
     ],
     action: 'Reset',
@@ -130,9 +135,9 @@ export function reset({ seed }: SandboxState): Form {
 
 export function showKey({ fixPort }: SandboxState, { name, url, key, secret }: SandboxTrader): Promise<void> {
   return showSecrets(
-    `Key of ${name}`,
-    { Address: url, Key: key, Secret: secret, 'Port of FIX': String(fixPort) },
-    "The key works for Binance's API, for Bourse's own, and for FIX.",
+    `API key for ${name}`,
+    { Address: url, Key: key, Secret: secret, 'FIX port': String(fixPort) },
+    'This key works with the Binance API, the native Bourse API and FIX.',
   );
 }
 

@@ -16,9 +16,9 @@ const REFRESH_EVERY = 500;
 
 /** The topics of each view, and what it says without rows. */
 const VIEWS = {
-  Orders: { topics: ['order', 'problem', 'fault'], empty: 'The program has sent no order yet.' },
-  'Refusals and faults': { topics: ['problem', 'fault'], empty: 'Nothing has gone wrong yet.' },
-  'All requests': { topics: ['order', 'problem', 'fault', 'routine'], empty: 'No program has called yet.' },
+  Orders: { topics: ['order', 'problem', 'fault'], empty: 'The bot has not sent any orders yet.' },
+  'Rejections and faults': { topics: ['problem', 'fault'], empty: 'No rejections or faults yet.' },
+  'All requests': { topics: ['order', 'problem', 'fault', 'routine'], empty: 'No bot requests yet.' },
 };
 type View = keyof typeof VIEWS;
 
@@ -34,7 +34,7 @@ const COLUMNS: readonly Column<ProgramRow>[] = [
       html`<span class=${TONES[topic]}>${outcome}${times > 1 ? ` ${formatScaled(times, 0)} times` : ''}</span>`,
   },
   { title: 'Message', text: ({ message }) => message, wrap: true },
-  { title: 'Call', text: ({ call }) => call, cell: ({ call }) => html`<span class="quiet">${call}</span>` },
+  { title: 'Endpoint', text: ({ call }) => call, cell: ({ call }) => html`<span class="quiet">${call}</span>` },
 ];
 
 /** The requests, refusals and faults of the watched trader's program, and its profit. */
@@ -43,7 +43,7 @@ export function mount(panel: Panel): void {
   let [trader, program] = ['', NO_PROGRAM];
   let hasFollowed = false;
   const table = new DataTable<ProgramRow>({
-    label: 'Requests of the program',
+    label: 'Bot requests',
     columns: COLUMNS,
     key: ({ id }) => id,
     filter: true,
@@ -111,8 +111,11 @@ function totals(trader: string, program: Program): unknown {
     ([asset, amount]) => html`<dd>${profit(amount, asset)} ${asset}</dd>`,
   );
   return html`<dl class="account-totals">
-    <div title="Of its own trades since the start, after fees, at the last prices" data-testid="program-profit">
-      <dt>Profit of ${trader}'s trades</dt>
+    <div
+      title="P&amp;L on the bot’s trades since the start, net of fees and marked to last prices"
+      data-testid="program-profit"
+    >
+      <dt>Trading P&amp;L for ${trader}</dt>
       ${profits.length > 0 ? profits : html`<dd>–</dd>`}
     </div>
     <div>
@@ -124,7 +127,7 @@ function totals(trader: string, program: Program): unknown {
 
 function locked(): unknown {
   return html`<div class="account-notice">
-    <p>To see what a program does, open the link that the sandbox has printed.</p>
-    ${formButton(unlocking, 'Enter the token')}
+    <p>To see bot activity, open the link that the sandbox printed at startup.</p>
+    ${formButton(unlocking, 'Enter token')}
   </div>`;
 }

@@ -18,11 +18,11 @@ export async function deployScan(name: string, text: string, deployed: (engine: 
     text: html`<p><code>${scan}</code></p>
       <p>
         The engine signals MATCH when an instrument enters this scan. All users see its signals and its scorecard.
-        ${withoutOrder(text) === text ? '' : 'An engine does not rank instruments, so “order by” is left out.'}
+        ${withoutOrder(text) === text ? '' : 'Engines do not rank instruments, so “order by” is ignored.'}
       </p>`,
     inputs: [{ name: 'id', label: 'Engine ID', value: suggestion, hint: 'Lowercase letters, digits and hyphens' }],
     action: 'Deploy',
-    done: 'The engine is deployed.',
+    done: 'Engine deployed.',
     submit: ({ id = '' }) => store(id, scan),
     next: (engine) => deployed(String(engine)),
   });
@@ -32,7 +32,7 @@ async function store(id: string, scan: string, replace = false): Promise<string>
   try {
     return (await change('POST', '/v1/engines', { id, scan, replace })).id;
   } catch (error) {
-    const body = 'An engine with this ID exists. The scan becomes its new version.';
+    const body = 'An engine with this ID already exists. The scan will be deployed as a new version.';
     const exists = error instanceof Problem && error.field === 'replace';
     if (exists && (await confirm({ title: `Replace ${id}?`, body, action: 'Replace', danger: true }))) {
       return store(id, scan, true);

@@ -31,7 +31,7 @@ const alertRetries = new Map<string, ReturnType<typeof setTimeout>>();
 export async function editScan(from: NamedScan | undefined, saved: (id: string) => void, panel: Panel): Promise<void> {
   const isOwn = from !== undefined && ownScans.value.includes(from);
   if (!isOwn && ownScans.value.length >= MAX_SCANS) {
-    toast(`You have ${MAX_SCANS} scans. Delete one first.`, 'error');
+    toast(`You have reached the limit of ${MAX_SCANS} scans. Delete one first.`, 'error');
     return;
   }
   const id = isOwn ? from.id : newClientId();
@@ -117,14 +117,14 @@ export async function editScan(from: NamedScan | undefined, saved: (id: string) 
     closed.signal,
   );
 
-  await openDialog(isOwn ? 'Change the scan' : 'New scan', (close, update) => {
+  await openDialog(isOwn ? 'Edit scan' : 'New scan', (close, update) => {
     dialog = { close, update };
     const remove = html`<button type="button" class="button" @click=${() => from && deleteScan(from, close)}>
       Delete
     </button>`;
     return html`<form class="stack scan-editor" @submit=${submit}>
       ${field('Name', name)} ${field('Scan', input)} ${verdict(answer)}
-      <div class="scan-columns" role="group" aria-label="Insert a column">
+      <div class="scan-columns" role="group" aria-label="Insert column">
         ${wordAtCaret(input).offers.map(
           ([column, meaning]) =>
             html`<button type="button" @click=${() => insert(column)}>
@@ -133,8 +133,8 @@ export async function editScan(from: NamedScan | undefined, saved: (id: string) 
         )}
       </div>
       <small class="quiet">
-        <kbd>Tab</kbd> completes a name. Compare with <code>&lt; &lt;= &gt; &gt;= = !=</code>, and join with
-        <code>and or not</code>. You can also use <code>+ - * /</code>, <code>2%</code>, <code>5M</code>,
+        <kbd>Tab</kbd> completes a name. Compare with <code>&lt; &lt;= &gt; &gt;= = !=</code>, and combine conditions
+        with <code>and or not</code>. You can also use <code>+ - * /</code>, <code>2%</code>, <code>5M</code>,
         <code>abs(gap)</code>, <code>crosses above</code>, <code>sector(Energy)</code>,
         <code>class(range) = NEW_HIGH</code> and <code>symbol(BANK*)</code>.
       </small>
@@ -182,7 +182,7 @@ function verdict({
   rows = [],
 }: ScanPart & { readonly scan?: string }): unknown {
   const symbols = rows.map(([symbol]) => symbol).join(', ') + ((total ?? 0) > rows.length ? ', …' : '');
-  const found = total === 0 ? 'Nothing matches right now.' : `Matches now: ${formatPlain(total, 0)} (${symbols})`;
+  const found = total === 0 ? 'No matches right now.' : `Current matches: ${formatPlain(total, 0)} (${symbols})`;
   const marked = html`<code
     >${scan.slice(0, start)}<mark>${scan.slice(start, end) || ' '}</mark>${scan.slice(end)}</code
   >`;
@@ -204,7 +204,7 @@ function save(scan: NamedScan): void {
 }
 
 async function deleteScan(scan: NamedScan, close: () => void): Promise<void> {
-  const body = `The scan${hasAlert(scan) ? ' and its alert are' : ' is'} deleted in all your browsers.`;
+  const body = `The scan${hasAlert(scan) ? ' and its alert will be' : ' will be'} deleted on all your devices.`;
   if (await confirm({ title: `Delete ${scan.name}?`, body, action: 'Delete', danger: true })) {
     close();
     ownScans.set(ownScans.value.filter(({ id }) => id !== scan.id));
@@ -229,7 +229,7 @@ export async function switchAlert(named: NamedScan, isOn: boolean, isRetry = fal
     await changeAlerts(
       (await keeper()).alerts.set(alertIdOf(named), { type: 'scan', name, scan: scan.replace(/\s/g, ' ') }),
     );
-    toast(`Alert is set. It fires when an instrument enters ${name}.`);
+    toast(`Alert set. It triggers when an instrument enters ${name}.`);
   } catch (refusal) {
     if (refusal instanceof Problem && refusal.message.startsWith('Loading ')) {
       alertRetries.set(
@@ -237,10 +237,10 @@ export async function switchAlert(named: NamedScan, isOn: boolean, isRetry = fal
         setTimeout(() => switchAlert(named, true, true), ALERT_RETRY),
       );
       if (!isRetry) {
-        toast(`Keep this page open. The alert is set once ${name} has loaded.`);
+        toast(`Keep this page open. The alert will be set once ${name} has loaded.`);
       }
     } else {
-      toast(`The alert was not set. ${messageOf(refusal)}`, 'error');
+      toast(`Could not set the alert. ${messageOf(refusal)}`, 'error');
     }
   }
 }

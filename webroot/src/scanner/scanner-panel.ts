@@ -134,7 +134,7 @@ class Scanner {
     } else if (loading !== undefined) {
       this.panel.status('empty', loading);
     } else if (total === 0) {
-      this.panel.status('empty', `Nothing matches right now: ${warning ?? withoutOrder(this.text.value)}`);
+      this.panel.status('empty', `No matches right now: ${warning ?? withoutOrder(this.text.value)}`);
     } else {
       this.panel.status(total === undefined ? 'loading' : 'ready');
     }
@@ -176,12 +176,12 @@ class Scanner {
         >${result.total ? formatPlain(result.total, 0) : nothing}</small
       >
       <span class="scanner-actions">
-        ${iconButton('edit', isOwn ? 'Change this scan' : 'Copy and change this scan', () => this.edit(scan))}
+        ${iconButton('edit', isOwn ? 'Edit this scan' : 'Edit a copy of this scan', () => this.edit(scan))}
         <button
           type="button"
           class="button ghost square"
-          title="Alert when an instrument enters"
-          aria-label="Alert when an instrument enters"
+          title="Alert on new matches"
+          aria-label="Alert on new matches"
           aria-pressed=${hasAlert}
           @click=${async () => (await loadEditor()).switchAlert(scan, !hasAlert)}
         >
@@ -199,7 +199,7 @@ class Scanner {
     });
     openMenu(event, {
       'Your scans': [...ownScans.value.map(item), { label: 'New scan…', run: () => this.edit(undefined) }],
-      'Ready-made': readyMade().map(item),
+      Presets: readyMade().map(item),
     });
   }
 

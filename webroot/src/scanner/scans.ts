@@ -43,19 +43,19 @@ export function readyMade(): readonly NamedScan[] {
 /** The columns that the editor offers, with their titles and meanings. A scan can name any other one of the state. */
 export const COLUMNS: Readonly<Record<string, readonly [title: string, meaning: string]>> = {
   last: ['Last', 'last price'],
-  change: ['Change', '% since the previous close'],
-  change_5m: ['5 min', '% in the last five minutes'],
-  gap: ['Gap', '% from the previous close to the open'],
-  premarket_change: ['Pre-market', '% from the previous close, before the open'],
-  premarket_volume: ['Pre. vol.', 'volume before the open'],
-  postmarket_change: ['After hours', '% from the close, after hours'],
-  relative_volume: ['Pace', 'volume of five minutes, in % of the usual at this time'],
-  session_relative_volume: ['Rel. volume', 'volume today, in % of the usual by now'],
+  change: ['Change', '% change from previous close'],
+  change_5m: ['5 min', '% change in the last 5 minutes'],
+  gap: ['Gap', '% change from previous close to open'],
+  premarket_change: ['Pre-market', 'pre-market % change from previous close'],
+  premarket_volume: ['Pre. vol.', 'pre-market volume'],
+  postmarket_change: ['After hours', 'after-hours % change from close'],
+  relative_volume: ['Pace', '5-minute volume as % of normal for this time of day'],
+  session_relative_volume: ['Rel. volume', 'today’s volume as % of normal for this time of day'],
   session_volume: ['Volume', 'volume today'],
   turnover: ['Turnover', 'value traded today, in its own currency'],
   session_high: ['High', 'high of the day'],
   session_low: ['Low', 'low of the day'],
-  session_vwap: ['VWAP', 'average price today, by volume'],
+  session_vwap: ['VWAP', 'today’s volume-weighted average price'],
   age: ['Age', 'seconds since the last tick'],
 };
 

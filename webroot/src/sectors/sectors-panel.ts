@@ -155,8 +155,8 @@ export function mount(panel: Panel): void {
 }
 
 function tools(area: Value<(typeof AREAS)[number]>, full: number): unknown {
-  return html`<span class="quiet">Area</span>
-    ${segments({ label: 'Area', options: AREAS, value: area.value, change: (next) => area.set(next) })}
+  return html`<span class="quiet">Size by</span>
+    ${segments({ label: 'Size by', options: AREAS, value: area.value, change: (next) => area.set(next) })}
     <span class="gap"></span>
     <small class="quiet">${formatPercent(-full)}</small>
     <i class="sectors-scale"></i>

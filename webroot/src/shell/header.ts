@@ -5,7 +5,7 @@ import { openMenu, type MenuItem } from '../kit/menu.ts';
 import { DENSITIES, density, theme, THEMES } from '../kit/theme.ts';
 import type { Value } from '../kit/value.ts';
 import type { Layouts } from '../workspace/layouts.ts';
-import { PRESETS } from '../workspace/presets.ts';
+import { layoutLabel, PRESETS } from '../workspace/presets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 /** The choice of a layout. */
@@ -15,15 +15,15 @@ export function mountLayouts(root: HTMLElement, layouts: Layouts): void {
     const change = (name: string): void => layouts.choose(name);
     const action = presets.includes(current) ? 'Reset' : 'Delete';
     const discard = async (): Promise<void> => {
-      const body = 'Your arrangement and the settings of its panels will be lost.';
-      if (await confirm({ title: `${action} ${current}?`, body, action, danger: true })) {
+      const body = 'Your panel arrangement and panel settings will be lost.';
+      if (await confirm({ title: `${action} ${layoutLabel(current)}?`, body, action, danger: true })) {
         layouts.discard();
       }
     };
     const showMenu = (event: Event): void =>
       openMenu(event, {
         Layouts: [...presets, ...layouts.ownNames].map((name) => ({
-          label: name,
+          label: layoutLabel(name),
           checked: name === current,
           run: () => change(name),
         })),
@@ -32,7 +32,7 @@ export function mountLayouts(root: HTMLElement, layouts: Layouts): void {
           { label: `${action}…`, run: () => void discard() },
         ],
       });
-    const options = [...new Set([...presets, current])];
+    const options = [...new Set([...presets, current])].map((value) => ({ value, label: layoutLabel(value) }));
     render(
       [segments({ label: 'Layout', options, value: current, change }), iconButton('layout', 'Layouts', showMenu)],
       root,
@@ -48,14 +48,14 @@ export function mountTools(root: HTMLElement, workspace: Workspace, showHelp: ()
   }
   const showAppearance = (event: Event): void =>
     openMenu(event, {
-      Theme: choices(theme, { system: 'As the system', ...THEMES }),
+      Theme: choices(theme, { system: 'System', ...THEMES }),
       Density: choices(density, DENSITIES),
     });
   render(
     [
-      iconButton('plus', 'Add a panel', (event) => openMenu(event, panels)),
+      iconButton('plus', 'Add panel', (event) => openMenu(event, panels)),
       iconButton('settings', 'Appearance', showAppearance),
-      iconButton('help', 'Keys and notices', showHelp),
+      iconButton('help', 'Shortcuts and notices', showHelp),
     ],
     root,
   );
@@ -70,13 +70,13 @@ function choices<V extends string>(setting: Value<V>, labels: Record<V, string>)
 }
 
 function askName(): Promise<string | undefined> {
-  return openDialog<string>('Save the layout', (close) => {
+  return openDialog<string>('Save layout', (close) => {
     const submit = (event: SubmitEvent): void => {
       event.preventDefault();
       close(String(new FormData(event.target as HTMLFormElement).get('name')).trim());
     };
     return html`<form class="stack" @submit=${submit}>
-      ${field('Name', html`<input name="name" required maxlength="20" autocomplete="off" />`, { hint: 'It replaces a layout of the same name.' })}
+      ${field('Name', html`<input name="name" required maxlength="20" autocomplete="off" />`, { hint: 'Overwrites any layout with the same name.' })}
       <div class="actions"><button class="button primary">Save</button></div>
     </form>`;
   });

@@ -44,7 +44,7 @@ export function mountInstrument(root: HTMLElement, search: () => void): void {
 }
 
 function name(symbol: string, search: () => void): unknown {
-  return html`<button type="button" class="instrument-name" title="Choose an instrument (/)" @click=${search}>
+  return html`<button type="button" class="instrument-name" title="Symbol search (/)" @click=${search}>
     <b><span data-testid="instrument-symbol">${symbol}</span>${icon('search')}</b>
     <small>${companies.value.get(symbol)?.name}</small>
   </button>`;
@@ -73,7 +73,7 @@ function figures(row: MarketWindow, currency: string | undefined): unknown {
     ${currency && !configuration.value.trading ? html`<small class="quiet">${currency}</small>` : nothing}
     <p
       class="instrument-change number ${wayOf(change)}"
-      title="Since the previous close"
+      title="Change from previous close"
       data-testid="instrument-change"
     >
       ${Number.isFinite(fraction) ? html`<span>${change}</span> <span>${formatPercent(fraction)}</span>` : nothing}

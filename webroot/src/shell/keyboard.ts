@@ -6,7 +6,7 @@ import { toast } from '../kit/toast.ts';
 import { workspaceCommands } from '../workspace/commands.ts';
 import type { Layouts } from '../workspace/layouts.ts';
 import type { Hotkey, PanelType } from '../workspace/panel.ts';
-import { PRESETS } from '../workspace/presets.ts';
+import { layoutLabel, PRESETS } from '../workspace/presets.ts';
 import type { Workspace } from '../workspace/workspace.ts';
 
 const TEXT_FIELDS = 'input:not([type=checkbox], [type=radio], [type=range]), select, textarea';
@@ -45,10 +45,15 @@ export class Keyboard {
         <dd><kbd>${keyLabel(key)}</kbd></dd>
       </div>`;
     void openDialog(
-      'Keys and notices',
+      'Shortcuts and notices',
       () =>
-        html` <p tabindex="-1" autofocus>Change is measured from the previous close. Times are those of your zone.</p>
-          <p>An order by Shift and a letter always asks first. Add Alt to send it at once while “Ask first” is off.</p>
+        html` <p tabindex="-1" autofocus>
+            Change is measured from the previous close. Times are shown in your time zone.
+          </p>
+          <p>
+            Shift+letter order shortcuts always ask for confirmation. To send immediately, turn off “Confirm” and add
+            Alt.
+          </p>
           ${[...sections].map(
             ([title, keys]) =>
               html`<h3 class="caption">${title}</h3>
@@ -57,8 +62,8 @@ export class Keyboard {
           <p class="quiet">
             Bourse is open source under the Apache License 2.0. Charts are drawn by
             <a href="https://www.tradingview.com/" rel="noopener noreferrer">TradingView</a> Lightweight Charts™,
-            copyright (c) 2025 TradingView, Inc. See the <a href="./licenses.txt">licenses</a> of all libraries, that of
-            the <a href="./font-license.txt">font</a>, and the <a href="./docs/">API documentation</a>.
+            copyright (c) 2025 TradingView, Inc. See the <a href="./licenses.txt">licenses</a> for all libraries, the
+            license for the <a href="./font-license.txt">font</a>, and the <a href="./docs/">API documentation</a>.
           </p>`,
     );
   }
@@ -66,7 +71,7 @@ export class Keyboard {
   private ofPage(): readonly Hotkey[] {
     const presets = Object.keys(PRESETS).map((name, index) => ({
       key: `Alt+Shift+${index + 1}`,
-      label: `Layout ${name}`,
+      label: `${layoutLabel(name)} layout`,
       run: () => this.layouts?.choose(name),
     }));
     return [
@@ -139,7 +144,7 @@ function catchStrayText(): void {
     if (target === word?.target && isPlain(event) && (isText || key === 'Enter')) {
       event.preventDefault();
       event.stopPropagation();
-      toast('No text field has the focus. Press / to search.', 'warning', 'key');
+      toast('No text field is selected. Press / to search.', 'warning', 'key');
       word = isText ? { target, time: timeStamp } : undefined;
     } else if (key.length > 1 && key !== 'Shift' && key !== 'Backspace') {
       word = undefined;

@@ -24,9 +24,7 @@ export function followAddress(): void {
   tookEffect.on((action) => {
     if (action.symbol === mainGroup.symbol.value) {
       toast(
-        action.type === 'symbol-change'
-          ? termsText(action)
-          : `${action.symbol} has had a ${action.type}: ${termsText(action)}`,
+        action.type === 'symbol-change' ? termsText(action) : `${action.symbol} ${action.type}: ${termsText(action)}`,
       );
     }
   });
@@ -37,7 +35,7 @@ export function followAddress(): void {
       closeOn(
         until,
         feed.status(({ phase }) => {
-          document.title = `${phase === 'lost' ? '(lost) ' : phase === 'stale' ? '(delayed) ' : ''}${symbol} · Bourse`;
+          document.title = `${phase === 'lost' ? '(disconnected) ' : phase === 'stale' ? '(delayed) ' : ''}${symbol} · Bourse`;
         }),
       );
     }
@@ -70,7 +68,7 @@ async function readAddress(select: (symbol: string) => void): Promise<void> {
         return select(spelling);
       }
     }
-    toast(`No instrument has the symbol ${symbol}.`, 'warning');
+    toast(`Symbol ${symbol} not found.`, 'warning');
   }
   const last = lastSymbol.value;
   if (mainGroup.symbol.value === undefined && last !== '' && (await exists(last))) {

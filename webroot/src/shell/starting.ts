@@ -17,7 +17,7 @@ export function showStart(first: Configuration, feed: Feed): Promise<Configurati
     const { text, number, steps } = starting ?? { text: 'Waiting for the first prices', number: 1, steps: 0 };
     render(
       html`<h2>The market is opening</h2>
-        <progress aria-label="Start of the market" max=${steps + 1} value=${number}></progress>
+        <progress aria-label="Market startup" max=${steps + 1} value=${number}></progress>
         <p class="quiet" role="status" data-testid="starting">${text}</p>`,
       root,
     );

@@ -12,18 +12,18 @@ const PHASES = {
   connecting: ['Connecting', 'quiet'],
   live: ['Live', 'up'],
   stale: ['Delayed', 'warn'],
-  lost: ['Lost', 'down'],
-  recovered: ['Recovered', 'up'],
+  lost: ['Disconnected', 'down'],
+  recovered: ['Reconnected', 'up'],
 } as const;
 
 const SESSIONS = { 'pre-market': 'Pre-market', 'after-hours': 'After hours', closed: 'Market closed' };
 
 const CAUSES: Record<Exclude<Cause, 'no-ticks'>, string> = {
   none: '',
-  'no-frames': 'The server sends no data. Prices can be old.',
+  'no-frames': 'No data from the server. Prices may be stale.',
   closed: 'The connection was closed.',
   gap: 'An update was lost.',
-  silence: 'The server does not answer.',
+  silence: 'The server is not responding.',
 };
 
 /** The line at the bottom: the connection, notices, a place for the summary, and the time of the server. */
@@ -42,7 +42,7 @@ function line({ phase, cause, refusal }: FeedStatus): unknown {
   const lastTick = summary.value?.lastTick;
   const delay = lastTick === undefined ? '' : `Feed delayed. Last update ${formatRecent(lastTick, feed.time)}.`;
   const warning = cause === 'no-ticks' ? delay : CAUSES[cause];
-  return html`<button type="button" class="button ghost" title="Details of the connection" @click=${showDetails}>
+  return html`<button type="button" class="button ghost" title="Connection details" @click=${showDetails}>
       <span class="status-phase ${tone}" role="status" data-testid="connection">${label}</span>
     </button>
     <span class="warn" role="alert" data-testid="banner">${warning || (refusal ?? nothing)}</span>
@@ -70,17 +70,17 @@ function showDetails(): void {
   const figures = {
     Updates: `${formatPlain(frames / seconds, 1)} per second`,
     Data: `${formatPlain(bytes / seconds / 1_000, 1)} kB/s`,
-    'Updates left out for a slow page': formatPlain(skipped, 0),
+    'Updates skipped (slow browser)': formatPlain(skipped, 0),
     'Updates lost': formatPlain(gaps, 0),
     Connections: formatPlain(connections, 0),
   };
-  void openDialog('The connection since the page was opened', () => facts(figures));
+  void openDialog('Connection statistics since page load', () => facts(figures));
 }
 
 function retry(): unknown {
   const seconds = Math.ceil(((feed.link.retryAt ?? 0) - systemClock.now()) / 1_000);
   return html`<button type="button" class="button" data-testid="retry" @click=${() => feed.link.retryNow()}>
-      Try now
+      Retry now
     </button>
-    <span>${seconds > 0 ? `Trying again in ${seconds} s.` : 'Connecting again…'}</span>`;
+    <span>${seconds > 0 ? `Retrying in ${seconds} s.` : 'Reconnecting…'}</span>`;
 }

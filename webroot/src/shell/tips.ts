@@ -16,16 +16,17 @@ export function mountTips(root: HTMLElement, offered: Configuration, isSignedIn:
 }
 
 function draw(root: HTMLElement, { demo, trading, sandbox }: Configuration, isSignedIn: boolean): void {
-  const start = demo ? '“Try it” gives you play money.' : 'Sign in, then click a price.';
+  const start = demo ? '“Try it” opens a demo account.' : 'Log in, then click a price.';
   const second = trading
     ? html`<b>Place an order.</b> ${isSignedIn ? 'Use the ticket or the chart.' : start}`
-    : html`<b>Use the keyboard.</b> <kbd>?</kbd> lists all keys.`;
+    : html`<b>Use the keyboard.</b> <kbd>?</kbd> lists all shortcuts.`;
   render(
     html`<ol>
         <li><b>Choose an instrument.</b> Click a row, or press <kbd>/</kbd>.</li>
         <li>${second}</li>
         <li>
-          <b>Arrange your desk.</b> Drag a tab, or ${trading ? 'try the layout “Order flow”' : 'add a panel with +'}.
+          <b>Arrange your workspace.</b> Drag a tab, or
+          ${trading ? 'try the “Order flow” layout' : 'add a panel with +'}.
         </li>
       </ol>
       <button type="button" class="button" @click=${() => seen.set(true)}>Got it</button>`,

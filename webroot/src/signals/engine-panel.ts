@@ -49,7 +49,7 @@ export function mount(panel: Panel): void {
             ${whenLoaded(scorecard.value, (loaded) => scores(loaded, known?.version))}
           </section>
           <section>
-            <h2 class="caption">Instruments now</h2>
+            <h2 class="caption">Instruments by class</h2>
             ${whenLoaded(engine.value, ({ classes }) => classes.filter(({ neutral }) => !neutral).map((each) => members(each, expanded, panel)))}
             <h2 class="caption">Latest signals</h2>
             ${signals.element}
@@ -157,9 +157,9 @@ function scores(scorecard: Scorecard, current: string | undefined): unknown {
     </div>`;
   return html`${[...versions].flatMap((version) => classes.filter((score) => score.version === version)).map(card)}
     <p class="quiet">
-      Returns start at the open of the first minute or session after each signal, before costs. The market (dashed line)
-      is the average of all instruments. Overlapping signals are not counted as independent. One row in 20 looks
-      significant by chance. Updated ${formatClock(updateTime / 1_000)}.
+      Returns are measured from the open of the first minute or session after each signal, before costs. The market
+      (dashed line) is the average of all instruments. Overlapping signals are not counted as independent. Expect 1 row
+      in 20 to look significant by chance. Updated ${formatClock(updateTime / 1_000)}.
     </p>`;
 }
 

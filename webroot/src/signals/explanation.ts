@@ -26,7 +26,7 @@ export function explain(signal: SignalPart, panel: Panel): void {
     text: humanise(signal.class),
   };
   let checked: Promise<unknown> | undefined;
-  void openDialog(`Signal of ${symbol}`, (close, update) => {
+  void openDialog(`${symbol} signal`, (close, update) => {
     const toggled = (event: Event): void => {
       checked = (event.target as HTMLDetailsElement).open ? proof(signal) : undefined;
       update();
@@ -48,22 +48,20 @@ export function explain(signal: SignalPart, panel: Panel): void {
           <p class="signals-reason" data-testid="reason">${reasonText(signal.reason)}</p>
           <p class="quiet">${formatSecond(time)} · engine ${engine}, version ${version}</p>
         </div>
-        <h3 class="caption">Track record on all instruments</h3>
+        <h3 class="caption">Track record across all instruments</h3>
         <div class="signals-outcomes" aria-live="polite" data-testid="outcomes">
-          ${until(earlier, html`<p class="quiet">Looking at earlier signals…</p>`)}
+          ${until(earlier, html`<p class="quiet">Loading past signals…</p>`)}
         </div>
         <details @toggle=${toggled}>
-          <summary>Check the calculation</summary>
-          <div class="signals-explanation" aria-live="polite">
-            ${checked && until(checked, 'The engine is computing…')}
-          </div>
+          <summary>Verify calculation</summary>
+          <div class="signals-explanation" aria-live="polite">${checked && until(checked, 'Recomputing…')}</div>
         </details>
       </div>
       <div class="actions">
         <button type="button" class="button" ?hidden=${!!configuration.value.sandbox} @click=${openDashboard}>
           Engine dashboard
         </button>
-        <button type="button" class="button" autofocus @click=${reveal}>Show on the chart</button>
+        <button type="button" class="button" autofocus @click=${reveal}>Show on chart</button>
       </div>`;
   });
 }

@@ -11,18 +11,18 @@ import { classLabel } from './reason.ts';
 const STRENGTH_DECIMALS = 4;
 
 const VERDICTS = {
-  equal: ['up', 'Equal to the byte', 'The engine has just evaluated the same state again.'],
+  equal: ['up', 'Exact match', 'The engine re-evaluated the same state and produced a byte-identical result.'],
   different: [
     'down',
-    'Not equal',
-    'The engine gave another result for the same state. It must depend on the state only.',
+    'Mismatch',
+    'The engine produced a different result for the same state. Engines must be deterministic.',
   ],
   'engine-changed': [
     'quiet',
     'The engine has changed',
-    'This version no longer runs, so it cannot compute the signal again.',
+    'This engine version is no longer running, so the signal cannot be recomputed.',
   ],
-  'too-old': ['quiet', 'Too old to compute again', 'The state is no longer kept. These are the recorded inputs.'],
+  'too-old': ['quiet', 'Too old to recompute', 'The state is no longer retained. These are the recorded inputs.'],
 } as const;
 
 type EngineResult = Schema<'EngineResult'>;
@@ -55,16 +55,16 @@ function content(signal: SignalPart, { verdict, published, recomputed, states }:
       <th scope="row">${name}</th>
       ${results.map((result) => html`<td class="number">${cell(result)}</td>`)}
     </tr>`;
-  const input = (value: string | undefined): string => (value === undefined ? 'not known' : formatPrice(value));
+  const input = (value: string | undefined): string => (value === undefined ? 'unknown' : formatPrice(value));
   return html`<p class="signals-verdict ${tone}"><b data-testid="verdict">${title}</b><span>${reason}</span></p>
-    <h3 class="caption">The tick that caused it</h3>
+    <h3 class="caption">Triggering tick</h3>
     ${facts(tickOf(signal, states[0] ?? {}))}
     <table class="table" aria-label="Inputs and result">
       <thead>
         <tr>
           <th>Inputs and result</th>
           <th class="number">Published</th>
-          ${recomputed ? html`<th class="number">Computed again</th>` : nothing}
+          ${recomputed ? html`<th class="number">Recomputed</th>` : nothing}
         </tr>
       </thead>
       <tbody>
@@ -76,7 +76,7 @@ function content(signal: SignalPart, { verdict, published, recomputed, states }:
     ${states.map(
       ({ symbol, ...columns }) =>
         html`<details>
-          <summary>State of ${symbol}</summary>
+          <summary>${symbol} state</summary>
           ${facts(columns)}
         </details>`,
     )}
@@ -84,7 +84,7 @@ function content(signal: SignalPart, { verdict, published, recomputed, states }:
       <summary>${published.bytes.length / 2} bytes</summary>
       ${results.map(
         ({ bytes }, index) =>
-          html`<p class="caption">${index === 0 ? 'Published' : 'Computed again'}</p>
+          html`<p class="caption">${index === 0 ? 'Published' : 'Recomputed'}</p>
             <code>${bytes}</code>`,
       )}
     </details>`;
@@ -95,7 +95,7 @@ function tickOf({ sequence, time }: SignalPart, { last, size, last_side: side, b
   return {
     Number: formatScaled(sequence, 0),
     Time: `${formatDate(time)} ${formatMillis(time)}`,
-    'Newest trade': size && `${formatQuantity(String(size))} at ${shown(last)}`,
+    'Last trade': size && `${formatQuantity(String(size))} at ${shown(last)}`,
     Aggressor: side === 1 ? 'Buyer' : side === -1 ? 'Seller' : undefined,
     'Bid and ask': bid && ask && `${shown(bid)} / ${shown(ask)}`,
   };

@@ -11,8 +11,8 @@ const VERDICTS: Record<Horizon['verdict'], readonly [text: string, colour: strin
   outperforms: ['Outperforms', 'up'],
   underperforms: ['Underperforms', 'down'],
   inconclusive: ['No clear edge', ''],
-  'too-little-data': ['Too little data', 'quiet'],
-  'no-market': ['No market', 'quiet'],
+  'too-little-data': ['Insufficient data', 'quiet'],
+  'no-market': ['No benchmark', 'quiet'],
 };
 
 export function fetchScorecard(engine: string): Promise<Scorecard> {
@@ -22,7 +22,7 @@ export function fetchScorecard(engine: string): Promise<Scorecard> {
 /** Explains why a scorecard has nothing to show. */
 export function noScores({ updating }: Scorecard): unknown {
   return html`<p class="quiet">
-    ${updating ? 'Computing the scorecard from the history…' : 'No signals to score yet.'}
+    ${updating ? 'Computing the scorecard from historical data…' : 'No signals to score yet.'}
   </p>`;
 }
 
@@ -35,12 +35,12 @@ export function scoreTable({ class: name, horizons }: Schema<'ScorecardClass'>):
         <tr>
           <th>After</th>
           <th class="number wide" title="Signals with a completed return, once per instrument and entry">Scored</th>
-          <th class="number wide" title="The sample size after allowing for overlap. A verdict needs 10">
+          <th class="number wide" title="Effective sample size, adjusted for overlap. A verdict requires at least 10">
             Independent
           </th>
-          <th class="number" title="The share of signals that beat the market">Hit rate</th>
+          <th class="number" title="Percentage of signals that beat the market">Hit rate</th>
           <th class="number wide" title="Mean return">Return</th>
-          <th class="number" title="Mean return minus that of the market">vs. market</th>
+          <th class="number" title="Mean return in excess of the market">vs. market</th>
           <th class="interval">95% <span class="wide">confidence</span> interval</th>
           <th>Verdict</th>
         </tr>

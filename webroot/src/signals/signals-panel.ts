@@ -46,7 +46,7 @@ const COLUMNS: readonly Column<Row>[] = [
     text: ({ price, priceDecimals = 0 }) => (price === undefined ? '' : decimalText(price, priceDecimals)),
     cell: ({ price, priceDecimals = 0 }) => (price === undefined ? '' : formatBrief(price, priceDecimals)),
   },
-  { title: 'Why', wrap: true, text: ({ reason }) => reasonText(reason), cell: why },
+  { title: 'Reason', wrap: true, text: ({ reason }) => reasonText(reason), cell: why },
 ];
 
 /** A table of signals. A row opens the chart at its moment, and its button explains the signal. */
@@ -95,7 +95,7 @@ export function mount(panel: Panel): void {
         <button
           type="button"
           class="button ghost"
-          title="Also show the returns to normal"
+          title="Include signals that mark a return to neutral"
           ?hidden=${scope.value !== 'chosen' && !engine.value}
           aria-pressed=${neutral.value}
           @click=${() => neutral.set(!neutral.value)}

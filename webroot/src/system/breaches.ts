@@ -16,7 +16,7 @@ import { drawTraffic } from './plots.ts';
 export function breachList(view: ConsoleView): HTMLElement {
   const table = new DataTable<Breach>({
     label: 'Breaches',
-    empty: 'No message has taken longer than its threshold.',
+    empty: 'No latency threshold breaches.',
     key: ({ process, late }) => `${process} ${late.time}`,
     columns: [
       { title: 'Time', text: ({ late }) => timeText(late.time) },
@@ -38,11 +38,7 @@ export function breachList(view: ConsoleView): HTMLElement {
 async function showTraffic(breach: Breach): Promise<void> {
   const { process, late, traffic } = breach;
   const closed = new AbortController();
-  const plot = new Surface(
-    'Latency of each message over time',
-    (...canvas) => drawTraffic(breach, ...canvas),
-    closed.signal,
-  );
+  const plot = new Surface('Message latency over time', (...canvas) => drawTraffic(breach, ...canvas), closed.signal);
   const table = new DataTable<Passage & { index: number }>({
     label: 'Traffic',
     filter: true,
@@ -62,7 +58,7 @@ async function showTraffic(breach: Breach): Promise<void> {
   await openDialog(
     `${late.hop} took ${formatNanos(late.nanos)} in ${process}`,
     () =>
-      html`<p class="quiet">Large dots are this hop. The lines mark its threshold and the breach.</p>
+      html`<p class="quiet">Large dots belong to this hop. The lines mark the threshold and the breach.</p>
         <div class="system-traffic">${plot.element}${table.element}</div>`,
   );
   closed.abort();

@@ -32,7 +32,7 @@ const ENGINE_STATES: Record<Schema<'RunningEngine'>['state'], readonly [label: s
 export function mount(panel: Panel): void {
   showTo(panel, STAFF, (view) => {
     const toolbar = make('div', 'toolbar');
-    const body = Object.assign(make('div', 'scroll'), { role: 'group', ariaLabel: 'Map of the system', tabIndex: 0 });
+    const body = Object.assign(make('div', 'scroll'), { role: 'group', ariaLabel: 'System map', tabIndex: 0 });
     panel.root.append(toolbar, body);
     keepLive(view, read, ([map, kills]) => {
       render([summary(map), kills.slice(0, 1).map(killBadge)], toolbar);
@@ -56,23 +56,23 @@ function summary({ processes, exchange, servers, engines, safe }: SystemMap): un
     html`<span class="badge ${isGood ? 'up' : 'down'}">${text}</span>`;
   return [
     badge(ready === processes.length, `${ready} of ${processes.length} ready`),
-    badge(leader !== undefined, leader === undefined ? 'No leader answers' : `Leader: ${leader.process}`),
+    badge(leader !== undefined, leader === undefined ? 'Leader not responding' : `Leader: ${leader.process}`),
     servers.map(({ name, up }) => badge(up, `${name} ${up ? 'up' : 'down'}`)),
     [...new Set(faulty.map(({ engine, state }) => `Engine ${engine} ${state}`))].map((text) => badge(false, text)),
-    processes.length > 1 ? badge(safe, safe ? 'All data has copies' : 'Copies incomplete') : nothing,
+    processes.length > 1 ? badge(safe, safe ? 'Fully replicated' : 'Under-replicated') : nothing,
   ];
 }
 
 function content(map: SystemMap, kills: readonly Kill[]): TemplateResult {
   const stages = stagesOf(map);
   const hint = map.processes.some((process) => process.killable)
-    ? 'Kill a process to see its failover, and what is lost.'
-    : html`No process may be killed here. To try a failover, run <code>./bourse start demo</code>.`;
+    ? 'Kill a process to test failover and check for message loss.'
+    : html`Killing processes is disabled here. To try a failover, run <code>./bourse start demo</code>.`;
   return html`<div class="system-map">${stages.map((stage) => column(stage, map))}</div>
-    ${section('Engines', map.engines.length > 0 ? map.engines.map(engineStatus) : note('No engine is running.'))}
-    ${section('Partitions by owner', map.partitions.length > 0 ? stages.map((stage) => strip(stage, map)) : note('The analysis does not answer.'))}
+    ${section('Engines', map.engines.length > 0 ? map.engines.map(engineStatus) : note('No engines running.'))}
+    ${section('Partitions by owner', map.partitions.length > 0 ? stages.map((stage) => strip(stage, map)) : note('The signal pipeline is not responding.'))}
     ${section('Kills', kills.length > 0 ? repeat(kills, (kill) => kill.number, killReport) : note(hint))}
-    ${section('Last failovers', map.failovers.length > 0 ? map.failovers.map(failoverLine) : note('None.'))}
+    ${section('Recent failovers', map.failovers.length > 0 ? map.failovers.map(failoverLine) : note('None.'))}
     ${section('Servers', checks(map.servers))}`;
 }
 
@@ -123,7 +123,7 @@ function strip({ group, members }: Stage, map: SystemMap): unknown {
     ? nothing
     : html`<div class="system-strip">
         <span>${group}</span>
-        <div role="img" aria-label="${owned} of ${partitions.length} partitions of ${group} have an owner">
+        <div role="img" aria-label="${group}: ${owned} of ${partitions.length} partitions assigned">
           ${partitions.map(cell)}
         </div>
       </div>`;
@@ -156,7 +156,7 @@ function checks(all: readonly Check[]): TemplateResult {
 function showDetails(process: SystemProcess): void {
   const { name, groups, version, pid, started } = process;
   void openDialog(name, () => [
-    facts({ Groups: groups.join(', '), Version: version, 'Process id': pid, Started: timeText(started) }),
+    facts({ Groups: groups.join(', '), Version: version, 'Process ID': pid, Started: timeText(started) }),
     checks(process.checks),
   ]);
 }

@@ -18,8 +18,10 @@ const VERDICTS: Record<KillOutcome['state'], readonly [text: string, tone: strin
 
 /** Asks the operator, and kills the process. */
 export async function askToKill(process: string, isSafe: boolean): Promise<void> {
-  const body = html`<p>The process ends at once, as in a crash. The audit log records your name.</p>
-    ${isSafe ? nothing : html`<p class="warn">Some data of the analysis has no copy now, and can be lost.</p>`}`;
+  const body = html`<p>
+      The process is terminated immediately, simulating a crash. Your name is recorded in the audit log.
+    </p>
+    ${isSafe ? nothing : html`<p class="warn">Some signal pipeline data is not currently replicated and may be lost.</p>`}`;
   if (await confirm({ title: `Kill ${process}?`, body, action: 'Kill', danger: true })) {
     await system.kill(process).catch((error) => toast(messageOf(error), 'error'));
     outdated.emit();
@@ -29,7 +31,7 @@ export async function askToKill(process: string, isSafe: boolean): Promise<void>
 /** The outcome of a kill in a few words. */
 export function killBadge({ process, outcome }: Kill): TemplateResult {
   const [verdict, tone] = VERDICTS[outcome.state];
-  return html`<span class="badge ${tone}" role="status">Kill of ${process}: ${verdict}</span>`;
+  return html`<span class="badge ${tone}" role="status">Killed ${process}: ${verdict}</span>`;
 }
 
 /** A kill with the counts of all streams. The newest one is open. */
@@ -41,7 +43,7 @@ export function killReport({ process, user, time, outcome }: Kill, index: number
       <b class=${tone}>${verdict}</b> ${process}
       <span class="quiet">killed by ${user} at ${timeText(time)}${back}</span>
     </summary>
-    <table class="table" aria-label="Messages from the kill of ${process} until the recovery">
+    <table class="table" aria-label="Messages between killing ${process} and recovery">
       <tbody>
         <tr class="quiet">
           <th scope="col">Since the kill</th>
@@ -57,7 +59,7 @@ export function killReport({ process, user, time, outcome }: Kill, index: number
 
 export function failoverLine({ time, partitions, group, from, to, durationMicros }: Failover): TemplateResult {
   return html`<p>
-    <span class="quiet">${timeText(time)}</span> ${partitions} partitions of ${group} went from ${from} to ${to} in
+    <span class="quiet">${timeText(time)}</span> ${partitions} ${group} partitions moved from ${from} to ${to} in
     <b>${formatNanos(durationMicros * 1e3)}</b>
   </p>`;
 }

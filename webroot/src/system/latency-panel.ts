@@ -23,7 +23,7 @@ const PERIODS = [1, 10, 60].map((value) => ({ value, label: `${value} s` }));
 const COLUMNS: readonly Column<HopLatency>[] = [
   { title: 'Hop', text: (row) => row.hop, cell: (row) => html`<span title=${row.meaning}>${row.hop}</span>` },
   {
-    title: 'Time in',
+    title: 'Type',
     text: (row) => row.kind,
     cell: (row) => html`<span class="system-${row.kind}">${row.kind}</span>`,
   },
@@ -64,14 +64,10 @@ function hopList(view: ConsoleView, flow: string, seconds: number): HTMLElement 
   let selected = flow === 'order' ? 'match' : 'state';
   let shown: HopBursts | undefined;
   const caption = make('p', 'quiet padded');
-  const plot = new Surface(
-    'Traffic in windows of 5 ms',
-    (...canvas) => shown && drawBursts(shown, ...canvas),
-    view.until,
-  );
+  const plot = new Surface('Traffic per 5 ms window', (...canvas) => shown && drawBursts(shown, ...canvas), view.until);
   const table = new DataTable<HopLatency>({
     label: 'Hops',
-    empty: 'No process reports these hops.',
+    empty: 'No data for these hops.',
     columns: COLUMNS,
     key: (row) => row.hop,
     isSelected: (row) => row.hop === selected,
@@ -86,7 +82,7 @@ function hopList(view: ConsoleView, flow: string, seconds: number): HTMLElement 
     ([{ hops }, bursts]) => {
       const mean = bursts.counts.reduce((sum, count) => sum + count, 0) / bursts.counts.length;
       shown = bursts;
-      caption.textContent = `Microbursts of ${bursts.hop}: at most ${formatCount(bursts.peak)} in 5 ms, ${formatPlain(mean, 1)} on average`;
+      caption.textContent = `${bursts.hop} microbursts: peak ${formatCount(bursts.peak)} per 5 ms, average ${formatPlain(mean, 1)}`;
       table.setRows(hops.filter((hop) => hop.flow === flow));
       plot.invalidate();
     },

@@ -11,9 +11,9 @@ import { count, keepLive, system } from './live.ts';
 const TONES = { queued: '', lost: 'down', dropped: 'warn', conflated: '' };
 
 const COLUMNS: readonly Column<MeterTotal>[] = [
-  { title: 'Meter', wrap: true, text: (row) => row.meaning, cell: described },
+  { title: 'Metric', wrap: true, text: (row) => row.meaning, cell: described },
   { title: 'Count', numeric: true, text: (row) => String(row.value), cell: (row) => count(row.value, TONES[row.kind]) },
-  { title: 'Most in', text: busiest },
+  { title: 'Top process', text: busiest },
 ];
 
 export function mount(panel: Panel): void {
@@ -30,13 +30,13 @@ export function mount(panel: Panel): void {
       };
     };
     const table = new DataTable<MeterTotal>({
-      label: 'Meters',
+      label: 'Metrics',
       empty: '',
       columns: COLUMNS,
       key: (row) => row.meter,
       tools: () =>
         segments({
-          label: 'Kind',
+          label: 'Type',
           options: Object.keys(TONES).map(option),
           value: kind.value,
           change: (next) => kind.set(next),

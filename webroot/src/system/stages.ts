@@ -38,7 +38,7 @@ function workOf({ name, state }: SystemProcess, group: string, map: SystemMap): 
   const owned = partitions.filter((partition) => partition.owner === name);
   const sum = (field: 'lag' | 'applied'): string => formatCount(owned.reduce((total, each) => total + each[field], 0));
   if (state !== 'ready') {
-    return [state === 'silent' ? 'No answer' : 'Not ready'];
+    return [state === 'silent' ? 'No response' : 'Not ready'];
   }
   if (group === 'exchange' && node !== undefined) {
     return [node.leader ? 'Leader' : 'Follower', `#${formatCount(node.sequence)}`];

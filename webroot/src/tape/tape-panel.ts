@@ -80,7 +80,7 @@ export function mount(panel: Panel): void {
       tape.update(changed, fresh);
       grid.invalidate();
     },
-    ({ symbol, trades }) => (trades.length === 0 ? `${symbol} has no trades yet.` : undefined),
+    ({ symbol, trades }) => (trades.length === 0 ? `No trades in ${symbol} yet.` : undefined),
   );
 }
 

@@ -304,8 +304,8 @@ export function check(draft: Draft, instrument: Instrument, now: number): Faults
       faults[field] ??= `${fault} ${formatDecimal(text(two))}`;
     }
   };
-  relate('displayQuantity', [-1, 0], 'quantity', 'Must not be more than the quantity');
-  relate('minimumQuantity', [-1, 0], 'quantity', 'Must not be more than the quantity');
+  relate('displayQuantity', [-1, 0], 'quantity', 'Must not exceed the quantity');
+  relate('minimumQuantity', [-1, 0], 'quantity', 'Must not exceed the quantity');
   const up = draft.side === 'buy' ? 1 : -1;
   relate('takeProfitPrice', [up], 'price', `Must be ${wayText(up)} the limit`);
   relate('stopLossPrice', [-up], 'price', `Must be ${wayText(-up)} the limit`);

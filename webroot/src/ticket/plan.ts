@@ -31,7 +31,7 @@ export function plan(draft: Draft, instrument: TradedInstrument, market: string 
   const amount = valid('amount');
   const quantity = valid('quantity') ?? (amount && entry && times(quotient(amount, times(entry, lot)), lot));
   const isBuy = draft.side === 'buy';
-  const unknown = 'Needs a limit, since the market has no price';
+  const unknown = 'No market price. Enter a limit price';
 
   for (const field of draft.exitUnit === 'price' ? [] : EXITS) {
     const distance = valid(field);
@@ -39,12 +39,12 @@ export function plan(draft: Draft, instrument: TradedInstrument, market: string 
     const price = distance && entry && exitAt(draft.exitUnit, distance, way, { instrument, isBuy, entry, quantity });
     if (price === undefined) {
       if (distance !== undefined && Object.keys(faults).length === 0) {
-        faults[field] = entry === undefined ? unknown : `Needs an amount that ${draft.side}s at least one lot`;
+        faults[field] = entry === undefined ? unknown : `The amount must ${draft.side} at least one lot`;
       }
     } else if (price.units <= 0n) {
-      faults[field] = `Too far below ${shown(entry)}: the price would not be above 0`;
+      faults[field] = `Too far below ${shown(entry)}: the price must be greater than 0`;
     } else if (compare(price, entry as Decimal) !== way) {
-      faults[field] = `Too small: after fees, it is less than a tick from ${shown(entry)}`;
+      faults[field] = `Too small: less than one tick from ${shown(entry)} after fees`;
     } else {
       derived[field] = text(price);
     }
@@ -63,7 +63,7 @@ export function plan(draft: Draft, instrument: TradedInstrument, market: string 
       if (lots > 0n) {
         derived.quantity = text(times({ units: lots, decimals: 0 }, lot));
       } else {
-        faults.risk = `Too small: one lot loses ${shown(times(minus(bought, sold), lot))} and its fees`;
+        faults.risk = `Too small: one lot risks ${shown(times(minus(bought, sold), lot))} plus fees`;
       }
     }
   } else if (risk && Object.keys(faults).length === 0) {

@@ -36,16 +36,16 @@ const PERCENTAGES = [10, 25, 50, 100];
 const RISKS = [0.25, 0.5, 1, 2];
 const STEPS: Partial<Record<string, 1 | -1>> = { ArrowUp: 1, ArrowDown: -1 };
 const SELF_TRADES = {
-  'cancel-resting': 'Cancel the older order',
+  'cancel-resting': 'Cancel resting order',
   'cancel-incoming': 'Cancel this order',
   'cancel-both': 'Cancel both orders',
 };
 const PURPOSES: Record<Algorithm, string> = {
   twap: 'Trades equal slices over the duration.',
-  vwap: 'Trades more when the market usually does.',
-  pov: 'Trades its share of what the market trades.',
-  iceberg: 'Rests at the limit, and shows only a part.',
-  sweep: 'Takes the best prices after fees, at once.',
+  vwap: 'Follows the historical volume profile.',
+  pov: 'Trades a fixed percentage of market volume.',
+  iceberg: 'Rests at the limit and displays only part of its size.',
+  sweep: 'Immediately takes the best prices, net of fees.',
 };
 
 export interface TicketForm {
@@ -94,24 +94,24 @@ export function ticketFields(form: TicketForm): TemplateResult {
     <div class="ticket-row">${input(form, 'expireTime', 'Expires')}</div>
     <div class="ticket-row">
       ${input(form, 'quantity', 'Quantity')}${input(form, 'amount', 'Amount')}${input(form, 'risk', `Risk (${instrument.quote})`)}
-      ${isBudget ? input(form, 'funds', draft.side === 'buy' ? 'Highest cost' : 'Lowest proceeds') : nothing}
+      ${isBudget ? input(form, 'funds', draft.side === 'buy' ? 'Max. cost' : 'Min. proceeds') : nothing}
       ${sizes.length > 1 ? select('Size in', 'size', sizes, sizeOf(draft), (size) => change(withSize(draft, size))) : nothing}
-      ${isPair ? nothing : input(form, 'price', orderType === 'stop' ? 'Highest price' : 'Limit')}
+      ${isPair ? nothing : input(form, 'price', orderType === 'stop' ? 'Max. price' : 'Limit')}
     </div>
     ${percentages(form)}
     <div class="ticket-row">
       ${isPair ? input(form, 'price', 'Take profit') : nothing}${input(form, draft.trail, 'Trail by')}
       ${has(draft.trail, draft) ? select('Trail in', 'trail', trails, draft.trail, (trail) => change({ trail })) : nothing}
-      ${input(form, 'stopPrice', isPair ? 'Stop loss' : 'Stop price')}${input(form, 'stopLimitPrice', 'Loss limit')}
-      ${input(form, 'participationBps', 'Share (%)')}${kind === 'iceberg' ? input(form, 'displayQuantity', 'Displayed size') : nothing}
-      ${input(form, 'intervalSeconds', 'Slice every (s)', '5')}
+      ${input(form, 'stopPrice', isPair ? 'Stop loss' : 'Stop price')}${input(form, 'stopLimitPrice', 'Stop-loss limit')}
+      ${input(form, 'participationBps', 'Participation (%)')}${kind === 'iceberg' ? input(form, 'displayQuantity', 'Display size') : nothing}
+      ${input(form, 'intervalSeconds', 'Slice interval (s)', '5')}
     </div>
     ${isAlgorithm(kind) ? html`<small class="quiet">${PURPOSES[kind]}</small>` : nothing}
     <div class="ticket-flags">
       ${form.maySellShort || draft.sellShort ? flag(form, 'sellShort', 'Sell short') : nothing}
       ${has('risk', draft) ? nothing : flag(form, 'bracket', 'Bracket')}${flag(form, 'postOnly', 'Post-only')}
       ${form.mayReduce || draft.reduceOnly ? flag(form, 'reduceOnly', 'Reduce only') : nothing}
-      ${form.maySimulate || draft.paper ? flag(form, 'paper', 'Only simulate') : nothing}
+      ${form.maySimulate || draft.paper ? flag(form, 'paper', 'Simulate only') : nothing}
     </div>
     ${has('stopLossPrice', draft) ? bracket(form) : nothing} ${kind === 'sweep' ? nothing : moreOptions(form, isBudget)}`;
 }
@@ -150,10 +150,10 @@ function percentages({ draft, instrument, available, resize }: TicketForm): Temp
       ${formatDecimal(String(percent))}%
     </button>`;
   const label = isRisk
-    ? 'Part of the equity'
+    ? 'Percent of equity'
     : isMoney
-      ? 'Part of your buying power'
-      : `Part of what you can ${draft.side}`;
+      ? 'Percent of buying power'
+      : `Percent of the amount available to ${draft.side}`;
   // From 100 on, money needs no cents here.
   const whole = isMoney
     ? `${formatAmount(available.replace(/(\d{3})\..*/, '$1'), instrument.quote)} ${instrument.quote}`
@@ -184,12 +184,12 @@ function moreOptions(form: TicketForm, isBudget: boolean): TemplateResult {
     <summary>More options${count > 0 ? html` <span class="badge">${count} set</span>` : nothing}</summary>
     <div class="stack">
       <div class="ticket-row">
-        ${input(form, 'startTime', 'Starts')}${input(form, 'stopLossLimitPrice', 'Loss limit')}
-        ${isPlain ? input(form, 'displayQuantity', 'Displayed size') : nothing}${input(form, 'minimumQuantity', 'Minimum fill')}${isBudget ? nothing : input(form, 'funds', 'Highest cost')}
+        ${input(form, 'startTime', 'Start time')}${input(form, 'stopLossLimitPrice', 'Stop-loss limit')}
+        ${isPlain ? input(form, 'displayQuantity', 'Display size') : nothing}${input(form, 'minimumQuantity', 'Minimum fill')}${isBudget ? nothing : input(form, 'funds', 'Max. cost')}
       </div>
-      ${isPlain ? select('If it meets your own order', 'selfTradePrevention', Object.entries(SELF_TRADES), draft.selfTradePrevention, (selfTradePrevention) => change({ selfTradePrevention })) : nothing}
-      ${trading.account.firm !== undefined || draft.withinFirm ? flag(form, 'withinFirm', 'Orders of the firm count as your own') : nothing}
-      ${flag(form, 'triggerAtOnce', 'The stop may trigger at once')}
+      ${isPlain ? select('Self-trade prevention', 'selfTradePrevention', Object.entries(SELF_TRADES), draft.selfTradePrevention, (selfTradePrevention) => change({ selfTradePrevention })) : nothing}
+      ${trading.account.firm !== undefined || draft.withinFirm ? flag(form, 'withinFirm', 'Prevent self-trades across the firm') : nothing}
+      ${flag(form, 'triggerAtOnce', 'Allow the stop to trigger immediately')}
       ${flag(form, 'cancelOnDisconnect', 'Cancel on disconnect')}
     </div>
   </details>`;

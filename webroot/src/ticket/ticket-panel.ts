@@ -287,12 +287,12 @@ class Ticket {
     const reason = hasChanged
       ? 'The instrument or the account has changed.'
       : this.isSending
-        ? 'The last order is still on its way.'
+        ? 'The previous order is still being sent.'
         : obstacle;
     if (reason === undefined) {
       run();
     } else {
-      toast(`${key} did nothing. ${reason}`, 'warning', 'key');
+      toast(`${key} ignored. ${reason}`, 'warning', 'key');
     }
   }
 
@@ -302,7 +302,7 @@ class Ticket {
     const size = sizeOf(draft);
     const price = this.best(side) ?? '';
     if (size === 'risk') {
-      this.showFaults({}, 'A key sends no stop loss, so it needs a quantity or an amount.');
+      this.showFaults({}, 'Shortcuts do not attach a stop loss, so enter a quantity or an amount.');
     } else if (kind === 'limit' && price === '') {
       this.showFaults({}, `The book has no ${side === 'buy' ? 'bid' : 'ask'}.`);
     } else {
@@ -495,7 +495,7 @@ class Ticket {
   /** Why no order can be sent. */
   private obstacle(trades = true): string | undefined {
     if (account.state === 'out' || account.state === 'no-account') {
-      return session.role === 'trader' ? 'Open an account first.' : 'Sign in as a trader first.';
+      return session.role === 'trader' ? 'Open an account first.' : 'Log in as a trader first.';
     }
     if (account.state === 'loading') {
       return 'Your account is still loading.';
@@ -505,11 +505,11 @@ class Ticket {
       return this.instrument === undefined ? unknown : undefined;
     }
     if (!account.hasTradingRole) {
-      return `The role ${account.firm?.role} cannot trade.`;
+      return `The ${account.firm?.role} role cannot trade.`;
     }
     return account.details?.killed
       ? 'An operator has blocked this account.'
-      : `You can trade when your account is verified. It is ${account.details?.verification}.`;
+      : `You can trade once your account is verified. Current status: ${account.details?.verification}.`;
   }
 
   private quote(label: string, price: string | undefined): TemplateResult {
@@ -542,7 +542,7 @@ class Ticket {
     const quantity = account.position(this.symbol)?.quantity ?? '0';
     const isLong = !isZero(quantity) && !quantity.startsWith('-');
     return has('sellShort', draft) && !draft.sellShort && !isLong && hasCredit(account.details)
-      ? html`<p class="quiet">You have none to sell. To borrow some, tick “Sell short”.</p>`
+      ? html`<p class="quiet">You have no position to sell. To go short, select “Sell short”.</p>`
       : nothing;
   }
 

@@ -26,7 +26,7 @@ export function addSymbol({ id, name, symbols }: NamedList, symbol: string): voi
   if (symbols.length < MAX_SYMBOLS || symbols.includes(symbol)) {
     changeSymbols(id, (present) => [...new Set([...present, symbol])]);
   } else {
-    toast(`${name} has ${MAX_SYMBOLS} instruments. Remove one first.`, 'error');
+    toast(`${name} has reached the limit of ${MAX_SYMBOLS} instruments. Remove one first.`, 'error');
   }
 }
 
@@ -67,7 +67,7 @@ export function listMenu(shown: Value<string>, symbol: string | undefined): Reco
 
 function create(shown: Value<string>): void {
   if (watchlists.value.length >= MAX_LISTS) {
-    toast(`You have ${MAX_LISTS} lists. Delete one first.`, 'error');
+    toast(`You have reached the limit of ${MAX_LISTS} lists. Delete one first.`, 'error');
     return;
   }
   const id = newClientId();
@@ -82,7 +82,7 @@ function rename(list: NamedList): void {
 }
 
 async function remove({ id, name }: NamedList): Promise<void> {
-  const body = 'The list is deleted in all your browsers.';
+  const body = 'The list will be deleted on all your devices.';
   if (await confirm({ title: `Delete ${name}?`, body, action: 'Delete', danger: true })) {
     watchlists.set(watchlists.value.filter((list) => list.id !== id));
   }

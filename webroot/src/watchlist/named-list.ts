@@ -13,10 +13,10 @@ export interface NamedList {
 /** Returns the rule that a name breaks among the other lists. */
 export function faultOfName(name: string, others: readonly NamedList[]): string | undefined {
   if (name === '') {
-    return 'A list needs a name.';
+    return 'Enter a list name.';
   }
   const isTaken = others.some((list) => list.name.toLowerCase() === name.toLowerCase());
-  return isTaken ? `You have a list named ${name} already.` : undefined;
+  return isTaken ? `You already have a list named ${name}.` : undefined;
 }
 
 /** Moves a symbol up or down by some places, but not beyond an end. */

@@ -102,14 +102,14 @@ export class OwnList implements QuoteContext {
   move(symbol: string, places: number): void {
     changeSymbols(this.id, (symbols) => moved(symbols, symbol, places));
     this.reveal(symbol);
-    setText(this.announcement, `${symbol} is number ${this.cursor + 1} of ${this.symbols.length}`);
+    setText(this.announcement, `${symbol} moved to position ${this.cursor + 1} of ${this.symbols.length}`);
   }
 
   remove(symbol: string): void {
     removeSymbol(this.id, symbol);
     this.grid.focus();
     this.setCursor(this.cursor);
-    setText(this.announcement, `${symbol} is removed`);
+    setText(this.announcement, `${symbol} removed`);
   }
 
   private update(): void {

@@ -200,7 +200,10 @@ class Watchlist implements RowContext {
     if (ranking.total > 0) {
       this.panel.status('ready');
     } else {
-      this.panel.status('empty', this.search.value === '' ? 'No instrument has traded yet.' : 'No instrument matches.');
+      this.panel.status(
+        'empty',
+        this.search.value === '' ? 'No instruments have traded yet.' : 'No matching instruments.',
+      );
     }
     list.refresh();
     this.showTools();

@@ -19,8 +19,8 @@ export function panelCommands(workspace: Workspace): readonly Hotkey[] {
   }
   const popOut = (): void => openInWindow(active.saved, mainGroup.symbol.value, active.element.getBoundingClientRect());
   return [
-    { key: 'Alt+M', label: 'Maximise or restore', run: () => workspace.toggleMaximised() },
-    { key: 'Alt+O', label: 'Open in a window', run: popOut },
+    { key: 'Alt+M', label: 'Maximize or restore', run: () => workspace.toggleMaximised() },
+    { key: 'Alt+O', label: 'Open in new window', run: popOut },
     { key: 'Alt+C', label: 'Duplicate', run: () => workspace.add(active.saved) },
     { key: 'Alt+W', label: 'Hide', run: () => workspace.close() },
   ];

@@ -17,7 +17,7 @@ const LINK_NAMES: Record<LinkColour, string> = {
   pink: '4 Pink',
   none: 'Not linked',
 };
-const SHARE = 'Share the instrument with';
+const SHARE = 'Link group';
 
 /** The buttons beside the tabs. They apply to the panel in front. */
 export function groupActions(workspace: Workspace, group: DockviewGroupPanel): IHeaderActionsRenderer {
@@ -47,7 +47,7 @@ function actions(workspace: Workspace, group: DockviewGroupPanel, panel: OpenPan
   return [
     panel.type.linked && showsLink ? linkButton(panel) : nothing,
     group.api.isMaximized() ? iconButton('restore', 'Restore', () => workspace.toggleMaximised()) : nothing,
-    iconButton('more', `Menu of ${panel.type.title}`, showMenu),
+    iconButton('more', `${panel.type.title} menu`, showMenu),
   ];
 }
 

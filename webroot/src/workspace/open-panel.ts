@@ -10,13 +10,13 @@ const TEXTS: Record<PanelStatus, string> = {
   ready: '',
   loading: 'Loading…',
   empty: 'Nothing here yet.',
-  error: 'The data is not available.',
-  stale: 'No new data. Values can be old.',
-  disconnected: 'Disconnected. Values can be old.',
-  reconnected: 'Connected again.',
-  halted: 'Trading is halted.',
-  auction: 'Auction: orders are being collected.',
-  conflated: 'Showing the newest values only.',
+  error: 'Data unavailable.',
+  stale: 'Feed delayed. Data may be stale.',
+  disconnected: 'Disconnected. Data may be stale.',
+  reconnected: 'Reconnected.',
+  halted: 'Trading halted.',
+  auction: 'Auction in progress: collecting orders.',
+  conflated: 'Showing the latest values only.',
 };
 const RECONNECTED_FOR = 3_000;
 

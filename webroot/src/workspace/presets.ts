@@ -62,6 +62,11 @@ export function offerProgramPreset(): void {
   );
 }
 
+/** The label of a layout. It can differ from the name, which URLs and saved preferences depend on. */
+export function layoutLabel(name: string): string {
+  return name === 'Program' && name in PRESETS ? 'Bot' : name;
+}
+
 /** Returns the preset with a name as in an address, such as `order-flow`. */
 export function presetNamed(name: string | null): string | undefined {
   return Object.keys(PRESETS).find((preset) => preset.toLowerCase().replace(' ', '-') === name);

@@ -32,7 +32,7 @@ describe('the panels of the account', () => {
     network.restore();
     await expect(rows).toHaveCount(2);
 
-    await orders.getByLabel(`Change order ${id}`).press('Enter');
+    await orders.getByLabel(`Modify order ${id}`).press('Enter');
     await page.getByRole('dialog').getByLabel('Limit').fill('98.50');
     await page.keyboard.press('Enter');
     await expect(rows.last()).toContainText('98.50');
@@ -79,9 +79,9 @@ describe('the panels of the account', () => {
     const rows = page.locator('[data-panel=orders] tbody tr:not(.gone)');
     await expect(rows).toHaveText([/98\.00/]);
 
-    await page.getByTitle('Choose an account').click();
+    await page.getByTitle('Select an account').click();
     await page.getByRole('dialog').getByRole('button', { name: 'Ben' }).click();
-    await expect(page.getByTitle('Choose an account')).toHaveText('Ben');
+    await expect(page.getByTitle('Select an account')).toHaveText('Ben');
     await user.api.buy(stock.symbol, 5, { price: '96.00', account: ada });
     await user.api.buy(stock.symbol, 5, { price: '97.00', account: ben });
     await expect(rows).toHaveText([/97\.00/]);
@@ -124,7 +124,7 @@ describe('the panels of the account', () => {
     expect(await csvOf(panel('positions'))).toContain(`${stock.symbol},25,102.40,-35.00,101.00,2525.00,20.00,`);
     expect(await violations(page, 'main')).toEqual([]);
 
-    await panel('fills').getByLabel('Last day').fill('2020-01-01');
+    await panel('fills').getByLabel('End date').fill('2020-01-01');
     await expect(panel('fills')).toContainText('No fills.');
   });
 });

@@ -68,7 +68,7 @@ describe('an operator', () => {
     await act(panel, 'Split', { symbol: stock.symbol, newShares: '2', when: 'now' });
 
     await page.bringToFront();
-    await expect(page.getByTestId('toast').filter({ hasText: 'It is now for 10, limit 49.00' })).toBeVisible();
+    await expect(page.getByTestId('toast').filter({ hasText: 'New quantity: 10, limit 49.00' })).toBeVisible();
     await expect(shown('ticket')).toContainText(/Last\s*50.00/);
     await expect(shown('ticket').locator('[name=price]')).toHaveValue('');
     await expect(shown('book')).toContainText('49.00');
@@ -114,10 +114,10 @@ describe('an operator', () => {
     await expect(trader.api.orders()).rejects.toMatchObject({ code: 'user-disabled' });
 
     const audit = page.locator('[data-panel=audit]');
-    await enter(audit.getByRole('searchbox', { name: 'Call' }), 'changeUser');
+    await enter(audit.getByRole('searchbox', { name: 'Request' }), 'changeUser');
     await audit.getByRole('row', { name: 'stolen laptop' }).filter({ hasText: trader.name }).press('Enter');
     await expect(part(audit, 'After')).toContainText(/enabled: false, .*keys: \[\]/);
-    await button(audit, 'Check integrity').press('Enter');
+    await button(audit, 'Verify integrity').press('Enter');
     await page.getByRole('dialog', { name: 'The audit log is intact' }).press('Escape');
     await expectUsable(page, '[data-panel]');
   });
@@ -141,9 +141,9 @@ describe('an operator', () => {
     await expect(button(page, 'Propose')).toBeVisible();
     await button(page, 'Back').press('Enter');
     await act(panel.getByRole('row', { name: 'house' }), 'Approve');
-    await act(panel.getByRole('row', { name: 'yacht' }), 'Refuse', { reason: 'unknown bank' });
+    await act(panel.getByRole('row', { name: 'yacht' }), 'Reject', { reason: 'unknown bank' });
 
-    await expect(panel).toContainText('There are no such transfers');
+    await expect(panel).toContainText('No transfers found');
     expect((await trader.api.call('GET', '/v1/account')).balances).toMatchObject([{ available: '70000.00' }]);
     await button(panel, 'Approval limit').press('Enter');
     await send(page);
@@ -184,7 +184,7 @@ describe('an operator', () => {
       prepare: ({ network }) => network.mock(/v1\/proposals/, () => reply<'GET', '/v1/proposals'>({ proposals })),
     });
 
-    await expect(page.getByRole('row', { name: 'Shortfall: account 17 lacks 98,950.00 USD' })).toBeVisible();
+    await expect(page.getByRole('row', { name: 'Shortfall: 98,950.00 USD in account 17' })).toBeVisible();
     await expectUsable(page, '[data-panel=proposals]');
     await button(page.getByRole('row', { name: 'payout' }), 'Approve').press('Enter');
     await expect(page.getByRole('dialog')).toContainText('Maximum payout: 1,980.00 USD (47.50 USD for current');
@@ -201,7 +201,7 @@ describe('an operator', () => {
     await send(page, { account: String(trader.account), amount: '250000', reference: second.name });
     await expect(page.getByText('The amount needs a second operator.', { exact: true })).toBeVisible();
     await button(page, 'Propose').press('Enter');
-    await expect(page.getByText('The proposal waits for a second operator.')).toBeVisible();
+    await expect(page.getByText('Proposal submitted for four-eyes approval.')).toBeVisible();
 
     const other = await open({ path: '?panels=proposals' });
     await signIn(other.page, second);
@@ -275,7 +275,7 @@ describe('the console', () => {
     await expect(panel.getByRole('button', { name: /Create user|Disable/ })).toHaveCount(0);
 
     await page.getByTestId('trade-user').press('Enter');
-    await page.getByText('Sign out').click();
+    await page.getByText('Log out').click();
     await expect(panel.locator('table')).toHaveCount(0);
   });
 });

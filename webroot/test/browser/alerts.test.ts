@@ -51,14 +51,14 @@ describe('alerts', () => {
       storage: { 'bourse.alerts': JSON.stringify(alerts) },
     });
     const rows = page.locator(`${PANEL} tbody tr`);
-    await expect(rows).toHaveText([/90.00.*Waiting/s, /100.50.*Waiting/s]);
+    await expect(rows).toHaveText([/90.00.*Active/s, /100.50.*Active/s]);
 
     await stock.trade('100.60', 1);
-    await expect(rows).toHaveText([/90.00.*Waiting/s, /100.50.*100.60/s]);
+    await expect(rows).toHaveText([/90.00.*Active/s, /100.50.*100.60/s]);
 
     await page.getByTestId('try-out').press('Enter');
     await expect(button(page, 'Webhook')).toBeVisible();
-    await expect(rows).toHaveText([/90.00.*Waiting/s]);
+    await expect(rows).toHaveText([/90.00.*Active/s]);
     await setAlert(page, '101');
     await expect(rows).toHaveText([/Rises to 101/, /Falls to 90.00/]);
   });
@@ -78,8 +78,8 @@ describe('alerts', () => {
     await dialog.getByRole('textbox').fill(url);
     await page.keyboard.press('Enter');
     const secret = await dialog.getByRole('textbox', { name: 'Secret' }).inputValue();
-    await expect(dialog.getByRole('status')).toHaveText('Nothing was sent yet.');
-    await button(page, 'Send a test').press('Enter');
+    await expect(dialog.getByRole('status')).toHaveText('No deliveries yet.');
+    await button(page, 'Send test').press('Enter');
     await expect(dialog.getByRole('status')).toHaveText(/Delivered.*Status 200/);
     await expectSound(page, 'dialog');
     await page.close();
@@ -158,19 +158,19 @@ describe('alerts', () => {
       { id: 'fired', symbol, direction: 'falls', price: '92.00', firedAt: Date.now() },
     ];
     await page.evaluate((text) => localStorage.setItem('bourse.alerts', text), JSON.stringify(earlier));
-    await expect(page.locator(PANEL)).toContainText('Alerts wait only while this page is open. Sign in');
+    await expect(page.locator(PANEL)).toContainText('Alerts are only active while this page is open. Log in');
     await setAlert(page, '100.50');
 
     await stock.trade('100.60', 1);
     await stock.trade('100.00', 1);
     await expect(page.getByText(`${symbol} has risen to 100.60`, { exact: true })).toBeVisible();
     await operate('POST', '/v1/corporateActions', { symbol, type: 'split', newShares: 2, oldShares: 1, now: true });
-    await expect(rows).toHaveText([/45.00.*Waiting/s, /Cannot fire.*GONE is not traded/s, /100.60/, /92.00/]);
+    await expect(rows).toHaveText([/45.00.*Active/s, /Inactive.*GONE is not currently trading/s, /100.60/, /92.00/]);
     await expectSound(page, PANEL);
 
     await button(page, 'Try it').first().press('Enter');
-    await expect(toasts(page, 'An earlier alert is removed (GONE: Falls to 1.00). No instrument has')).toBeVisible();
-    await expect(rows).toHaveText([/45.00.*Waiting/s]);
+    await expect(toasts(page, 'An older alert was removed (GONE: Falls to 1.00). No instrument has')).toBeVisible();
+    await expect(rows).toHaveText([/45.00.*Active/s]);
     await expect(button(page, 'Webhook')).toBeVisible();
   });
 
@@ -198,7 +198,7 @@ describe('alerts', () => {
     await expectSound(page, 'dialog');
     await button(page, 'Set alert').press('Enter');
     const row = page.getByRole('row', { name: stock.symbol });
-    await expect(row).toContainText('Waiting');
+    await expect(row).toContainText('Active');
     // The engine looks back twenty trades.
     await Promise.all([...Array<string>(20).fill('100.00'), '100.20'].map((price) => stock.offer(price, 1)));
     await stock.bid('100.20', 21);

@@ -9,7 +9,7 @@ describe('every panel of the registry', () => {
     const { page } = await open({ path: '?panels=', user: await operator(), viewport: NARROW });
 
     for (const { id, title } of await panelsOf(page, true)) {
-      await choose(page, 'Add a panel', title);
+      await choose(page, 'Add panel', title);
       await expect(panel(page, id)).toHaveAttribute('data-status', /ready|empty/);
     }
   });
@@ -24,7 +24,7 @@ describe('every panel of the registry', () => {
       expect(types.length).toBeGreaterThan(5);
 
       for (const { id, title } of types) {
-        await choose(page, 'Add a panel', title);
+        await choose(page, 'Add panel', title);
         await expect(panel(page, id)).not.toHaveAttribute('data-status', /loading|error/);
         await expectNone(id, async () => [...(await violations(page, `[data-panel=${id}]`)), ...(await clipped(page))]);
       }
@@ -70,7 +70,7 @@ describe('the presets', () => {
           { intervals: [0] },
         )
         .toContain(label);
-    await tabTo('Add a panel');
+    await tabTo('Add panel');
     await page.keyboard.press('Enter');
     await tabTo('Queues', 'ArrowUp');
     await page.keyboard.press('Enter');

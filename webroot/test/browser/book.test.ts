@@ -30,7 +30,7 @@ describe('the panels of the order book', () => {
     await expect(panel(page, 'book').locator('.ask-bar').nth(9)).toBeVisible();
     await expect(rows(page, 'trades').first()).toContainText(/Buy|Sell/);
     await panel(page, 'book').getByRole('button', { name: 'Verified' }).press('Enter');
-    await expect(page.getByRole('dialog')).toContainText(/Hash of the exchange's book\s*[0-9a-f]{8}/);
+    await expect(page.getByRole('dialog')).toContainText(/Exchange book hash\s*[0-9a-f]{8}/);
     await expect(panel(page, 'book')).not.toContainText(/hash/i);
 
     const invented = async (query: string): Promise<number> => {
@@ -74,7 +74,7 @@ describe('the panels of the order book', () => {
     await stock.bid('99.96', 777);
     await expect(book).toContainText('Mismatch');
     network.restore();
-    await expect(book).toContainText('Repaired');
+    await expect(book).toContainText('Resynced');
     await expect(cell(page, '99.96', BID)).toHaveText('777');
 
     await stock.phase('closing-auction');
@@ -140,7 +140,7 @@ describe('the ladder', () => {
     await dialog.getByRole('button', { name: 'Buy' }).click();
     await expect(cell(page, '99.95', BUYS)).toHaveText('10');
 
-    await page.getByLabel('Ask first').uncheck();
+    await page.getByLabel('Confirm').uncheck();
     await expect(page.getByRole('grid', { name: 'Price ladder' }), 'Space must not switch it').toBeFocused();
     await cell(page, '99.95', BUYS).dragTo(cell(page, '99.92', BUYS));
     await expect(cell(page, '99.92', BUYS), 'the order, and not its preview').toHaveClass(/ladder-buy/);
@@ -157,7 +157,7 @@ describe('the ladder', () => {
     await hasOrders('sell 100 100.05');
     await expect(cell(page, '100.05', SELLS)).toHaveClass(/ladder-sell/);
     await stock.offer('100.07', 11);
-    await page.getByRole('button', { name: 'Rows of the ladder' }).click();
+    await page.getByRole('button', { name: 'Ladder settings' }).click();
     await page.getByRole('menuitemradio', { name: 'Cumulative' }).click();
     await expect(cell(page, '100.07', ASK)).toHaveText('111');
     await press('Delete');
@@ -191,7 +191,7 @@ describe('the ladder', () => {
     await expect(position.locator('dd')).toHaveText(['Long 30', '100.00', '+1.50', '+1.50']);
     await expect(page.locator('.ladder-average')).toHaveText('100.00');
 
-    await page.getByLabel('Ask first').uncheck();
+    await page.getByLabel('Confirm').uncheck();
     await cell(page, '99.98', BID).click();
     await expect(cell(page, '99.98', QUEUE)).toHaveText('70');
     await stock.bid('99.98', 500);
@@ -236,7 +236,7 @@ describe('the ladder', () => {
     await page.reload();
     await position.getByRole('button', { name: 'Cancel buys' }).click();
     await page.getByRole('dialog').getByRole('button', { name: 'Cancel all' }).click();
-    await expect(page.getByText('1 order was cancelled.'), 'an algorithm has no order in the book').toBeVisible();
+    await expect(page.getByText('1 order cancelled.'), 'an algorithm has no order in the book').toBeVisible();
   });
 
   it('moves and cancels the whole iceberg by its slice', async () => {
@@ -250,7 +250,7 @@ describe('the ladder', () => {
     const [moved, cancelled] = [await iceberg('99.98'), await iceberg('99.97')];
     const { page } = await open({ path: `?panels=ladder,orders#${stock.symbol}`, user });
     await expect(panel(page, 'orders').locator('tbody tr:not(.gone)')).toHaveText([/Iceberg/, /Iceberg/]);
-    await page.getByLabel('Ask first').uncheck();
+    await page.getByLabel('Confirm').uncheck();
 
     await expect(cell(page, '99.98', BUYS)).toHaveText('5');
     await cell(page, '99.98', BUYS).dragTo(cell(page, '99.96', BUYS));
@@ -286,7 +286,7 @@ describe('the ladder', () => {
     const opened = await open({ path: `?panels=${panels}#${stock.symbol}`, user });
     const position = opened.page.getByRole('group', { name: 'Position', exact: true });
     await expect(position).toContainText('Short 10');
-    await panel(opened.page, 'ladder').getByLabel('Ask first').uncheck();
+    await panel(opened.page, 'ladder').getByLabel('Confirm').uncheck();
     const held = async (): Promise<unknown> => (await user.api.positions())[0]?.quantity;
     return { ...opened, stock, user, position, held };
   }
@@ -326,7 +326,7 @@ describe('the ladder', () => {
   it('ends a confirmation when its facts change', async () => {
     const { page, stock, user, position, held } = await openShort();
     await stock.offer('100.01', 100);
-    await page.getByLabel('Ask first').check();
+    await page.getByLabel('Confirm').check();
     await position.getByRole('button', { name: 'Flatten' }).click();
     await expect(page.getByRole('dialog')).toContainText('Buy 10');
 
@@ -357,7 +357,7 @@ describe('the ladder', () => {
 
     await stock.trade('100.10', 1);
 
-    await expect(page.getByText(`Short 10 ${stock.symbol} has lost its protection. No stop.`)).toBeVisible();
+    await expect(page.getByText(`Short 10 ${stock.symbol} is no longer protected. No stop.`)).toBeVisible();
     await expect(page.getByTestId('no-stop')).toHaveText(['No stop', 'No stop', 'No stop']);
   });
 

@@ -86,14 +86,14 @@ async function answer(page: Page, tool: string | Locator, text: string): Promise
 describe('the chart', () => {
   it('has periods, older bars, studies and comparison, all by keyboard @live @long', async () => {
     const { page } = await open({ path: '?panels=chart#AERO01/1m' });
-    await expect(candles(page)).toHaveAccessibleName(/AERO01, candles of 1m, [5-8]\d\d bars/);
+    await expect(candles(page)).toHaveAccessibleName(/AERO01, 1m chart, [5-8]\d\d bars/);
     const scrolled = async (): Promise<string | null> => {
       await candles(page).press('-');
       await page.keyboard.press('ArrowLeft');
       return candles(page).getAttribute('aria-label');
     };
     await expect.poll(scrolled, { intervals: [20] }).toMatch(/\d{4} bars/);
-    await button(page, 'Back to now').press('Enter');
+    await button(page, 'Back to live').press('Enter');
     // A panel in a window of its own asks for a span that lies beyond the first page of bars.
     await page.evaluate(() => {
       const time = Date.now() - 3 * 86_400_000;
@@ -104,7 +104,7 @@ describe('the chart', () => {
     });
     await expect(page.locator('.chart-mark')).toHaveText('Buy 10 at 22.25');
     await expect(candles(page)).toHaveAccessibleName(/of 5m/);
-    await button(page, 'Back to now').press('Enter');
+    await button(page, 'Back to live').press('Enter');
     await expect(page.locator('.chart-mark')).toHaveCount(0);
     await expect(candles(page)).toHaveAccessibleName(/of 1m/);
     await candles(page).press(']');
@@ -115,7 +115,7 @@ describe('the chart', () => {
     }
     await expect(page).toHaveURL(/#AERO01\/1h$/);
 
-    await button(page, 'Studies').press('Enter');
+    await button(page, 'Indicators').press('Enter');
     await page.getByRole('menuitemradio', { name: 'RSI' }).press('Enter');
     await page.getByLabel('Parameter 1 of RSI').fill('7');
     await page.keyboard.press('Enter');
@@ -128,8 +128,8 @@ describe('the chart', () => {
 
     await button(page, 'Remove RSI').press('Enter');
     await expect(page.getByTitle('rsi_7')).toHaveCount(0);
-    await button(page, 'All periods').press('Enter');
-    await answer(page, page.getByRole('menuitem', { name: 'Other period' }), '7t');
+    await button(page, 'All intervals').press('Enter');
+    await answer(page, page.getByRole('menuitem', { name: 'Custom interval' }), '7t');
     await expect(page.locator(CHART)).toContainText('state.bars');
   });
 
@@ -149,12 +149,12 @@ describe('the chart', () => {
     for (const key of ['ArrowDown', 'Escape', 'Shift+ArrowUp', 'ArrowUp', 'Enter']) {
       await order.press(key);
     }
-    await button(page, 'Change').press('Enter');
+    await button(page, 'Modify').press('Enter');
     await expect.poll(bid).toBe('100.31');
     await expect(page.locator('[data-moved]')).toHaveCount(0);
 
     await order.dragTo(candles(page), { targetPosition: { x: 300, y: 300 } });
-    await button(page, 'Change').click();
+    await button(page, 'Modify').click();
     await expect.poll(bid).toMatch(/^100\.[5-9]\d$/);
     await expect(page.locator('[data-moved]')).toHaveCount(0);
     expect(await violations(page, CHART)).toEqual([]);
@@ -169,17 +169,17 @@ describe('the chart', () => {
     await stock.trade('101.00', 4);
     const device = { locale: 'de-DE', timezoneId: 'Asia/Kolkata', hasTouch: true };
     const { page } = await open({ path: `?panels=chart#${stock.symbol}/1h`, user, device });
-    const menu = page.getByRole('dialog', { name: 'at a price' });
+    const menu = page.getByRole('dialog', { name: 'price actions' });
     const send = async (count: number): Promise<void> => {
       await page.getByTestId('confirm-send').press('Enter');
       await expect(page.locator('[data-kind=order]')).toHaveCount(count);
     };
     await expect(page.getByTestId('legend')).toContainText(/^\s*\d\d\.\d\d\.\d{4} \d\d:30.*C\s+101,00/s);
 
-    await button(page, 'Studies').press('Enter');
+    await button(page, 'Indicators').press('Enter');
     await choice(page, 'VWAP').press('Enter');
     const { session } = await user.api.call('GET', `/v1/analysis/states/${stock.symbol}`);
-    await expect(page.getByTitle('VWAP of the session')).toHaveText(Number(session?.vwap).toFixed(4).replace('.', ','));
+    await expect(page.getByTitle('Session VWAP')).toHaveText(Number(session?.vwap).toFixed(4).replace('.', ','));
 
     for (const key of ['Shift+ArrowDown', 'ArrowDown', 'Enter']) {
       await candles(page).press(key);
@@ -189,7 +189,7 @@ describe('the chart', () => {
     await expect(menu.getByRole('button')).toContainText([
       'Buy 7 limit at 100,89',
       'Sell 7 stop at 100,89',
-      'Add an alert at 100,89',
+      'Add alert at 100,89',
     ]);
     expect(await violations(page, '.chart-menu')).toEqual([]);
     await page.keyboard.press('Enter');
@@ -207,7 +207,7 @@ describe('the chart', () => {
       page,
       (await page.getByRole('button', { name: 'Order or alert' }).getAttribute('aria-label')) ?? '',
     ).click();
-    await menu.getByRole('button', { name: 'Draw a line' }).click();
+    await menu.getByRole('button', { name: 'Draw line' }).click();
     await expect(slider(page, 'Line')).toBeVisible();
 
     await page.setViewportSize(NARROW);
@@ -235,7 +235,7 @@ describe('the chart', () => {
     const tag = (label: string): Locator => page.locator('.chart-tag', { hasText: label });
     const confirm = (): Promise<void> => page.getByTestId('confirm-send').press('Enter');
     for (const name of ['Logarithmic', 'Line', 'Candles']) {
-      await button(page, 'Style').press('Enter');
+      await button(page, 'Chart type').press('Enter');
       await choice(page, name).press('Enter');
     }
     await stock.trade('100.50', 1);
@@ -338,7 +338,7 @@ describe('the chart', () => {
     await page.mouse.click(400, 300);
     await page.keyboard.press('Enter');
     await expect(page.getByRole('slider', { name: 'Trend line' })).toHaveCount(2);
-    await answer(page, 'Add an alert', '100.50');
+    await answer(page, 'Add alert', '100.50');
     await expect(page.getByRole('slider', { name: 'Alert' })).toContainText('100.50');
     await expect
       .poll(async () => JSON.stringify((await user.api.preferences.get('drawings')) ?? {}))

@@ -9,9 +9,9 @@ describe('the connection', () => {
     const { page, network } = await openLive();
 
     network.disconnect();
-    await expect(page.getByTestId('connection')).toContainText('Lost');
-    await expect(page.getByTestId('banner')).toContainText(/closed|does not answer/);
-    await expect(page.getByText(/(Trying|Connecting) again/)).toBeVisible();
+    await expect(page.getByTestId('connection')).toContainText('Disconnected');
+    await expect(page.getByTestId('banner')).toContainText(/closed|not responding/);
+    await expect(page.getByText(/Retrying|Reconnecting/)).toBeVisible();
     await expect(page.getByTestId('market-row').first()).toBeVisible();
     const last = await page.getByTestId('market-row').allTextContents();
 
@@ -24,7 +24,7 @@ describe('the connection', () => {
   it('connects at once if the user presses the button', async () => {
     const { page, network } = await openLive({ spoils: true, prepare: ({ page }) => page.clock.install() });
     network.disconnect();
-    await expect(page.getByTestId('connection')).toContainText('Lost');
+    await expect(page.getByTestId('connection')).toContainText('Disconnected');
     // The page cannot try again by itself while its clock stands still.
     await page.clock.pauseAt(Date.now() + 600_000);
     network.restore();
@@ -36,7 +36,7 @@ describe('the connection', () => {
           .evaluateAll((buttons) => buttons.forEach((button) => (button as HTMLElement).click()));
         return page.getByTestId('connection').innerText();
       })
-      .not.toBe('Lost');
+      .not.toBe('Disconnected');
   });
 
   it('connects as a new client after a lost frame @long', async () => {
@@ -64,7 +64,7 @@ describe('the connection', () => {
     await untilConnected(page);
 
     network.freeze();
-    await expect(page.getByTestId('connection')).toContainText('Lost');
+    await expect(page.getByTestId('connection')).toContainText('Disconnected');
     network.restore();
     await untilConnected(page);
   });
@@ -100,5 +100,5 @@ async function openLive(options: PageOptions = {}): Promise<Opened> {
 }
 
 async function untilConnected(page: Page): Promise<void> {
-  await expect(page.getByTestId('connection')).toHaveText(/Live|Recovered/);
+  await expect(page.getByTestId('connection')).toHaveText(/Live|Reconnected/);
 }

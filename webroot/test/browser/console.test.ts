@@ -83,7 +83,7 @@ describe('the console', () => {
 
     await button(page, 'List a stock').press('Enter');
     await send(page, { symbol: 'AERO01' });
-    await expect(dialog.getByRole('alert')).toContainText('AERO01 is listed already');
+    await expect(dialog.getByRole('alert')).toContainText('AERO01 is already listed');
     await send(page, {
       symbol,
       tickSize: '0,05',
@@ -91,19 +91,17 @@ describe('the console', () => {
       maxOrderQuantity: '0,5', // The exchange refuses half a lot.
       phase: 'continuous',
     });
-    await expect(part(dialog, 'Steps')).toContainText(
-      new RegExp(`List ${symbol}\\s*Done\\s*Set its limits\\s*Pending`),
-    );
+    await expect(part(dialog, 'Steps')).toContainText(new RegExp(`List ${symbol}\\s*Done\\s*Set limits\\s*Pending`));
     await expect(dialog.getByLabel('Tick')).not.toBeEditable();
     await expectSound(page, 'dialog');
     await send(page, { maxOrderQuantity: '1.000' });
-    await expect(part(dialog, 'Steps')).toContainText(/Set its limits\s*Done\s*Open it\s*Pending/);
+    await expect(part(dialog, 'Steps')).toContainText(/Set limits\s*Done\s*Open for trading\s*Pending/);
     await page.reload();
-    await act(panel(page, 'overview'), `Continue ${symbol}`);
+    await act(panel(page, 'overview'), `Finish listing ${symbol}`);
 
     await trader.api.buy(symbol, 1_000, { price: '10.55' });
     await expect(trader.api.buy(symbol, 1_001, { price: '10.55' })).rejects.toMatchObject({ status: 422 });
-    await expect(button(page, `Continue ${symbol}`)).toBeHidden();
+    await expect(button(page, `Finish listing ${symbol}`)).toBeHidden();
     await expectSound(page, '[data-panel]');
   });
 
@@ -118,10 +116,10 @@ describe('the console', () => {
     await firms.getByRole('row', { name }).press('Enter');
     await button(firms, 'Open accounts').press('Enter');
     await send(page, { accounts: 'Ann, Bob, Cy' });
-    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('1 of 3 accounts were refused. Cy');
+    await expect(page.getByRole('dialog').getByRole('alert')).toContainText('1 of 3 accounts were rejected. Cy');
     await page.keyboard.press('Escape');
     await act(firms, 'Add member', { user: member, password: 'a long enough password 1', role: 'viewer' });
-    await act(part(firms, 'Members'), 'Change', { role: 'risk' });
+    await act(part(firms, 'Members'), 'Edit', { role: 'risk' });
     await expect(part(firms, 'Members')).toContainText(`${member} Risk`);
     await expectSound(page, '[data-panel]');
 
@@ -131,11 +129,11 @@ describe('the console', () => {
         ? refusal('code-required', { field: 'Bourse-Code' })
         : refusal('second-operator-needed'),
     );
-    await button(part(firms, 'Members'), 'Change').press('Enter');
+    await button(part(firms, 'Members'), 'Edit').press('Enter');
     await send(page, { role: 'admin' });
     await enter(page.getByRole('dialog').getByRole('textbox', { name: /code/i }), '123456');
     await button(page, 'Propose').press('Enter');
-    await expect(page.getByText('The proposal waits for a second operator.')).toBeVisible();
+    await expect(page.getByText('Proposal submitted for four-eyes approval.')).toBeVisible();
     const { proposals } = await operate('GET', '/v1/proposals');
     const proposal = proposals.find(({ path }) => path.endsWith(member));
     expect(proposal?.body).toMatchObject({ role: 'admin' });
@@ -198,7 +196,7 @@ describe('the console', () => {
     const { idsPerSecond } = await operate('GET', '/v1/market/capacities');
 
     await expect(panel(page, 'fix').getByRole('row', { name: 'DESK1' })).toContainText(/Active.*17\s*1,042/s);
-    await act(capacities.getByRole('row', { name: 'New client order ids' }), 'Edit', {
+    await act(capacities.getByRole('row', { name: 'New client order IDs' }), 'Edit', {
       idsPerSecond: String(idsPerSecond + 1),
     });
     await expect(capacities).toContainText((idsPerSecond + 1).toLocaleString('en-US'));
@@ -209,7 +207,7 @@ describe('the console', () => {
     await expectSound(page, '[data-panel]');
 
     await act(panel(page, 'fix'), 'Log out');
-    await expect(panel(page, 'fix')).toContainText('No FIX client is logged on');
+    await expect(panel(page, 'fix')).toContainText('No active FIX sessions');
   });
 
   it('keeps a symbol that is typed before the router has its first one, and no rows for an unknown symbol', async () => {
@@ -271,7 +269,7 @@ describe('the console', () => {
       page.getByRole('button', { name: /^(Edit|Add|Change|Engage|List a|Halt market|Open accounts$)(?! a panel)/ }),
     ).toHaveCount(0);
     await button(firms, 'Show allocations').press('Enter');
-    await expect(firms).toContainText('The firm has no such allocation');
+    await expect(firms).toContainText('No allocations found');
     await expectSound(page, '[data-panel=router], [data-panel=risk]');
   });
 });

@@ -11,7 +11,7 @@ describe('the chat', () => {
     network.mock(/messages$/, (call) => call.send().then(() => refusal('overloaded')), { times: 1 });
 
     await enter(page.getByRole('textbox', { name: 'Message', exact: true }), '<b>Watch</b> $BANK01.');
-    await page.getByRole('button', { name: 'Send again' }).press('Enter');
+    await page.getByRole('button', { name: 'Resend' }).press('Enter');
 
     await expect(page.getByRole('log').locator('> p').last()).toContainText(user.name);
     await expect(messages).toHaveText([/<b>Watch<\/b> BANK01\./]);
@@ -34,9 +34,9 @@ describe('the chat', () => {
     await type('Name', 'Equities');
     await expect(page.getByRole('dialog')).toBeHidden();
     await page.getByRole('button', { name: 'Members' }).press('Enter');
-    await type('User name', 'nobody-at-all');
+    await type('Username', 'nobody-at-all');
     await expect(page.getByRole('dialog')).toContainText('No user named nobody-at-all');
-    await type('User name', bob.name);
+    await type('Username', bob.name);
     await expect(page.getByRole('button', { name: `Remove ${bob.name}` })).toBeVisible();
     await page.keyboard.press('Escape');
     await type('Message', '<b>Watch</b> $BANK01.');
@@ -49,7 +49,7 @@ describe('the chat', () => {
     await expect(page.locator('[data-status=disconnected]')).toBeVisible();
     await expect(page.getByRole('log')).toContainText('Not confirmed');
     network.restore();
-    await page.getByRole('button', { name: 'Send again' }).press('Enter');
+    await page.getByRole('button', { name: 'Resend' }).press('Enter');
     await expect(messages).toHaveText([/created the room/, /added/, /Watch/, /I am buying/, /Still there/]);
     expect([...(await violations(page)), ...(await clipped(page))]).toEqual([]);
 
@@ -70,7 +70,7 @@ describe('the news', () => {
     await page.getByRole('radio', { name: symbol }).press('Enter');
     await expect(page.getByText('Loading')).toBeVisible();
     network.restore();
-    await expect(page.getByText(`No news about ${symbol}`)).toBeVisible();
+    await expect(page.getByText(`No news for ${symbol}`)).toBeVisible();
 
     await sendNews(symbol, '<b>Up</b>');
     await expect(items).toHaveText([/<b>Up<\/b>/]);

@@ -19,7 +19,7 @@ describe('the heat map and the chart beside it', () => {
         .toContain(text);
     await expect(heatmap).toHaveAttribute('data-status', 'empty');
     await page.evaluate(noteBubbles);
-    await expect(chart).toContainText(`No candles of ${stock.symbol} yet`);
+    await expect(chart).toContainText(`No chart data for ${stock.symbol} yet`);
 
     await stock.trade('100.00', 1);
     await stock.offer('100.01', 777);
@@ -61,7 +61,7 @@ describe('the heat map', () => {
       '↓ Sell stop 20 at 98.00',
     ]);
     await map.press('ArrowDown');
-    await expect(page.getByTestId('readout')).toContainText(/at 100\.00 .* delta \+22 · day's volume here 31$/);
+    await expect(page.getByTestId('readout')).toContainText(/at 100\.00 .* delta \+22 · volume at price 31$/);
     await expectSound(page, '[data-panel=heatmap]');
   });
 
@@ -77,11 +77,11 @@ describe('the heat map', () => {
       prepare: ({ network }) => network.mock(/orderBook\/L2.*endTime/, () => past),
     });
     const map = page.locator('[data-panel=heatmap]').getByRole('img');
-    const back = page.getByRole('button', { name: 'Back to now' });
+    const back = page.getByRole('button', { name: 'Back to live' });
     await expect(page.locator('.heatmap-legend'), 'the scale has grown for the sizes of the past').toContainText('K');
 
     await map.press('Home');
-    await expect(page.getByText('The recording begins here')).toBeVisible();
+    await expect(page.getByText('Start of recording')).toBeVisible();
     await map.press('ArrowDown');
     await expect(page.getByTestId('readout')).toContainText('808 at 99.99');
     await map.press('End');

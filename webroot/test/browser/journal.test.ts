@@ -31,7 +31,7 @@ describe('the journal', () => {
 
     await expect(journal.locator('tbody tr')).toHaveText([/Long\s*\+30\.00\s*10\s*100\.00\s*103\.00/]);
     await expect(journal.locator('.account-totals')).toContainText(/Win rate\s*100%/);
-    await expect(journal.locator('.journal-readout')).toContainText('Profit +30.00');
+    await expect(journal.locator('.journal-readout')).toContainText('P&L +30.00');
   });
 });
 
@@ -56,7 +56,7 @@ describe('a position with a bracket', () => {
     await expect(trips).toHaveText([/Long\s*–\s*10\s*100\.00.*open/s]);
 
     const offer = await user.api.sell(symbol, 4, { price: '105.00' });
-    await expect(orders).toContainText(/Suspended.*another order sells its position/s);
+    await expect(orders).toContainText(/Suspended.*another order is selling the position/s);
     await user.api.cancel(offer.id);
     await expect(orders).not.toContainText('Suspended');
 
@@ -73,7 +73,7 @@ describe('a position with a bracket', () => {
     const other = await open({ path: '?panels=journal', user });
     const again = other.page.locator('[data-panel=journal]');
     await expect(again.locator('tbody tr')).toHaveCount(2);
-    await expect(again.locator('.journal-readout'), 'a deposit is no profit').toContainText('Profit +30.00');
+    await expect(again.locator('.journal-readout'), 'a deposit is no profit').toContainText('P&L +30.00');
     await again.getByRole('slider').press('Home');
     await expect(again.getByRole('slider')).toHaveAttribute('aria-valuetext', /profit 0\.00$/);
     await expectSound(other.page, '[data-panel=journal]');
@@ -81,11 +81,11 @@ describe('a position with a bracket', () => {
     await again.locator('tbody tr').last().press('Enter');
     const chart = other.page.locator('[data-panel=chart]');
     const candles = chart.getByRole('img');
-    await expect(chart.getByRole('button', { name: 'Back to now' })).toBeVisible();
+    await expect(chart.getByRole('button', { name: 'Back to live' })).toBeVisible();
     await expect(candles).toHaveAccessibleDescription(/: [1-9]$/);
 
     await other.page.getByTestId('trade-user').press('Enter');
-    await other.page.getByRole('menuitem', { name: 'Sign out' }).press('Enter');
+    await other.page.getByRole('menuitem', { name: 'Log out' }).press('Enter');
     await expect(candles, 'the next user does not see the round trip').toHaveAccessibleDescription(/: 0$/);
   });
 });

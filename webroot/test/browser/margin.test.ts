@@ -30,7 +30,7 @@ describe('a margin account', () => {
     const { page } = await open({ path: `?panels=ticket,balances#${stock.symbol}`, user, viewport: LAPTOP });
     await expect(page.getByTestId('available')).toHaveText(/Buying power\s+1,900\s+USD/);
     await button(page, '100%').press('Enter');
-    await expect(page.getByTestId('outlook')).toContainText(/Margin used\s*950.00 USD\s*On credit\s*900.00 USD/);
+    await expect(page.getByTestId('outlook')).toContainText(/Margin used\s*950.00 USD\s*On margin\s*900.00 USD/);
     await page.getByTestId('review').press('Enter');
     await page.getByTestId('confirm-send').press('Enter');
 
@@ -104,7 +104,7 @@ describe('a margin account', () => {
     await instruments.getByRole('searchbox').fill(stock.symbol);
     await instruments.getByRole('cell', { name: stock.symbol }).click();
     await expect(part(instruments, 'Fees')).toBeVisible();
-    await expect(instruments).not.toContainText(/Margin|to lend/);
+    await expect(instruments).not.toContainText(/Margin|Lendable/);
     await risk.getByRole('radio', { name: 'Loans' }).click();
     await risk.getByRole('cell', { name: String(user.account), exact: true }).click();
     await expect(part(risk, 'Loan')).toContainText(/Borrowed\s*1,000.00/);

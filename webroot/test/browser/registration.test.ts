@@ -28,9 +28,9 @@ describe('a newcomer', () => {
     await button(dialog, 'Open an account').press('Enter');
     await send(page, { repeated: PASSWORD, user, password: PASSWORD });
     const file = { name: 'passport.pdf', mimeType: 'application/pdf', buffer: Buffer.alloc(100) };
-    await page.getByLabel('Picture or PDF').setInputFiles(file);
+    await page.getByLabel('image or PDF').setInputFiles(file);
     await send(page, { country: 'Switzerland', legalName: 'Nina New' });
-    await expect(dialog).toContainText(/being checked.*Nina New.*passport\.pdf/s);
+    await expect(dialog).toContainText(/under review.*Nina New.*passport\.pdf/s);
     const { account } = await new Bourse(SERVER, { user, password: PASSWORD }).call('GET', '/v1/account');
     await operate('PUT', `/v1/verifications/${account}`, { decision: 'verified' });
 
@@ -48,7 +48,7 @@ describe('a newcomer', () => {
     await expect(page.getByRole('dialog')).toBeHidden();
 
     await page.getByTestId('trade-user').press('Enter');
-    await page.getByRole('menuitem', { name: 'Second factor' }).press('Enter');
+    await page.getByRole('menuitem', { name: 'Two-factor authentication' }).press('Enter');
     await send(page, { password: user.password });
     await send(page, { code: codeOf(await page.getByTestId('factor-secret').innerText()) });
     const codes = page.getByRole('dialog', { name: 'Your recovery codes' });
@@ -66,23 +66,23 @@ describe('a newcomer', () => {
     const { page } = await open({ path: '?panels=balances' });
     const dialog = page.getByRole('dialog');
     const upload = async (name: string, buffer: Buffer): Promise<void> => {
-      await page.getByLabel('Picture or PDF').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
+      await page.getByLabel('image or PDF').setInputFiles({ name, mimeType: 'application/octet-stream', buffer });
       await send(page, { country: 'Switzerland', legalName: 'Nina New' });
     };
 
     await page.getByTestId('sign-in').press('Enter');
     await button(dialog, 'Open an account').press('Enter');
     await send(page, { repeated: 'another one', user: 'operator', password: PASSWORD });
-    await expect(dialog.getByRole('alert')).toHaveText('The two passwords differ.');
+    await expect(dialog.getByRole('alert')).toHaveText('The passwords do not match.');
     await send(page, { repeated: PASSWORD });
     await expect(dialog.getByRole('alert')).toContainText('taken');
-    await expect(dialog.getByLabel('User name')).toBeFocused();
+    await expect(dialog.getByLabel('Username')).toBeFocused();
     await send(page, { user });
     await upload('empty.pdf', Buffer.alloc(0));
-    await expect(dialog.getByRole('alert')).toContainText('but has 0 bytes');
+    await expect(dialog.getByRole('alert')).toContainText('but is 0 bytes');
     await expectUsable(page, 'dialog');
     await upload('blurred.pdf', Buffer.alloc(2_000_000));
-    await expect(dialog.getByRole('status')).toContainText('being checked');
+    await expect(dialog.getByRole('status')).toContainText('under review');
 
     const { page: office } = await open({ path: '?panels=kyc', user: await operator() });
     const queue = office.locator('[data-panel=kyc]');
@@ -91,9 +91,9 @@ describe('a newcomer', () => {
     await expect(queue).toContainText('Nina New');
     await act(queue, 'Reject', { reason: 'The picture is blurred' });
     await expect(dialog).toContainText('The picture is blurred');
-    await button(dialog, 'Send other documents').press('Enter');
+    await button(dialog, 'Submit new documents').press('Enter');
     await upload('sharp.png', await page.screenshot({ clip: { x: 0, y: 0, width: 300, height: 200 } }));
-    await expect(dialog.getByRole('status')).toContainText('being checked');
+    await expect(dialog.getByRole('status')).toContainText('under review');
 
     await button(queue, 'Refresh').press('Enter');
     await button(queue, 'View sharp.png').press('Enter');
@@ -103,7 +103,7 @@ describe('a newcomer', () => {
     await act(queue, 'Verify');
     await expect(queue.getByRole('row', { name: user })).toBeHidden();
 
-    await act(dialog, 'Deposit money', { amount: '2500' });
+    await act(dialog, 'Deposit funds', { amount: '2500' });
     await expect(page.getByTestId('equity')).toContainText('2,500.00');
   });
 
@@ -120,7 +120,7 @@ describe('a newcomer', () => {
       await page.keyboard.press('Enter');
     };
 
-    await choose('Second factor');
+    await choose('Two-factor authentication');
     await send(page, { password: user.password });
     const key = await page.getByTestId('factor-secret').innerText();
     await expectUsable(page, 'dialog');
@@ -136,13 +136,13 @@ describe('a newcomer', () => {
     await expect(page.getByLabel('Secret', { exact: true })).toBeVisible();
     await page.keyboard.press('Escape');
 
-    await choose('Sign out');
+    await choose('Log out');
     await page.getByTestId('sign-in').press('Enter');
     await send(page, { user: user.name, password: user.password });
     await answer(first);
     await expect(question.getByRole('alert')).toContainText('used before');
     await answer(second);
-    await choose('Second factor');
+    await choose('Two-factor authentication');
     await expect(page.getByRole('dialog')).toContainText('Recovery codes left: 8');
   });
 
@@ -172,7 +172,7 @@ describe('a newcomer', () => {
     const user = await newUser();
     const { page } = await open({ path: '?panels=keys', user });
     const panel = page.locator('[data-panel=keys]');
-    await expect(panel).toContainText('You have no keys');
+    await expect(panel).toContainText('No API keys yet');
 
     // Another test can have added a second currency.
     const limits = { asset: 'USD', maxDayValue: '500', collarBps: '150' };
@@ -181,7 +181,7 @@ describe('a newcomer', () => {
     const program = new Bourse(SERVER, { key: await shown('Key'), secret: await shown('Secret') });
     await page.keyboard.press('Escape');
     expect((await program.call('GET', '/v1/keys')).keys).toMatchObject([{ label: 'robot', scopes: ['read', 'trade'] }]);
-    await expect(panel).toContainText('500.00 USD a day; within 1.5 %');
+    await expect(panel).toContainText('500.00 USD per day; within 1.5 %');
     await expectUsable(page, '[data-panel=keys]');
 
     await act(panel, 'Revoke');
@@ -189,6 +189,6 @@ describe('a newcomer', () => {
 
     await act(panel, 'Change password', { password: user.password, newPassword: PASSWORD });
     await new Bourse(SERVER).session.signIn(user.name, PASSWORD);
-    await expect(panel).toContainText('You have no keys');
+    await expect(panel).toContainText('No API keys yet');
   });
 });

@@ -19,14 +19,14 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
     await button(page, 'Step +10s').press('Enter');
     await expect(clock).toHaveText('01/06/2025 15:00:10');
     await expect(page.getByTestId('clock')).toHaveText('15:00:10 UTC');
-    await submit(page, 'Saves', 'Save the market…', { Name: 'early' });
+    await submit(page, 'Saved states', 'Save state…', { Name: 'early' });
     await submit(page, 'Market', 'Publish news…', { Headline: 'A whale wakes up' });
     await expect(page.locator('[data-panel=news]')).toContainText('A whale wakes up');
 
-    await submit(page, 'Faults', 'Arm a fault…', { 'At which occasion': '1' });
+    await submit(page, 'Faults', 'Arm a fault…', { Occurrence: '1' });
     await assert.rejects(bot.call('POST', '/v1/order', BID), { code: 'unknown-outcome' });
     await expect(orders).toContainText(/1,234.*1\.23/s);
-    await choose(page, 'Faults 1 fired', 'Show those that fired…');
+    await choose(page, 'Faults 1 fired', 'Show fired faults…');
     await expect(page.getByRole('dialog')).toContainText('timed out but was executed');
     assert.deepEqual(await violations(page, 'dialog'), []);
     await page.keyboard.press('Escape');
@@ -35,7 +35,7 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
 
     await button(page, 'Step +1s').press('Enter');
     await expect(clock).toContainText('15:00:11');
-    await choose(page, 'Saves', 'early');
+    await choose(page, 'Saved states', 'early');
     await Promise.all([page.waitForEvent('load'), page.keyboard.press('Enter')]);
     await expect(clock).toContainText('15:00:10');
     await expect(orders).toContainText('No open orders.');
@@ -59,7 +59,7 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
     const program = page.locator('[data-panel=program]');
     const rows = program.locator('tbody tr');
     const profit = page.getByTestId('program-profit');
-    await expect(profit).toHaveText(/alice's trades\s*–/);
+    await expect(profit).toHaveText(/P&L for alice\s*–/);
 
     await drive('faults', { trader: 'alice', script: [{ fault: 'lost-request' }] });
     await assert.rejects(bot.call('POST', '/v1/order', BID), { code: 'unknown-outcome' });
@@ -69,14 +69,14 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
     await expect(rows).toHaveText([/buy 1 AERO01\s*accepted/, ...trouble]);
     await expect(rows.last()).toBeInViewport();
     await expect(profit).toHaveText(/\d\.\d+ USD/);
-    await program.getByRole('radio', { name: 'Refusals and faults' }).press('Enter');
+    await program.getByRole('radio', { name: 'Rejections and faults' }).press('Enter');
     await expect(rows).toHaveText(trouble);
     await program.getByRole('radio', { name: 'All requests' }).press('Enter');
     await expect(rows.first()).toContainText('ask about the account');
 
     await button(page, 'Traders').press('Enter');
     await page.getByRole('menu').getByText('bob', { exact: true }).click();
-    await expect(profit).toHaveText(/bob's trades\s*–/);
+    await expect(profit).toHaveText(/P&L for bob\s*–/);
     await expect(rows).toHaveCount(0);
     await button(page, 'Traders').press('Enter');
     await page.getByRole('menu').getByText('alice', { exact: true }).click();
@@ -84,7 +84,7 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
     await expectSound(page, '[data-panel=program]');
 
     await Promise.all([page.waitForEvent('load'), drive('reset')]);
-    await expect(profit).toHaveText(/alice's trades\s*–/);
+    await expect(profit).toHaveText(/P&L for alice\s*–/);
     await bot.call('POST', '/v1/order', BID);
     await expect(rows).toHaveText([/buy 1234 AERO01 at 1\.23\s*accepted/]);
   });
@@ -92,12 +92,10 @@ describe('a paused sandbox', { skip: TOKEN === undefined && 'BOURSE_SANDBOX_TOKE
   it('can be watched but not driven without its token', async () => {
     const { page } = await open({ path: '?panels=watchlist,journal#token=wrong' });
 
-    await expect(page.getByTestId('toast')).toHaveText('This is not the token of this sandbox.');
+    await expect(page.getByTestId('toast')).toHaveText('Invalid sandbox token.');
     await expect(page.locator('[data-panel=watchlist]')).toContainText('AERO01');
-    await expect(page.locator('.sandbox-bar button')).toHaveText(['Enter the token']);
-    await expect(page.locator('[data-panel=journal]')).toContainText(
-      'A sandbox keeps no records, so it has no journal',
-    );
+    await expect(page.locator('.sandbox-bar button')).toHaveText(['Enter token']);
+    await expect(page.locator('[data-panel=journal]')).toContainText('not available in a sandbox');
     await expectSound(page, '[data-panel=journal]');
   });
 });

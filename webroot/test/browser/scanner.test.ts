@@ -13,11 +13,11 @@ async function writeScan(page: Page, scan: string): Promise<void> {
 async function enterScan(user?: User): Promise<void> {
   const stock = await newStock();
   const { page } = await open({ path: '?panels=scanner,alerts', ...(user && { user }) });
-  await page.getByRole('button', { name: 'Copy and change this scan' }).click();
+  await page.getByRole('button', { name: 'Edit a copy of this scan' }).click();
   await page.getByRole('textbox', { name: 'Name' }).fill('Dear');
   await writeScan(page, `symbol(${stock.symbol}) and last > 100.2`);
-  await expect(panel(page, 'scanner')).toContainText('Nothing matches');
-  const bell = page.getByRole('button', { name: 'Alert when an instrument enters' });
+  await expect(panel(page, 'scanner')).toContainText('No matches');
+  const bell = page.getByRole('button', { name: 'Alert on new matches' });
   await bell.click();
   await expect(bell).toHaveAttribute('aria-pressed', 'true');
 
@@ -58,7 +58,7 @@ describe('the scanner', () => {
   it('completes an indicator with its definition, and computes it on demand', async () => {
     await newStock();
     const { page } = await open({ path: '?panels=scanner' });
-    await page.getByRole('button', { name: 'Copy and change this scan' }).click();
+    await page.getByRole('button', { name: 'Edit a copy of this scan' }).click();
     const scan = page.getByRole('textbox', { name: 'Scan', exact: true });
 
     await scan.fill('30 > rsi_7_1h');
@@ -74,7 +74,7 @@ describe('the scanner', () => {
     const { page } = await open({ path: '?panels=scanner' });
     const json = { results: [{ status: 'unavailable', detail: 'Loading rsi_14_1d: 50 %' }] };
     await page.route('**/v1/analysis/checks', (route) => route.fulfill({ json }), { times: 1 });
-    const bell = page.getByRole('button', { name: 'Alert when an instrument enters' });
+    const bell = page.getByRole('button', { name: 'Alert on new matches' });
 
     await bell.click();
 
@@ -95,6 +95,6 @@ describe('the scanner', () => {
     await panel(page, 'scanner').getByText('A large order').click();
 
     await expect(page).toHaveURL(new RegExp(`#${stock.symbol}`));
-    await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
+    await expect(page.getByRole('button', { name: 'Back to live' })).toBeVisible();
   });
 });

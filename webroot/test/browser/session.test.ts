@@ -20,9 +20,9 @@ describe('the session of the page', () => {
     expect(readable, 'scripts find no token').not.toMatch(/[\w-]{43}/);
 
     await other.getByTestId('trade-user').click();
-    await other.getByRole('menuitem', { name: 'Sign out' }).click();
-    await other.getByRole('dialog', { name: 'lose this account' }).getByRole('button', { name: 'Sign out' }).click();
-    await expect(page.locator('[data-panel=balances]')).toContainText('Sign in to see your balances.');
+    await other.getByRole('menuitem', { name: 'Log out' }).click();
+    await other.getByRole('dialog', { name: 'lose this account' }).getByRole('button', { name: 'Log out' }).click();
+    await expect(page.locator('[data-panel=balances]')).toContainText('Log in to see your balances.');
     await expect.poll(() => page.context().cookies()).toEqual([]);
     await other.close();
   });
@@ -44,11 +44,11 @@ describe('the session of the page', () => {
     await expect(page.getByTestId('equity')).toBeVisible();
     await page.getByTestId('trade-user').press('Enter');
     const account = (await page.getByRole('menu').locator('.caption').first().textContent())?.split(', ')[1];
-    await page.getByRole('menuitem', { name: 'Sign out' }).press('Enter');
-    await expect(page.getByRole('button', { name: 'Keep account…' })).toBeFocused();
+    await page.getByRole('menuitem', { name: 'Log out' }).press('Enter');
+    await expect(page.getByRole('button', { name: 'Save account…' })).toBeFocused();
     await expectSound(page, 'dialog');
     await page.keyboard.press('Enter');
-    await expect(page.getByLabel('Name', { exact: true })).toBeFocused();
+    await expect(page.getByLabel('Username', { exact: true })).toBeFocused();
     await page.keyboard.type('operator');
     await page.keyboard.press('Tab');
     await page.keyboard.type(`${password}\n`);
@@ -62,7 +62,7 @@ describe('the session of the page', () => {
     await expect(other.getByTestId('equity')).toHaveText('100,000.00 USD');
     await other.getByTestId('trade-user').click();
     await expect(other.getByRole('menu').locator('.caption').first()).toHaveText(`${name}, ${account}`);
-    await other.getByRole('menuitem', { name: 'Sign out' }).click();
+    await other.getByRole('menuitem', { name: 'Log out' }).click();
     await expect(other.getByTestId('sign-in')).toBeVisible();
   });
 
@@ -84,7 +84,7 @@ describe('the session of the page', () => {
     await staff.api.call('DELETE', `/v1/users/${trader.name}/sessions`);
     await expect(page.getByTestId('account')).toContainText('Session ended');
     await signIn(page, staff);
-    await expect(page.locator('[data-panel=balances]')).toContainText('An operator has no account.');
+    await expect(page.locator('[data-panel=balances]')).toContainText('The operator role has no trading account.');
   });
 
   it('is offered by a signal service, which has no trading layouts and rejects an ambiguous alert price', async () => {
@@ -98,7 +98,7 @@ describe('the session of the page', () => {
     await expect(page.getByTestId('legend')).toBeVisible();
     await expect(page.locator('body')).not.toContainText('Simulated market');
 
-    await page.getByRole('button', { name: 'Add an alert' }).click();
+    await page.getByRole('button', { name: 'Add alert' }).click();
     await page.getByRole('dialog').getByRole('textbox').fill('1.300');
     await page.getByRole('button', { name: 'Set alert' }).click();
 
@@ -113,7 +113,7 @@ describe('the session of the page', () => {
       prepare: ({ network }) => network.mock(/config.json/, () => ({ json })),
     });
     await expect(page.locator('[data-panel=watchlist]')).toHaveAttribute('data-status', 'ready');
-    await expect(page.getByRole('button', { name: 'Sign in' })).toHaveCount(0);
-    await expect(page.locator('[data-panel=alerts]')).toContainText(/New alert.*This server has no accounts/s);
+    await expect(page.getByRole('button', { name: 'Log in' })).toHaveCount(0);
+    await expect(page.locator('[data-panel=alerts]')).toContainText(/New alert.*This server has no user accounts/s);
   });
 });

@@ -45,7 +45,7 @@ describe('the header', () => {
     expect(await loadedFonts(page)).toEqual([expect.stringContaining('inter-ascii')]);
     await expect(page.getByText('AERO01', { exact: true }).filter({ visible: true })).toHaveCount(2); // and its row
     await expect(page.locator('body')).not.toContainText(/kB\/s|\boco\b/, { useInnerText: true });
-    await page.getByTitle('Details of the connection').press('Enter');
+    await page.getByTitle('Connection details').press('Enter');
     await expect(page.getByRole('dialog')).toContainText('kB/s');
     expect(await violations(page, 'dialog')).toEqual([]);
   });
@@ -60,7 +60,7 @@ describe('a part of the page that cannot be loaded', () => {
 
     await page.getByTestId('lists').press('Enter');
 
-    await expect(page.getByTestId('toast')).toContainText('could not be loaded. Reload the page.');
+    await expect(page.getByTestId('toast')).toContainText('failed to load. Reload the page.');
   });
 });
 

@@ -22,8 +22,8 @@ describe('signals', () => {
 
     await expect(rows).toHaveText([/Above\s*100.10\s*The short average is now above/]);
     await rows.getByRole('button', { name: 'Explain' }).press('Enter');
-    await page.getByText('Check the calculation').press('Enter');
-    await expect(page.getByTestId('verdict')).toHaveText('Equal to the byte');
+    await page.getByText('Verify calculation').press('Enter');
+    await expect(page.getByTestId('verdict')).toHaveText('Exact match');
   });
 
   it('stay under the pointer and the focus, are explained, and are marked on the chart by engine @live @long', async () => {
@@ -51,8 +51,8 @@ describe('signals', () => {
     await page.keyboard.press('Enter');
     await expect(page.getByTestId('reason')).toContainText('The short average is now above');
     await expect(page.getByRole('dialog')).not.toContainText('byte');
-    await page.getByText('Check the calculation').press('Enter');
-    await expect(page.getByTestId('verdict')).toHaveText('Equal to the byte');
+    await page.getByText('Verify calculation').press('Enter');
+    await expect(page.getByTestId('verdict')).toHaveText('Exact match');
     await expect(page.getByRole('dialog')).toContainText('7 at 100.10');
     await expectSound(page, 'dialog');
     await page.keyboard.press('Escape');
@@ -89,8 +89,8 @@ describe('signals', () => {
 
     await page.keyboard.press('Enter');
     await expectSound(page, 'dialog');
-    await page.getByRole('button', { name: 'Show on the chart' }).press('Enter');
-    await expect(page.getByRole('button', { name: 'Back to now' })).toBeVisible();
+    await page.getByRole('button', { name: 'Show on chart' }).press('Enter');
+    await expect(page.getByRole('button', { name: 'Back to live' })).toBeVisible();
   });
 
   it('are filtered by engine, and lead to its dashboard @live', async () => {
@@ -130,7 +130,7 @@ describe('signals', () => {
 
     await expect(page.locator('.scorecard tbody tr')).toHaveText([
       /5 min.*55%.*\+0.120%.*Outperforms/s,
-      /1 day.*Too little data/s,
+      /1 day.*Insufficient data/s,
     ]);
     await expect(page.getByRole('group', { name: 'Above' }).getByRole('button').first()).toBeVisible();
     await expectSound(page, '[data-panel=engine]');

@@ -57,12 +57,12 @@ describe('the running system', () => {
       .getByRole('button', { name: /^Kill ./ })
       .first()
       .press('Enter');
-    await expect(page.getByRole('dialog')).toContainText('as in a crash');
+    await expect(page.getByRole('dialog')).toContainText('simulating a crash');
     expect(kills).toEqual([]);
     await page.getByRole('dialog').getByRole('button', { name: 'Kill' }).press('Enter');
 
     await expect(page.getByRole('group', { name: 'Kills' })).toContainText(
-      /Nothing lost.*Ticks\s*1,200\s*1,200\s*0\s.*9 partitions of state went from state-1 to state-2/s,
+      /Nothing lost.*Ticks\s*1,200\s*1,200\s*0\s.*9 state partitions moved from state-1 to state-2/s,
     );
     await expectUsable(page, '[data-panel=cluster]');
   });
@@ -76,7 +76,7 @@ describe('the running system', () => {
     const panel = page.locator('[data-panel=latency]');
 
     await panel.locator('[data-key=answer]').press('Enter');
-    await expect(panel).toContainText(/Microbursts of answer: at most [1-9]/);
+    await expect(panel).toContainText(/answer microbursts: peak [1-9]/);
     await expect(panel.getByRole('img', { name: 'Threshold 1 µs' })).toBeVisible();
     await panel.getByRole('radio', { name: 'Breaches' }).press('Enter');
     await panel.getByRole('table', { name: 'Breaches' }).locator('[data-key]').first().press('Enter');

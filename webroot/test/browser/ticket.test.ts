@@ -71,7 +71,7 @@ describe('the ticket', () => {
     await page.keyboard.press('Enter');
     await expect(ticket.getByRole('alert')).toHaveText(['Quantity: Enter a number', 'Limit: Required']);
     await enter(page, { quantity: '1', price: '200' });
-    await expect(ticket).toContainText('The limit is 100.0 % above the market price of 100.00.');
+    await expect(ticket).toContainText('The limit price is 100.0 % above the market price of 100.00.');
 
     await ticket.getByRole('button', { name: 'Ask' }).click();
     await control(page, 'price').press('ArrowUp');
@@ -122,7 +122,7 @@ describe('the ticket', () => {
 
     const phone = await open({ path: '?panels=positions', user, viewport: { width: 360, height: 700 } });
     await expect(phone.page.getByRole('button', { name: `Close ${stock.symbol}` })).toBeInViewport({ ratio: 1 });
-    await expect(phone.page.getByRole('columnheader')).toHaveText([/Symbol/, /Quantity/, /Unrealised/, /Actions/]);
+    await expect(phone.page.getByRole('columnheader')).toHaveText([/Symbol/, /Quantity/, /Unrealized/, /Actions/]);
   });
 
   it('shows cost and risk, places contingent orders, and trades by hotkeys @long', async () => {
@@ -137,7 +137,7 @@ describe('the ticket', () => {
     );
     await ticket.getByRole('radio', { name: 'Buy' }).press('ArrowRight');
     await expect(page.getByTestId('available'), 'the shares of the exit count').toHaveText('of 130 shares');
-    await send(page, { kind: 'trailing', quantity: '5', trailingBps: '5' }, 'trails by 5.00 %');
+    await send(page, { kind: 'trailing', quantity: '5', trailingBps: '5' }, 'trailing by 5.00 %');
     await send(page, { kind: 'oco', price: '105', stopPrice: '95' }, 'when the price reaches 95');
     await page.keyboard.press('Shift+D');
     await confirm(page, 'at 99.00 or better');
@@ -162,9 +162,9 @@ describe('the ticket', () => {
     expect(await user.api.positions()).toMatchObject([{ quantity: '0', openBuyQuantity: '0' }]);
 
     await ticket.getByRole('radio', { name: 'Sell' }).press('Space');
-    await expect(ticket).toContainText('You have none to sell. To borrow some, tick “Sell short”.');
+    await expect(ticket).toContainText('You have no position to sell. To go short, select “Sell short”.');
     await ticket.getByLabel('Sell short').press('Space');
-    await expect(ticket).not.toContainText('You have none to sell');
+    await expect(ticket).not.toContainText('You have no position to sell');
   });
 
   it('places an order once despite a held key and a lost answer, and can cancel on disconnect', async () => {
@@ -179,7 +179,7 @@ describe('the ticket', () => {
     // The order arrives. Its answer is a timeout, with a pause that is too long to retry without asking.
     network.mock(/order$/, (call) => call.send().then(() => refusal('unknown-outcome')), { times: 1 });
     await page.keyboard.press('Enter');
-    await confirm(page, 'It is not known if the order was placed.');
+    await confirm(page, 'The order status is unknown.');
     expect(await user.api.orders()).toHaveLength(1);
 
     await ticket.getByText('More options').press('Enter');
@@ -242,7 +242,7 @@ describe('the ticket', () => {
 
     const orders = (await open({ path: '?panels=orders', user })).page.locator('[data-panel=orders]');
     const cover = await user.api.buy(stock.symbol, 10, { price: '99.90' });
-    await expect(orders).toContainText(/Suspended.*another order covers its position/s);
+    await expect(orders).toContainText(/Suspended.*another order is covering the position/s);
     await user.api.cancel(cover.id);
     await expect(orders).not.toContainText('Suspended');
 
@@ -271,9 +271,9 @@ describe('the ticket', () => {
     await page.getByLabel('Do not ask again').press('Space');
     await expectSound(page, 'dialog');
     // The hint stays for 5 s, and a slow answer to the order must not outlast it.
-    await Promise.all([expect(told.first()).toContainText('sent at once'), confirm(page, 'Buy 50')]);
-    await expect(told.filter({ hasNotText: 'sent at once' })).toHaveText([
-      `Bought 49 ${stock.symbol} at 100.00. Still open: 1 of 50. Position: long 49.`,
+    await Promise.all([expect(told.first()).toContainText('without confirmation'), confirm(page, 'Buy 50')]);
+    await expect(told.filter({ hasNotText: 'without confirmation' })).toHaveText([
+      `Bought 49 ${stock.symbol} at 100.00. Remaining: 1 of 50. Position: long 49.`,
     ]);
     await expect(page.locator('[data-panel=orders]')).toContainText('Take profit / stop loss');
 
@@ -303,7 +303,7 @@ describe('the ticket', () => {
     await enter(page, { quantity: '3', price: '102.51' });
     await page.getByTestId('review').focus();
     await page.keyboard.type('aero01\n');
-    await expect(told.last(), 'a word that misses the search').toContainText('No text field has the focus');
+    await expect(told.last(), 'a word that misses the search').toContainText('No text field is selected');
     await page.keyboard.press('Shift+B');
     await expect(page.getByRole('dialog')).toContainText(/Buy 3 [^]*Add Alt/);
     await page.keyboard.press('Escape');
@@ -312,10 +312,10 @@ describe('the ticket', () => {
     await expect(told.last()).toContainText(/Bought 3 .* long 3\./);
 
     await expect.poll(() => user.api.preferences.get('confirmations')).toMatchObject({ value: false });
-    await page.getByLabel('Ask first').press('Space');
+    await page.getByLabel('Confirm').press('Space');
     await expect.poll(() => user.api.preferences.get('confirmations')).toMatchObject({ value: true });
     await page.getByRole('tab', { name: 'Ladder' }).click();
-    await expect(page.getByLabel('Ask first')).toBeChecked();
+    await expect(page.getByLabel('Confirm')).toBeChecked();
     await expect(page.getByRole('grid', { name: 'Price ladder' }).getByRole('row').nth(16)).toBeInViewport();
   });
 
@@ -325,7 +325,7 @@ describe('the ticket', () => {
     const { page } = await open({ path: `?panels=book#${stock.symbol}`, device: { locale: 'de-DE', hasTouch: true } });
     await expect(page.locator('[data-panel=book]')).toContainText('99,00');
     await page.keyboard.press('Shift+B');
-    await expect(page.getByTestId('toast')).toHaveText('Shift+B did nothing. Sign in as a trader first.');
+    await expect(page.getByTestId('toast')).toHaveText('Shift+B ignored. Log in as a trader first.');
 
     await signIn(page, user);
     await enter(page, { quantity: '7', price: '99,50' });
@@ -374,12 +374,14 @@ describe('the ticket', () => {
     await expect(rows.getByRole('progressbar')).toHaveAttribute('max', '90');
     await expect(page.getByRole('dialog'), 'the row can change before the answer').toBeHidden();
     await orders.getByLabel('Cancel TWAP').press('Enter');
-    await expect(page.getByTestId('toast').last()).toContainText('was cancelled. It has bought 10 at 100');
+    await expect(page.getByTestId('toast').last()).toContainText(
+      'was cancelled. It bought 10 at an average price of 100',
+    );
 
     await enter(page, { kind: 'sweep' });
-    await page.getByLabel('Only simulate').press('Space');
+    await page.getByLabel('Simulate only').press('Space');
     await send(page, {}, 'simulated');
-    await expect(page.getByTestId('toast').last()).toContainText(/simulated Best venue order .* is complete/);
+    await expect(page.getByTestId('toast').last()).toContainText(/simulated Sweep order .* is complete/);
 
     await send(page, { kind: 'iceberg', price: '99', displayQuantity: '5' }, 'shows 5');
     await expect(rows).toHaveText([/Iceberg/]);

@@ -43,7 +43,7 @@ describe('the workspace', () => {
     await page.keyboard.press('Alt+w');
     await expect(page.getByRole('tab')).toHaveText(['Details']);
     await page.keyboard.press('?');
-    await expect(page.getByRole('dialog')).toContainText('Maximise');
+    await expect(page.getByRole('dialog')).toContainText('Maximize');
     expect(await violations(page, 'dialog')).toEqual([]);
   });
 
@@ -79,7 +79,7 @@ describe('the workspace', () => {
     const saved = async (): Promise<string> => JSON.stringify((await user.api.preferences.get('layouts')) ?? {});
     await expect.poll(saved).toContain('details');
 
-    await choose(page, 'Add a panel', 'Market map');
+    await choose(page, 'Add panel', 'Market map');
     await choose(page, 'Layouts', 'Save as…');
     await page.getByLabel('Name', { exact: true }).fill('Morning');
     await page.keyboard.press('Enter');
@@ -97,7 +97,7 @@ describe('the workspace', () => {
     const [popup] = await Promise.all([page.waitForEvent('popup'), page.keyboard.press('Alt+o')]);
     await expect(popup.getByTestId('link')).toContainText('AERO01');
     await expect(page.getByTestId('link')).toHaveCount(0);
-    await page.getByRole('button', { name: 'Menu of Details' }).click();
+    await page.getByRole('button', { name: 'Details menu' }).click();
     await page.getByRole('menuitemradio', { name: 'Yellow' }).click();
 
     await page.locator('[data-symbol=AERO02]').click();
@@ -137,7 +137,7 @@ describe('the workspace', () => {
     await page.evaluate(`new MutationObserver(([{ addedNodes }]) => addedNodes.forEach((toast) => note(toast.innerText)))
       .observe(document.querySelector('.toasts'), { childList: true }); location.hash = 'NOSUCH'`);
 
-    await expect.poll(() => messages).toEqual(['No instrument has the symbol NOSUCH.']);
+    await expect.poll(() => messages).toEqual(['Symbol NOSUCH not found.']);
     await expect(page).toHaveURL(/#AERO01/);
     await expect(panel(page, 'details')).toContainText('VWAP');
   });

@@ -53,7 +53,7 @@ describe('corporate actions', () => {
   });
 
   it('have their terms in words', () => {
-    assert.deepEqual(ACTIONS.map(termsText), ['ACME becomes APEX', '0.25 USD a share', '3 for 2', '2 for 1']);
+    assert.deepEqual(ACTIONS.map(termsText), ['ACME becomes APEX', '0.25 USD per share', '3 for 2', '2 for 1']);
   });
 
   it('tell the trader what has become of an order', () => {
@@ -62,7 +62,7 @@ describe('corporate actions', () => {
     assert.equal(describeAdjustment(replaced, order), undefined);
     assert.equal(
       describeAdjustment({ ...replaced, corporateAction: '7', reason: 'split' }, order),
-      'A split has changed the order to buy 5 ACME. It is now for 10, limit 4.99.',
+      'A split adjusted the order to buy 5 ACME. New quantity: 10, limit 4.99.',
     );
   });
 });

@@ -21,7 +21,7 @@ describe('an alert', () => {
   it('tells its level, and then the price that has fired it and what became of its webhook', () => {
     assert.deepEqual(
       [conditionText(FIRING.alert), firingText(FIRING), deliveryText(FIRING)],
-      ['Falls to 1,050.00', 'ACME has fallen to 1,049.98', 'Webhook tries again: Status 500'],
+      ['Falls to 1,050.00', 'ACME has fallen to 1,049.98', 'Webhook retrying: Status 500'],
     );
   });
 });

@@ -182,11 +182,8 @@ describe('an amended trade', () => {
   it('is told to the trader', () => {
     assert.equal(
       describeAmendment(corrected),
-      'The exchange has corrected your purchase of 4 AERO01 at 25.00 to 4 at 24.00: a mistake',
+      'The exchange corrected your purchase of 4 AERO01 at 25.00 to 4 at 24.00: a mistake',
     );
-    assert.equal(
-      describeAmendment(cancelled),
-      'The exchange has cancelled your purchase of 4 AERO01 at 25.00: a mistake',
-    );
+    assert.equal(describeAmendment(cancelled), 'The exchange busted your purchase of 4 AERO01 at 25.00: a mistake');
   });
 });

@@ -64,7 +64,7 @@ describe('the message of a fill', () => {
     const { sell, hear } = trader();
     sell(2, '99', '101.00', {}, { remainingQuantity: '1' });
     assert.deepEqual(await hear(portfolio(2, 99, '99.00')), [
-      'Sold 99 ACME at 101.00. Still open: 1 of 100. Profit 99.00 USD. Position: long 1.',
+      'Sold 99 ACME at 101.00. Remaining: 1 of 100. Profit 99.00 USD. Position: long 1.',
     ]);
   });
 
@@ -81,7 +81,7 @@ describe('the message of a fill', () => {
     const { messages, sell, hear } = trader();
     sell(2, '60', '100.00', {}, { remainingQuantity: '40' });
     assert.ok(messages.take({ event: 'cancelled', orderId: '1', reason: 'unfilled' } as AccountEvent, undefined));
-    assert.match((await hear())[0] ?? '', /Cancelled: 40 of 100 \(nothing more to trade with\)\.$/);
+    assert.match((await hear())[0] ?? '', /Cancelled: 40 of 100 \(insufficient liquidity\)\.$/);
   });
 
   it('has the right result if the positions arrive before the fill', async () => {
@@ -136,7 +136,7 @@ describe('the message of a fill', () => {
   it('is one line for fills in many instruments', async () => {
     const { sell, hear } = trader();
     [...'ABCDA'].forEach((symbol, index) => sell(2 + index, '1', '1', {}, { symbol }));
-    assert.deepEqual(await hear(), ['5 fills in 4 instruments. The panel Fills has them.']);
+    assert.deepEqual(await hear(), ['5 fills in 4 instruments. See the Fills panel for details.']);
   });
 
   it('tells what was filled while the page was closed, and sums up too much', async () => {
@@ -147,7 +147,7 @@ describe('the message of a fill', () => {
     messages.tellMissed(fills, true, portfolio(3, 20));
     assert.deepEqual(await hear(), [
       'While you were away: Bought 10 ACME at 99.00. Sold 20 ACME at 101.50 on average. Position: long 80.',
-      'While you were away: At least 3 fills in ACME. The panel Fills has them.',
+      'While you were away: At least 3 fills in ACME. See the Fills panel for details.',
     ]);
   });
 
@@ -160,7 +160,7 @@ describe('the message of a fill', () => {
     sell(2, '10', '80.00', { liquidation: true });
     assert.deepEqual(await hear(), [
       'While you were away: Sold 10 ACME at 80.00. Liquidation: sold 10 ACME at 80.00.',
-      'While you were away: At least 2 fills in ACME. The panel Fills has them. Your account was liquidated.',
+      'While you were away: At least 2 fills in ACME. See the Fills panel for details. Your account was liquidated.',
       'Liquidation: sold 10 ACME at 80.00.',
     ]);
   });

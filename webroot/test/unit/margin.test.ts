@@ -105,7 +105,7 @@ describe('a margin account', () => {
     } as DryRun;
     assert.deepEqual(factsOf({ symbol: 'ACME', side: 'buy', price: '20.00' }, acme(), run, sam()).slice(0, 2), [
       ['Margin used', '1,000.00 USD'],
-      ['On credit', '1,000.00 USD'],
+      ['On margin', '1,000.00 USD'],
     ]);
   });
 
@@ -125,6 +125,6 @@ describe('a margin account', () => {
     const called = { ...MARGIN, equity: '500.00', maintenanceMargin: '750.00', state: 'margin-call' } as const;
     assert.equal(marginAlarm(MARGIN), undefined);
     assert.match(marginAlarm(called)?.text ?? '', /^Deposit at least 250.00 USD or/);
-    assert.match(marginAlarm({ ...MARGIN, state: 'liquidation' })?.text ?? '', /Deposit money to stop it/);
+    assert.match(marginAlarm({ ...MARGIN, state: 'liquidation' })?.text ?? '', /Deposit funds to stop the liquidation/);
   });
 });

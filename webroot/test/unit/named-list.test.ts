@@ -13,7 +13,7 @@ describe('an own watchlist', () => {
   });
 
   it('has a name of its own', () => {
-    assert.equal(faultOfName('banks', [banks]), 'You have a list named banks already.');
+    assert.equal(faultOfName('banks', [banks]), 'You already have a list named banks.');
     assert.equal(faultOfName('Oil', [banks]), undefined);
   });
 

@@ -13,7 +13,7 @@ const FILLS = {
   value: '1000.00',
   fee: '0.00',
 };
-const UNPROTECTED = 'Your orders in ACME were cancelled, stops included, but no new order is confirmed.';
+const UNPROTECTED = 'Your orders in ACME, including stops, were cancelled, but the new order was not confirmed.';
 
 /** Order entry of an account that has bought 10 ACME and has one open order. It logs questions, calls and messages. */
 function entry(answer: (bourse: Bourse) => boolean, reply: object = { status: 'new', remainingQuantity: '1' }) {
@@ -56,7 +56,7 @@ describe('order entry', () => {
     for (const price of ['100.00', '109.00']) {
       await orders.place({ symbol: 'ACME', side: 'buy', quantity: '1', price }, { confirm: false });
     }
-    assert.deepEqual(log, ['POST /v1/order', 'The order to buy 1 ACME at 100.00 is open.', 'Confirm the order']);
+    assert.deepEqual(log, ['POST /v1/order', 'The order to buy 1 ACME at 100.00 is open.', 'Confirm order']);
   });
 
   it('asks only about warnings and capital letters once the question is turned off', async () => {
@@ -69,7 +69,7 @@ describe('order entry', () => {
     await orders.close('ACME', byKey(true));
     assert.deepEqual(
       log.filter((line) => !/preview|is open/.test(line)),
-      ['POST /v1/order', 'Confirm the order', 'DELETE /v1/orders', 'POST /v1/order', 'Confirm the order'],
+      ['POST /v1/order', 'Confirm order', 'DELETE /v1/orders', 'POST /v1/order', 'Confirm order'],
     );
   });
 
@@ -82,7 +82,7 @@ describe('order entry', () => {
     const before = { symbol: 'ACME', side: 'sell', quantity: '10', price: '101.00' } as const;
     await orders.substitute('7', { ...before, orderType: 'oco', stopPrice: '99.00' }, before);
     assert.deepEqual(log, [
-      'Change the order',
+      'Modify order',
       'POST /v1/orders/preview',
       'POST /v1/orders/batch',
       'POST /v1/order',
@@ -97,7 +97,7 @@ describe('order entry', () => {
     });
     const before = { symbol: 'ACME', side: 'sell', quantity: '10', price: '101.00' } as const;
     await orders.substitute('7', before, before);
-    assert.deepEqual(log, ['Change the order', 'POST /v1/orders/preview', 'Halted']);
+    assert.deepEqual(log, ['Modify order', 'POST /v1/orders/preview', 'Halted']);
   });
 
   it('sends nothing if the user changes while it asks', async () => {
@@ -113,7 +113,7 @@ describe('order entry', () => {
     const { orders, log, account } = entry(() => true, { ...FILLS, status: 'new' });
     account.ordersOf = () => [{ parentId: '1' }];
     await orders.close('ACME');
-    assert.deepEqual(withoutDryRuns(log).slice(0, 2), ['Confirm the order', 'POST /v1/order']);
+    assert.deepEqual(withoutDryRuns(log).slice(0, 2), ['Confirm order', 'POST /v1/order']);
   });
 
   it('keeps the stops of a position that cannot be closed now', async () => {
@@ -132,7 +132,7 @@ describe('order entry', () => {
     await orders.place(order, { confirm: false });
     Object.defineProperty(bourse.session, 'user', { value: 'bob' });
     await orders.place(order, { confirm: false });
-    assert.deepEqual(log, ['No answer', 'POST /v1/order', 'The order to buy 1 ACME at 100.00 is open.']);
+    assert.deepEqual(log, ['No response', 'POST /v1/order', 'The order to buy 1 ACME at 100.00 is open.']);
   });
 
   it('asks again if a fill before the cancellation turns the confirmed sale into a purchase', async () => {
@@ -140,7 +140,7 @@ describe('order entry', () => {
     const { orders, log, account } = entry(() => answers.shift() === true, FILLS);
     account.position = () => ({ quantity: log.includes('DELETE /v1/orders') ? '-40' : '10' });
     await orders.reverse('ACME');
-    assert.deepEqual(withoutDryRuns(log).slice(1), ['DELETE /v1/orders', 'Confirm the order', UNPROTECTED]);
+    assert.deepEqual(withoutDryRuns(log).slice(1), ['DELETE /v1/orders', 'Confirm order', UNPROTECTED]);
   });
 
   it('sends nothing if the facts change while it asks', async () => {
@@ -160,7 +160,7 @@ describe('order entry', () => {
       const reply = { ...FILLS, filledQuantity: '10', averagePrice: '100.00' };
       const entered: ReturnType<typeof entry> = entry(() => Boolean(change({ ...entered, reply })), reply);
       await entered.orders.place({ symbol: 'ACME', side: 'sell', quantity: '10' });
-      assert.deepEqual(withoutDryRuns(entered.log).slice(0, 2), ['Confirm the order', result]);
+      assert.deepEqual(withoutDryRuns(entered.log).slice(0, 2), ['Confirm order', result]);
     }
   });
 
@@ -178,7 +178,7 @@ describe('order entry', () => {
   it('asks about a bad price before it cancels the stops, and not again', async () => {
     const { orders, log } = entry(() => true, { ...FILLS, status: 'new', filledQuantity: '10', averagePrice: '90.00' });
     await orders.close('ACME');
-    assert.deepEqual(withoutDryRuns(log).slice(0, 3), ['Confirm the order', 'DELETE /v1/orders', 'POST /v1/order']);
+    assert.deepEqual(withoutDryRuns(log).slice(0, 3), ['Confirm order', 'DELETE /v1/orders', 'POST /v1/order']);
   });
 
   it('leaves the quantity of a closing to the exchange, and reverses by what that has closed', async () => {
@@ -204,7 +204,7 @@ describe('order entry', () => {
     const { orders, log } = entry(() => true, { ...FILLS, status: 'new' });
     await orders.reverse('ACME');
     assert.equal(log.filter((line) => line === 'POST /v1/order').length, 1);
-    assert.equal(log.at(-1), 'The position in ACME was not reversed. It could not be closed at once.');
+    assert.equal(log.at(-1), 'The position in ACME was not reversed. It could not be closed immediately.');
   });
 
   it('keeps the stops of an account with a margin call, unless it closes the position', async () => {
@@ -214,6 +214,6 @@ describe('order entry', () => {
     account.position = () => ({ quantity: '-10' });
     await orders.reverse('ACME');
     await orders.close('ACME');
-    assert.deepEqual(log, ['POST /v1/orders/preview', 'No margin', 'POST /v1/orders/preview', 'Confirm the order']);
+    assert.deepEqual(log, ['POST /v1/orders/preview', 'No margin', 'POST /v1/orders/preview', 'Confirm order']);
   });
 });

@@ -34,9 +34,9 @@ describe('the review of an order', () => {
   const warnings = (order: NewOrder, run?: DryRun): string => warningsOf(order, '100.00', run).join(' ');
 
   it('warns of a limit far from the market, and sooner if it does harm', () => {
-    assert.equal(warnings({ ...BUY, price: '200' }), 'The limit is 100.0 % above the market price of 100.00.');
-    assert.equal(warnings({ ...SELL, price: '96' }), 'The limit is 4.0 % below the market price of 100.00.');
-    assert.equal(warnings({ ...BUY, price: '10' }), 'The limit is 90.0 % below the market price of 100.00.');
+    assert.equal(warnings({ ...BUY, price: '200' }), 'The limit price is 100.0 % above the market price of 100.00.');
+    assert.equal(warnings({ ...SELL, price: '96' }), 'The limit price is 4.0 % below the market price of 100.00.');
+    assert.equal(warnings({ ...BUY, price: '10' }), 'The limit price is 90.0 % below the market price of 100.00.');
     assert.equal(warnings({ ...BUY, price: '96' }), '');
     assert.equal(warnings({ ...BUY, price: '101' }), '');
   });
@@ -45,7 +45,7 @@ describe('the review of an order', () => {
     assert.equal(warnings({ ...SELL, orderType: 'stop-limit', stopPrice: '90', price: '89' }), '');
     assert.match(
       warnings({ ...SELL, orderType: 'stop-limit', stopPrice: '90', price: '91' }),
-      /^The limit is above the stop/,
+      /^The limit price is above the stop/,
     );
     assert.equal(
       warnings({ ...SELL, orderType: 'stop', stopPrice: '101' }),
@@ -55,29 +55,29 @@ describe('the review of an order', () => {
 
   it('shows price and proceeds of a market order, and warns of a thin book', () => {
     assert.deepEqual(Object.fromEntries(factsOf(SELL, AERO, TRADES)), {
-      'Trades now': '4 at 95.00',
+      'Immediate fill': '4 at 95.00',
       Fee: '0.38 USD',
       Proceeds: '379.62 USD',
     });
-    assert.match(warnings(SELL, TRADES), /^The expected price is 5.0 % below .* Only 4 of 10 can trade now/);
+    assert.match(warnings(SELL, TRADES), /^The expected price is 5.0 % below .* Only 4 of 10 can be filled now/);
   });
 
   it('shows the risk of a bracket with the fees of both trades', () => {
     const bracket = { ...BUY, price: '100', takeProfitPrice: '110', stopLossPrice: '95' };
     assert.deepEqual(Object.fromEntries(factsOf(bracket, AERO, RESTS)), {
-      'Fee at most': '1.00 USD',
+      'Max. fee': '1.00 USD',
       Cost: '1,001.00 USD',
-      'Result at take profit': '97.90 USD',
-      'Result at stop loss': '−51.95 USD',
-      'Reward to risk': '1.9 : 1',
+      'P&L at take profit': '97.90 USD',
+      'P&L at stop loss': '−51.95 USD',
+      'Reward/risk': '1.9 : 1',
     });
   });
 
   it('shows the risk of a short sale with the right signs', () => {
     const bracket = { ...SELL, sellShort: true, price: '100', takeProfitPrice: '90', stopLossPrice: '105' };
     const facts = Object.fromEntries(factsOf(bracket, AERO, RESTS));
-    assert.deepEqual([facts['Result at take profit'], facts['Result at stop loss']], ['98.10 USD', '−52.05 USD']);
-    assert.match(warnings({ ...SELL, stopLossPrice: '94' }, TRADES), /may be bought back at once/);
+    assert.deepEqual([facts['P&L at take profit'], facts['P&L at stop loss']], ['98.10 USD', '−52.05 USD']);
+    assert.match(warnings({ ...SELL, stopLossPrice: '94' }, TRADES), /may be bought back immediately/);
     assert.doesNotMatch(warnings({ ...SELL, stopLossPrice: '101', takeProfitPrice: '94' }, TRADES), /bracket/);
   });
 
@@ -85,7 +85,7 @@ describe('the review of an order', () => {
     const feeOf = (schedule: object): unknown =>
       Object.fromEntries(
         factsOf({ ...BUY, price: '25.10' }, withFees(AERO, schedule), { ...RESTS, remainingQuantity: '10' }),
-      )['Fee at most'];
+      )['Max. fee'];
     assert.equal(feeOf({ makerFeeBps: -0.25, takerFeeBps: 1.75 }), '0.05 USD');
     assert.equal(feeOf({ takerFeeBps: 1.75, minimumFee: '1.00', minimumAsset: 'USD' }), '1.00 USD');
     assert.equal(feeOf({ takerFeeBps: 1.75, minimumFee: '1.00', minimumAsset: 'EUR' }), '0.05 USD');
@@ -108,11 +108,11 @@ describe('the review of an order', () => {
   it('says all that the order asks for', () => {
     assert.equal(
       describeOrder({ ...BUY, price: '25.10', timeInForce: 'gtc', postOnly: true }, 'USD'),
-      'Buy 10 AERO01 at 25.10 or better, until cancelled, post-only.',
+      'Buy 10 AERO01 at 25.10 or better, good till cancelled, post-only.',
     );
     assert.equal(
       describeOrder({ ...SELL, orderType: 'oco', price: '30', stopPrice: '24.50' }, 'USD'),
-      'Sell 10 AERO01 at 30 or better, or at the market when the price reaches 24.50.',
+      'Sell 10 AERO01 at 30 or better, or at market when the price reaches 24.50.',
     );
   });
 });

@@ -58,6 +58,6 @@ describe('REST', () => {
 
   it('reports the status if there is no message', async () => {
     answering(502, {});
-    await assert.rejects(fetchState('X', new AbortController().signal), /the server answered 502/);
+    await assert.rejects(fetchState('X', new AbortController().signal), /The server returned HTTP 502/);
   });
 });

@@ -53,7 +53,7 @@ describe('the map of the system', () => {
       'gateway all: Ready',
       'exchange all: Leader, #1,200',
       'state all: 2 partitions, lag 4',
-      'state dead: No answer',
+      'state dead: No response',
       'history past: Ready',
     ]);
   });

@@ -137,7 +137,7 @@ describe('the order ticket', () => {
   });
 
   it('finds fields that contradict each other', () => {
-    assert.deepEqual(faults({ displayQuantity: '10.1' }), { displayQuantity: 'Must not be more than the quantity 10' });
+    assert.deepEqual(faults({ displayQuantity: '10.1' }), { displayQuantity: 'Must not exceed the quantity 10' });
     assert.deepEqual(faults({ stopPrice: '26' }, { kind: 'oco', side: 'sell' }), {
       stopPrice: 'Must be below the take profit 25.10',
     });
@@ -201,7 +201,7 @@ describe('the exits of a bracket', () => {
 
   it('say why a distance gives no price', () => {
     assert.deepEqual(exits('percent', '', '100').faults, {
-      stopLossPrice: 'Too far below 25.10: the price would not be above 0',
+      stopLossPrice: 'Too far below 25.10: the price must be greater than 0',
     });
     assert.match(exits('money', '', '0.50').faults.stopLossPrice ?? '', /^Too small/);
   });
@@ -321,8 +321,8 @@ describe('a typed quantity', () => {
     '1e3': 'Enter a number',
     '1,00,0': 'Enter a number',
     '.5': 'Must be a whole number',
-    '-25': 'Must be above 0',
-    '0': 'Must be above 0',
+    '-25': 'Must be greater than 0',
+    '0': 'Must be greater than 0',
   };
   for (const [input, fault] of Object.entries(cases)) {
     it(`${input}: ${fault ?? 'is valid'}`, () => assert.equal(faultOf(input, '1'), fault));

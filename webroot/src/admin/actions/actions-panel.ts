@@ -24,35 +24,39 @@ const COLUMNS: readonly Column<Action>[] = [
 const FORMS: readonly (readonly [label: string, form: Form])[] = [
   [
     'Split',
-    scheduling('split', 'Balances, prices and open orders are converted. Fractions are paid in cash.', [
-      { name: 'newShares', label: 'New shares', type: 'number', hint: '2 in a split of 2 for 1.' },
+    scheduling('split', 'Balances, prices and open orders are adjusted. Fractional shares are paid out in cash.', [
+      { name: 'newShares', label: 'New shares', type: 'number', hint: 'Enter 2 for a 2-for-1 split.' },
       {
         name: 'oldShares',
-        label: 'For old shares',
+        label: 'Old shares',
         type: 'number',
         value: '1',
-        hint: '10 in a reverse split of 1 for 10.',
+        hint: 'Enter 10 for a 1-for-10 reverse split.',
       },
       {
         name: 'cashInLieuPrice',
         label: 'Cash-in-lieu price',
         type: 'number',
         optional: true,
-        hint: 'Per pre-split share. A real market requires it if the split can leave fractions.',
+        hint: 'Per pre-split share. Required in a real market if the split can leave fractional shares.',
       },
     ]),
   ],
   [
     'Dividend',
-    scheduling('dividend', 'Holders get the money, and any short positions pay it. Buy limits and sell stops fall.', [
-      { name: 'amount', label: 'Amount for a share', type: 'number', hint: 'In the asset of the prices.' },
-    ]),
+    scheduling(
+      'dividend',
+      'Long positions receive the dividend, and short positions pay it. Buy limit and sell stop prices are reduced.',
+      [{ name: 'amount', label: 'Amount per share', type: 'number', hint: 'In the quote currency.' }],
+    ),
   ],
   [
     'New symbol',
-    scheduling('symbol-change', 'Open orders stay. No other instrument can take the old symbol.', [
-      { name: 'newSymbol', label: 'New symbol' },
-    ]),
+    scheduling(
+      'symbol-change',
+      'Open orders are not affected. The old symbol cannot be reused by another instrument.',
+      [{ name: 'newSymbol', label: 'New symbol' }],
+    ),
   ],
 ];
 
@@ -69,7 +73,7 @@ export function mount(panel: Panel): void {
       columns: COLUMNS,
       key: ({ id }) => id,
       csv: 'corporate-actions',
-      empty: 'There are no such actions.',
+      empty: 'No corporate actions found.',
       every: SELDOM,
       tools: () => [filterInput('Symbol', narrow), ifOperator(FORMS.map(([label, form]) => formButton(form, label)))],
       page: async (after) => {
@@ -91,17 +95,23 @@ function scheduling(type: Action['type'], effect: string, terms: readonly Input[
       ...terms,
       {
         name: 'when',
-        label: 'Takes effect',
+        label: 'Effective',
         options: [
           ['date', 'On the ex-date'],
           ['now', 'Now'],
         ],
       },
-      { name: 'exDate', label: 'Ex-date', type: 'date', optional: true, hint: 'The first day with the new terms.' },
+      {
+        name: 'exDate',
+        label: 'Ex-date',
+        type: 'date',
+        optional: true,
+        hint: 'The first trading day on the new terms.',
+      },
     ],
     action: 'Schedule',
     danger: true,
-    done: 'The exchange has accepted the action.',
+    done: 'Corporate action accepted.',
     submit: ({ when, ...values }) =>
       change('POST', '/v1/corporateActions', {
         type,
@@ -114,11 +124,11 @@ function scheduling(type: Action['type'], effect: string, terms: readonly Input[
 function cancellation(action: Action): Form {
   const { id, type, symbol, exDate } = action;
   return {
-    title: `Cancel the ${wordText(type).toLowerCase()} of ${symbol}`,
+    title: `Cancel ${symbol} ${wordText(type).toLowerCase()}`,
     text: `${termsText(action)}, on ${exDate}.`,
     action: 'Cancel action',
     danger: true,
-    done: 'The action is cancelled.',
+    done: 'Corporate action cancelled.',
     submit: () => change('DELETE', `/v1/corporateActions/${id}`),
   };
 }

@@ -53,11 +53,11 @@ export function mount(panel: Panel): void {
       list.restart();
     };
     const list = new RemoteTable<Transfer>(view, {
-      label: 'Transfers of all accounts',
+      label: 'All transfers',
       columns: COLUMNS,
       key: ({ id }) => id,
       csv: 'transfers',
-      empty: 'There are no such transfers.',
+      empty: 'No transfers found.',
       every: SELDOM,
       tools: () => [
         segments({ label: 'Status', options: STATUSES, value: filter.status, change: (status) => narrow({ status }) }),

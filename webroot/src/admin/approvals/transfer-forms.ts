@@ -9,20 +9,20 @@ const ASSET: Input = { name: 'asset', label: 'Asset', value: 'USD' };
 const AMOUNT: Input = { name: 'amount', label: 'Amount', type: 'number' };
 const COST: Input = {
   name: 'cost',
-  label: 'Cost',
+  label: 'Cost basis',
   type: 'number',
   optional: true,
-  hint: 'Only for shares and coins: what they have cost together.',
+  hint: 'Total acquisition cost. Shares and coins only.',
 };
-const REFERENCE: Input = { name: 'reference', label: 'Reference', hint: 'The same reference is booked only once.' };
+const REFERENCE: Input = { name: 'reference', label: 'Reference', hint: 'Each reference is booked only once.' };
 
 export function depositForm(account?: number): Form {
   return {
     title: 'Book a deposit',
-    text: 'Use this for money, shares or coins that have arrived. The balance changes at once.',
+    text: 'Record cash, shares or coins that you have received. The account is credited immediately.',
     inputs: [{ name: 'account', label: 'Account', value: account?.toString() }, ASSET, AMOUNT, COST, REFERENCE],
     action: 'Book deposit',
-    done: 'The deposit is booked.',
+    done: 'Deposit booked.',
     submit: (values) => change('POST', '/v1/deposits', filled(values)),
   };
 }
@@ -31,8 +31,8 @@ export async function withdrawFees(): Promise<void> {
   const options = await destinationOptions();
   if (options.length > 0) {
     await openForm({
-      title: 'Withdraw fees of the exchange',
-      text: 'Account 0 receives all fees. The withdrawal then waits for an approval.',
+      title: 'Withdraw exchange fees',
+      text: 'Fees accrue in account 0. The withdrawal requires approval.',
       inputs: [{ name: 'destination', label: 'Destination', options }, ASSET, AMOUNT, REFERENCE],
       action: 'Withdraw fees',
       submit: (values) => change('POST', '/v1/fees/withdrawals', values),
@@ -42,11 +42,11 @@ export async function withdrawFees(): Promise<void> {
 
 export function freezeForm(path: '/v1/market' | `/v1/accounts/${number}`, whose: string, isFrozen = false): Form {
   return {
-    title: `Withdrawals of ${whose}`,
+    title: `Withdrawals for ${whose}`,
     text: isFrozen
-      ? 'The withdrawals that have waited go on.'
-      : 'New withdrawals are refused, and those that were not sent yet wait. Trading goes on.',
-    action: isFrozen ? 'Release withdrawals' : 'Freeze withdrawals',
+      ? 'Pending withdrawals will resume.'
+      : 'New withdrawals are rejected, and unsent withdrawals are put on hold. Trading is not affected.',
+    action: isFrozen ? 'Unfreeze withdrawals' : 'Freeze withdrawals',
     danger: true,
     submit: () => change('PUT', `${path}/withdrawalFreeze`, { frozen: !isFrozen }),
   };
@@ -61,12 +61,12 @@ export const APPROVAL_LIMIT: Form = {
     const path = `/v1/assets/${encodeURIComponent(asset)}/approvalLimit` as const;
     const { amount } = await get(path);
     return {
-      title: `Approval limit of ${asset}`,
+      title: `Approval limit for ${asset}`,
       inputs: [
-        { ...AMOUNT, value: amount, hint: 'Up to this sum a day, the transfers of an account need no operator.' },
+        { ...AMOUNT, value: amount, hint: 'Transfers up to this daily total per account are approved automatically.' },
       ],
       action: 'Save',
-      done: 'The limit is changed.',
+      done: 'Limit updated.',
       submit: (values) => change('PUT', path, values),
     };
   },
@@ -95,26 +95,29 @@ export function formsOf({
     title: `${action}: transfer ${id}`,
     text,
     action,
-    done: `Transfer ${id} is ${next}.`,
+    done: `Transfer ${id} marked as ${next}.`,
     submit: (values) => change('PUT', path, { status: next, ...values }),
   });
-  const refusal = { ...step('Refuse', 'refused'), inputs: [{ name: 'reason', label: 'Reason' }], danger: true };
+  const refusal = { ...step('Reject', 'refused'), inputs: [{ name: 'reason', label: 'Reason' }], danger: true };
   const byHand = (form: Form, advice: string): Form => ({ ...form, text: `${text} ${advice}`, danger: true });
   switch (status) {
     case 'requested':
       return [step('Approve', 'approved'), refusal];
     case 'approved':
       return [
-        byHand(step('Mark as sent', 'sent'), 'Do this before you pay by hand, so that nobody can cancel it.'),
+        byHand(
+          step('Mark as sent', 'sent'),
+          'Do this before paying manually, so that the transfer can no longer be cancelled.',
+        ),
         refusal,
       ];
     case 'sent':
-      return [byHand(step('Mark as paid', 'paid'), 'If a bank is connected, leave this to it.')];
+      return [byHand(step('Mark as paid', 'paid'), 'If a bank is connected, wait for its confirmation instead.')];
     case 'paid':
       return [
         {
           title: `Correct transfer ${id}`,
-          text: `${text} The correction is a further transfer, which changes the balance at once.`,
+          text: `${text} The correction is booked as a new transfer and updates the balance immediately.`,
           inputs: [{ name: 'type', label: 'Type', options: ['withdrawal', 'deposit'] }, AMOUNT, REFERENCE],
           action: 'Correct',
           submit: (values) => change('POST', `${path}/corrections`, values),

@@ -17,7 +17,7 @@ const SHOWN = ['changes', 'all'].map((value) => ({ value, label: wordText(value)
 const COLUMNS: readonly Column<Entry>[] = [
   { title: 'Time', text: ({ time }) => timeText(time) },
   { title: 'User', text: ({ user }) => user },
-  { title: 'Call', text: ({ call }) => call },
+  { title: 'Request', text: ({ call }) => call },
   badgeColumn('Outcome', ({ status }) => (status === undefined ? 'unknown' : status < 400 ? 'done' : 'failed')),
   { title: 'Parameters', text: ({ parameters }) => fieldsText(parameters), wrap: true },
 ];
@@ -37,15 +37,15 @@ export function mount(panel: Panel): void {
       columns: COLUMNS,
       key: ({ number }) => number,
       csv: 'audit',
-      empty: 'No entry matches.',
+      empty: 'No matching entries.',
       tools: () => [
         segments({ label: 'Entries', options: SHOWN, value: filter.show, change: narrow('show') }),
         filterInput('User', narrow('user')),
-        filterInput('Call', narrow('call')),
+        filterInput('Request', narrow('call')),
         filterInput('From', narrow('from'), 'date'),
         filterInput('To', narrow('to'), 'date'),
         html`<button type="button" class="button" @click=${() => attempt(checkChain(view.until))}>
-          Check integrity
+          Verify integrity
         </button>`,
       ],
       page: async (after) => {
@@ -75,7 +75,7 @@ function details({
 }: Entry): unknown {
   return [
     section(
-      'Call',
+      'Request',
       facts({
         Time: timeText(time),
         User: user,
@@ -101,10 +101,11 @@ async function checkChain(until: AbortSignal): Promise<void> {
     check = await get('/v1/audit/check', { after: check.next });
   }
   const { intact, last, hash, broken, fault } = check;
-  await openDialog(intact ? 'The audit log is intact' : 'The audit log was changed', () => [
-    facts({ 'Broken entry': broken, Fault: fault, 'Last good entry': last, Hash: hash }),
+  await openDialog(intact ? 'The audit log is intact' : 'The audit log has been altered', () => [
+    facts({ 'Invalid entry': broken, Error: fault, 'Last valid entry': last, Hash: hash }),
     html`<p class="quiet">
-      Note the entry and its hash elsewhere. Only your note shows if the newest entries are removed.
+      Record the entry number and hash somewhere else. Without them, you cannot detect whether the latest entries were
+      deleted.
     </p>`,
   ]);
 }

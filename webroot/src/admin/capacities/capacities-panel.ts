@@ -10,12 +10,12 @@ import type { Panel } from '../../workspace/panel.ts';
 
 const LABELS = {
   orders: 'Open orders',
-  ordersPerSide: 'Open orders on a side of a book',
-  ordersPerAccount: 'Open orders of an account',
+  ordersPerSide: 'Open orders per book side',
+  ordersPerAccount: 'Open orders per account',
   accounts: 'Accounts',
-  holdings: 'Holdings, estimated',
-  idsPerSecond: 'New client order ids in a second',
-  idSeconds: 'Seconds for which an id is remembered',
+  holdings: 'Holdings (estimated)',
+  idsPerSecond: 'New client order IDs per second',
+  idSeconds: 'Client order ID retention (s)',
 };
 
 /** From this part of a capacity on, its meter warns. */
@@ -32,7 +32,7 @@ const COLUMNS: readonly Column<Capacity>[] = [
   { title: 'Capacity', text: ({ label }) => label, wrap: true },
   numberColumn('Used', ({ used }) => used),
   numberColumn('Maximum', ({ max }) => max),
-  { title: 'Full', cell: meter },
+  { title: 'Utilization', cell: meter },
   { title: '', cell: (capacity) => ifOperator(formButton(changeForm(capacity), 'Edit')) },
 ];
 
@@ -76,10 +76,10 @@ function meter({ label, used, max }: Capacity): unknown {
 function changeForm({ name, label, max }: Capacity): Form {
   return {
     title: label,
-    text: 'The exchange rejects what goes beyond a capacity. A higher one needs more memory, and a node whose heap is too small for it does not start again.',
+    text: 'The exchange rejects requests that would exceed a capacity. Higher capacities need more memory, and a node with too little heap will fail to restart.',
     inputs: [{ name, label: 'Maximum', value: String(max), type: 'number' }],
     action: 'Save',
-    done: 'The capacity is changed.',
+    done: 'Capacity updated.',
     submit: (values) => change('PUT', '/v1/market/capacities', values),
   };
 }

@@ -42,12 +42,12 @@ function settings(view: ConsoleView): HTMLElement {
         wrap: true,
       },
       { title: 'Default', text: ({ standard }) => standard, wrap: true },
-      { title: 'Meaning', text: ({ meaning }) => meaning, wrap: true },
+      { title: 'Description', text: ({ meaning }) => meaning, wrap: true },
       { title: '', cell: (setting) => ifOperator(formButton(editForm(setting), 'Edit')) },
     ],
     key: ({ key }) => key,
     filter: true,
-    tools: () => html`<span class="quiet">An option of a process overrides the shared value.</span>`,
+    tools: () => html`<span class="quiet">An option set on a process overrides the shared value.</span>`,
     page: async () => {
       const { version, values } = await get(PATH);
       return { rows: withValues(DOCUMENTED, values).map((setting) => ({ ...setting, seen: version })) };
@@ -68,7 +68,7 @@ function history(view: ConsoleView): HTMLElement {
     key: ({ version }) => version,
     filter: true,
     csv: 'configuration-history',
-    empty: 'Nobody has changed the configuration.',
+    empty: 'No configuration changes yet.',
     page: async () => {
       const { changes } = await get(`${PATH}/history`, { limit: 1_000 });
       const seen = changes.at(-1)?.version ?? 0;
@@ -91,7 +91,7 @@ function editForm({ key, value, allowed, meaning, seen }: Seen<Setting>): Form {
         label: 'Value',
         value,
         optional: true,
-        hint: `Allowed: ${allowed || 'text'}. Empty is the default.`,
+        hint: `Allowed: ${allowed || 'text'}. Leave blank for the default.`,
       },
     ],
     action: 'Save',
@@ -102,7 +102,7 @@ function editForm({ key, value, allowed, meaning, seen }: Seen<Setting>): Form {
 function revertForm(revision: Seen<Revision>): Form {
   return {
     title: `Revert version ${revision.version}`,
-    text: `A new version restores the values from before this change: ${describe(revision)}`,
+    text: `This creates a new version that undoes the following change: ${describe(revision)}`,
     action: 'Revert',
     submit: () =>
       save(

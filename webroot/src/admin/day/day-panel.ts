@@ -17,15 +17,19 @@ const WEEKDAY = new Intl.DateTimeFormat('en', { weekday: 'long', timeZone: 'UTC'
 const OVERRIDES = {
   open: override('open', 'Open now', 'Matching starts now.'),
   close: {
-    ...override('close', 'Close now', 'The market closes until its next opening, or until you open it.'),
+    ...override(
+      'close',
+      'Close now',
+      'The market stays closed until the next scheduled open, or until you open it manually.',
+    ),
     danger: true,
   },
-  extend: override('extend', 'Extend', 'The market closes later today.', {
+  extend: override('extend', 'Extend', 'Postpone today’s close.', {
     name: 'minutes',
     label: 'Minutes',
     value: '30',
   }),
-  holiday: override('holiday', 'Add holiday', 'The market stays closed on one of the coming 30 days.', {
+  holiday: override('holiday', 'Add holiday', 'Close the market for one day within the next 30 days.', {
     name: 'date',
     label: 'Date',
     type: 'date',
@@ -42,7 +46,7 @@ export function mount(panel: Panel): void {
         { title: 'Date', text: ({ date }) => formatDay(date) },
         { title: 'Day', text: ({ date }) => WEEKDAY.format(Date.parse(date)) },
         { title: 'Schedule', text: ({ schedule }) => schedule, wrap: true },
-        { title: 'End of the day', text: ({ end }) => (end === undefined ? '' : timeText(end)) },
+        { title: 'End of day', text: ({ end }) => (end === undefined ? '' : timeText(end)) },
       ],
       key: ({ date }) => date,
       every: OFTEN,
@@ -72,7 +76,7 @@ function override(action: string, label: string, text: string, ...inputs: Input[
     text,
     inputs: [...inputs, { name: 'reason', label: 'Reason' }],
     action: label,
-    done: 'The calendar is changed.',
+    done: 'Calendar updated.',
     submit: ({ minutes, ...values }) =>
       change('POST', '/v1/calendar/override', { action, ...values, ...(minutes && { seconds: Number(minutes) * 60 }) }),
   };

@@ -6,15 +6,17 @@ export const REOPENING: Input = {
   name: 'reopening',
   label: 'After the halt',
   options: [
-    ['auction', 'A reopening auction comes first'],
-    ['immediately', 'Trade at once'],
+    ['auction', 'Hold a reopening auction'],
+    ['immediately', 'Resume trading immediately'],
   ],
 };
 
 export function haltForm(isHalted: boolean): Form {
   return {
     title: isHalted ? 'Resume all instruments' : 'Halt all instruments',
-    text: isHalted ? 'Each instrument returns to its phase.' : 'The exchange rejects all new orders. Open orders stay.',
+    text: isHalted
+      ? 'Each instrument returns to its trading phase.'
+      : 'All new orders will be rejected. Open orders stay on the book.',
     inputs: isHalted ? [REOPENING] : [],
     action: isHalted ? 'Resume market' : 'Halt market',
     danger: !isHalted,

@@ -12,28 +12,33 @@ import { accountDetails } from '../users/account-details.ts';
 export type Firm = Schema<'Firm'>;
 type Member = Schema<'FirmMember'>;
 
-const MAX_ACCOUNTS: Input = { name: 'maxAccounts', label: 'Most accounts', type: 'number', hint: 'Closed ones count.' };
+const MAX_ACCOUNTS: Input = {
+  name: 'maxAccounts',
+  label: 'Account limit',
+  type: 'number',
+  hint: 'Includes closed accounts.',
+};
 const ROLE: Input = { name: 'role', label: 'Role', options: ['admin', 'trader', 'risk', 'back-office', 'viewer'] };
 const ACCOUNTS: Input = {
   name: 'accounts',
-  label: 'Only these accounts',
+  label: 'Restrict to accounts',
   optional: true,
-  hint: 'Their numbers, with commas. Empty is the whole firm.',
+  hint: 'Comma-separated account numbers. Leave blank for all of the firm’s accounts.',
 };
 
 export const NEW_FIRM: Form = {
   title: 'New firm',
-  text: 'A firm is a broker. Its members trade for its accounts, and it verifies its customers itself.',
+  text: 'A firm is a broker. Its members trade on its accounts, and it is responsible for verifying its customers.',
   inputs: [
     { name: 'name', label: 'Name' },
     { ...MAX_ACCOUNTS, value: '1000' },
   ],
   action: 'Add firm',
-  done: 'The firm is added. It needs a member with the role Admin.',
+  done: 'Firm added. Next, add a member with the Admin role.',
   submit: async ({ name = '', maxAccounts }) => {
     // Check the name first, because the PUT would modify an existing firm of that name.
     if ((await firms()).some((firm) => firm.name === name)) {
-      throw new Problem(409, 'conflict', `The firm ${name} exists already.`, { field: 'name' });
+      throw new Problem(409, 'conflict', `Firm ${name} already exists.`, { field: 'name' });
     }
     return change('PUT', '/v1/firms', { name, maxAccounts: Number(maxAccounts) });
   },
@@ -52,16 +57,16 @@ export async function firmDetails(selected: Firm, browse: unknown): Promise<unkn
   ]);
   const firm = all.find((each) => each.firm === selected.firm) ?? selected;
   const maximum: Form = {
-    title: `Accounts of ${firm.name}`,
+    title: `${firm.name} accounts`,
     inputs: [{ ...MAX_ACCOUNTS, value: String(firm.maxAccounts) }],
-    action: 'Change maximum',
+    action: 'Change account limit',
     submit: ({ maxAccounts }) => change('PUT', '/v1/firms', { name: firm.name, maxAccounts: Number(maxAccounts) }),
   };
   const rows = members.map(
     (member) =>
       html`<div class="console-buttons">
         <span class="gap">${member.user} <span class="quiet">${rightsText(member)}</span></span>
-        ${ifOperator(formButton(memberChange(member), 'Change'))}
+        ${ifOperator(formButton(memberChange(member), 'Edit'))}
       </div>`,
   );
   const accounts = facts({ Opened: `${formatPlain(firm.accounts, 0)} of ${formatPlain(firm.maxAccounts, 0)}` });
@@ -74,21 +79,21 @@ export async function firmDetails(selected: Firm, browse: unknown): Promise<unkn
 
 export function newAccounts({ firm, name }: Firm): Form {
   return {
-    title: `Open accounts of ${name}`,
-    text: 'The accounts are verified at once. A name that exists keeps its account.',
+    title: `Open accounts for ${name}`,
+    text: 'New accounts are verified immediately. Names that already have an account are skipped.',
     inputs: [
-      { name: 'accounts', label: 'Names', hint: 'With commas.' },
+      { name: 'accounts', label: 'Names', hint: 'Comma-separated.' },
       {
         name: 'kind',
-        label: 'Kind',
+        label: 'Type',
         options: [
-          ['customer', 'For customers'],
-          ['block', 'Block accounts, which allocate their trades'],
+          ['customer', 'Customer accounts'],
+          ['block', 'Block accounts (for allocations)'],
         ],
       },
     ],
     action: 'Open accounts',
-    done: 'The accounts are open.',
+    done: 'Accounts opened.',
     submit: async ({ accounts = '', kind }) => {
       const names = accounts.split(',').flatMap((each) => each.trim() || []);
       const { results } = await change('POST', `/v1/firms/${firm}/accounts`, {
@@ -99,7 +104,7 @@ export function newAccounts({ firm, name }: Firm): Form {
         throw new Problem(
           422,
           'conflict',
-          `${refused.length} of ${names.length} accounts were refused. ${refused[0]}`,
+          `${refused.length} of ${names.length} accounts were rejected. ${refused[0]}`,
           { field: 'accounts' },
         );
       }
@@ -108,7 +113,7 @@ export function newAccounts({ firm, name }: Firm): Form {
 }
 
 function rightsText({ role, accounts }: Member): string {
-  return role === 'none' ? 'No rights' : `${wordText(role)}${accounts ? ` of ${accounts.join(', ')}` : ''}`;
+  return role === 'none' ? 'No permissions' : `${wordText(role)}${accounts ? ` of ${accounts.join(', ')}` : ''}`;
 }
 
 /** Anything that is not a number stays a text, so that the server's error names it. */
@@ -125,13 +130,13 @@ function newMember({ firm, name }: Firm): Form {
         name: 'password',
         label: 'Password',
         type: 'password',
-        hint: '12 characters or more, and not a common password',
+        hint: 'At least 12 characters. Common passwords are not allowed.',
       },
       ROLE,
       ACCOUNTS,
     ],
     action: 'Add member',
-    done: 'The member can sign in now.',
+    done: 'Member added.',
     submit: ({ accounts, ...values }) =>
       change('POST', `/v1/firms/${firm}/members`, { ...values, accounts: numbersOf(accounts) }),
   };
@@ -139,13 +144,13 @@ function newMember({ firm, name }: Firm): Form {
 
 function memberChange({ user, firm, role, accounts }: Member): Form {
   return {
-    title: `Rights of ${user}`,
+    title: `Permissions for ${user}`,
     text: 'The change also applies to open connections and to API keys.',
     inputs: [
-      { ...ROLE, options: [...(ROLE.options ?? []), ['none', 'No rights']], value: role },
+      { ...ROLE, options: [...(ROLE.options ?? []), ['none', 'No permissions']], value: role },
       { ...ACCOUNTS, value: accounts?.join(', ') },
     ],
-    action: 'Change rights',
+    action: 'Edit permissions',
     submit: (values) =>
       change('PUT', `/v1/firms/${firm}/members/${encodeURIComponent(user)}`, {
         role: values.role,

@@ -57,7 +57,7 @@ function allFirms(view: ConsoleView, shown: Value<Shown>): HTMLElement {
     key: ({ firm }) => firm,
     filter: true,
     csv: 'firms',
-    empty: 'There is no firm yet.',
+    empty: 'No firms yet.',
     tools: () => ifOperator(formButton(NEW_FIRM)),
     page: async () => ({ rows: await firms() }),
     heading: ({ name }) => name,
@@ -72,18 +72,18 @@ function accountsOf(view: ConsoleView, firm: Firm, head: unknown): HTMLElement {
     list.rows.restart();
   };
   const list: DetailedList<Schema<'FirmAccount'>> = new DetailedList<Schema<'FirmAccount'>>(view, {
-    label: `Accounts of ${firm.name}`,
+    label: `${firm.name} accounts`,
     columns: [
       { title: 'Name', text: ({ name }) => name },
       { title: 'Account', text: ({ account }) => String(account), numeric: true },
-      { title: 'Kind', text: ({ block }) => (block ? 'Block' : 'Customer') },
+      { title: 'Type', text: ({ block }) => (block ? 'Block' : 'Customer') },
       badgeColumn('Status', ({ closed, killed, verification }) =>
         closed ? 'closed' : killed ? 'kill-switch' : verification,
       ),
     ],
     key: ({ account }) => account,
     csv: 'accounts',
-    empty: 'The firm has no such account.',
+    empty: 'No accounts found.',
     tools: () => [head, filterInput('Find account', find), ifOperator(formButton(newAccounts(firm)))],
     page: async (after) => {
       const { accounts, next } = await get('/v1/accounts', { firm: firm.firm, search, after, limit: 500 });
@@ -102,7 +102,7 @@ function allocationsOf(view: ConsoleView, firm: Firm, head: unknown): HTMLElemen
     list.restart();
   };
   const list: RemoteTable<Schema<'Allocation'>> = new RemoteTable<Schema<'Allocation'>>(view, {
-    label: `Allocations of ${firm.name}`,
+    label: `${firm.name} allocations`,
     columns: [
       { title: 'Reference', text: ({ reference }) => reference, wrap: true },
       { title: 'From', text: ({ account }) => String(account), numeric: true },
@@ -116,7 +116,7 @@ function allocationsOf(view: ConsoleView, firm: Firm, head: unknown): HTMLElemen
     ],
     key: ({ id }) => id,
     csv: 'allocations',
-    empty: 'The firm has no such allocation.',
+    empty: 'No allocations found.',
     tools: () => [head, filterSelect('Status', ['pending', 'booked', 'refused', 'cancelled'], status, narrow)],
     page: async (after) => {
       const { allocations, next } = await get('/v1/allocations', { account: firm.firm, status, after, limit: 500 });

@@ -18,7 +18,7 @@ const COLUMNS: readonly Column<Session>[] = [
   { title: 'User', text: ({ user }) => user },
   badgeColumn('State', ({ state }) => state),
   {
-    title: 'Kind',
+    title: 'Type',
     text: ({ beginString, dropCopy }) =>
       `${dropCopy ? 'Drop copy' : 'Orders'}, ${beginString === 'FIXT.1.1' ? 'FIX 5.0' : 'FIX 4.4'}`,
   },
@@ -44,7 +44,7 @@ export function mount(panel: Panel): void {
       key: ({ id }) => id,
       filter: true,
       csv: 'fix-sessions',
-      empty: 'No FIX client is logged on.',
+      empty: 'No active FIX sessions.',
       every: SELDOM,
       page: async (after) => {
         const { sessions, next } = await get('/v1/fixSessions', { after, limit: 500 });
@@ -57,11 +57,11 @@ export function mount(panel: Panel): void {
 
 function logOut({ id, senderCompId, user }: Session): Form {
   return {
-    title: `Log out ${senderCompId} of ${user}`,
-    text: 'If the client has asked for cancel on disconnect, its orders are cancelled. Most clients log on again by themselves. To keep one out, revoke its key.',
+    title: `Log out ${senderCompId} (${user})`,
+    text: 'If the session uses cancel on disconnect, its orders will be cancelled. Most clients reconnect automatically. To block a client, revoke its key.',
     action: 'Log out',
     danger: true,
-    done: `${senderCompId} is logged out.`,
+    done: `${senderCompId} logged out.`,
     submit: () => change('DELETE', `/v1/fixSessions/${id}`),
   };
 }

@@ -18,13 +18,13 @@ const EXAMPLES: Readonly<Record<string, string>> = {
   'Turnover by day': `SELECT day, count(*) AS trades, sum(price * quantity) AS turnover
 FROM trades WHERE day > current_date - 7
 GROUP BY day ORDER BY day DESC`,
-  'Largest trades of today': `SELECT time, symbol, price, quantity, price * quantity AS value
+  'Largest trades today': `SELECT time, symbol, price, quantity, price * quantity AS value
 FROM trades WHERE day = current_date
 ORDER BY value DESC LIMIT 100`,
-  'Widest spreads of today': `SELECT symbol, round(avg((ask - bid) / bid) * 10000, 1) AS spread_bps
+  'Widest spreads today': `SELECT symbol, round(avg((ask - bid) / bid) * 10000, 1) AS spread_bps
 FROM books WHERE day = current_date
 GROUP BY symbol ORDER BY spread_bps DESC`,
-  'Signals of today': `SELECT engine, class, count(*) AS signals
+  'Signals today': `SELECT engine, class, count(*) AS signals
 FROM signals WHERE day = current_date
 GROUP BY engine, class ORDER BY signals DESC`,
 };
@@ -99,10 +99,10 @@ function tableOf({ columns, types, rows, complete }: Schema<'HistoryRows'>): HTM
     key: ({ place }) => place,
     filter: true,
     csv: 'history',
-    empty: 'The query has found nothing.',
+    empty: 'The query returned no rows.',
     tools: () =>
       html`<span role="status" class=${complete ? 'quiet' : 'warn'}
-        >${complete ? count : `Only the first ${count}`}</span
+        >${complete ? count : `Showing the first ${count}`}</span
       >`,
   });
   table.setRows(rows.map((values, place) => ({ place, values })));

@@ -29,7 +29,7 @@ export function listingButtons(): unknown {
   const button = (label: string, values: Values): unknown =>
     html`<button type="button" class="button" @click=${() => attempt(openListing(values))}>${label}</button>`;
   const { symbol } = unfinished.value;
-  return [button('List a stock', {}), symbol ? button(`Continue ${symbol}`, unfinished.value) : nothing];
+  return [button('List a stock', {}), symbol ? button(`Finish listing ${symbol}`, unfinished.value) : nothing];
 }
 
 async function openListing(begun: Values): Promise<void> {
@@ -62,7 +62,7 @@ async function openListing(begun: Values): Promise<void> {
       const { symbol = '' } = entered;
       const found = await read(symbol);
       if (found.instrument !== undefined && unfinished.value.symbol !== symbol) {
-        throw new Problem(409, 'already-exists', `${symbol} is listed already. Choose another symbol.`, {
+        throw new Problem(409, 'already-exists', `${symbol} is already listed. Choose another symbol.`, {
           field: 'symbol',
         });
       }
@@ -121,7 +121,7 @@ function inputsOf(currencies: readonly string[], isOpen: boolean): Record<'ofIns
       ? [{ name: 'quote', label: 'Currency', options: currencies.map((name) => [name, name] as const) }]
       : [
           { name: 'quote', label: 'Currency', value: 'USD' },
-          { name: 'quoteDecimals', label: 'Its decimals', value: '2', type: 'number' },
+          { name: 'quoteDecimals', label: 'Currency decimals', value: '2', type: 'number' },
         ];
   const limits = Object.entries(LIMIT_LABELS).map(([name, label], index): Input => ({
     name,
@@ -129,29 +129,29 @@ function inputsOf(currencies: readonly string[], isOpen: boolean): Record<'ofIns
     type: 'number',
     optional: true,
     placeholder: 'No limit',
-    ...(index === 0 && { heading: 'Limits of each account' }),
+    ...(index === 0 && { heading: 'Per-account limits' }),
   }));
   return {
     ofInstrument: [
       { name: 'symbol', label: 'Symbol' },
-      { name: 'base', label: 'Traded asset', optional: true, placeholder: 'Same as symbol' },
+      { name: 'base', label: 'Base asset', optional: true, placeholder: 'Same as symbol' },
       ...currency,
       { name: 'referencePrice', label: 'Reference price', type: 'number', optional: true, placeholder: 'First trade' },
       { name: 'tickSize', label: 'Tick', value: '0.01', type: 'number' },
       { name: 'lotSize', label: 'Lot', value: '1', type: 'number' },
-      { name: 'makerFeeBps', label: 'Maker fee in bps', value: '0', type: 'number' },
-      { name: 'takerFeeBps', label: 'Taker fee in bps', value: '0', type: 'number' },
+      { name: 'makerFeeBps', label: 'Maker fee (bps)', value: '0', type: 'number' },
+      { name: 'takerFeeBps', label: 'Taker fee (bps)', value: '0', type: 'number' },
       FEE_ASSET,
       MATCHING_POLICY,
     ],
     others: [
       {
         name: 'phase',
-        label: 'Begins',
+        label: 'Initial phase',
         value: isOpen ? 'continuous' : 'closed',
         options: [
           ['continuous', 'Trading'],
-          ['opening-auction', 'In an auction'],
+          ['opening-auction', 'In auction'],
           ['closed', 'Closed'],
         ],
       },

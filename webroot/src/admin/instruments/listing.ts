@@ -5,10 +5,10 @@ import { filled, type Limits, type Values } from '../../console/values.ts';
 import { compare, decimal, trimmed } from '../../format/decimal.ts';
 
 export const LIMIT_LABELS = {
-  maxOrderQuantity: 'Quantity of an order',
-  maxOrderValue: 'Value of an order',
+  maxOrderQuantity: 'Order quantity',
+  maxOrderValue: 'Order value',
   maxPosition: 'Position',
-  maxDayVolume: 'Volume per day',
+  maxDayVolume: 'Daily volume',
 };
 
 /** The parts of a listing that already exist at the exchange. */
@@ -31,7 +31,7 @@ export function stepsOf(values: Values, { assets, instrument, limits = {} }: Lis
   const base = values.base || symbol;
   const asset = (name: string, decimals: number): Step => ({
     kind: 'asset',
-    title: `Add the asset ${name}`,
+    title: `Add asset ${name}`,
     body: { symbol: name, decimals },
     isDone: assets.includes(name),
   });
@@ -46,13 +46,13 @@ export function stepsOf(values: Values, { assets, instrument, limits = {} }: Lis
     { kind: 'instrument', title: `List ${symbol}`, body: filled(terms), isDone: instrument !== undefined },
     {
       kind: 'limits',
-      title: 'Set its limits',
+      title: 'Set limits',
       body: Object.fromEntries(wanted),
       isDone: instrument !== undefined && wanted.every(([name, limit]) => isSame(limit, limits[name] ?? null)),
     },
     ...(phase === 'closed'
       ? []
-      : [{ kind: 'phase', title: 'Open it', body: { phase }, isDone: instrument?.phase === phase } as const]),
+      : [{ kind: 'phase', title: 'Open for trading', body: { phase }, isDone: instrument?.phase === phase } as const]),
   ];
 }
 

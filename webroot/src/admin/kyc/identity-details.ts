@@ -29,22 +29,22 @@ export async function identityDetails(account: number): Promise<unknown> {
   const decisions =
     verification === 'verified'
       ? [
-          decide('Suspend', 'suspended', refusal('For the audit log. Open orders stay.')),
+          decide('Suspend', 'suspended', refusal('Recorded in the audit log. Open orders are not cancelled.')),
           decide('Change name', 'verified', {
-            title: `Change the legal name of ${user}`,
-            text: 'Withdrawals are paid to this name. Ask for a document that proves it.',
+            title: `Change legal name for ${user}`,
+            text: 'Withdrawals are paid to this name. Ask for a supporting document.',
             inputs: [{ name: 'legalName', label: 'Legal name', value: legalName }],
           }),
         ]
       : [
-          decide('Verify', 'verified', { text: 'The account can then trade and withdraw.' }),
-          decide('Reject', 'rejected', refusal('The user sees it, and can send other documents.')),
+          decide('Verify', 'verified', { text: 'The account will be able to trade and withdraw.' }),
+          decide('Reject', 'rejected', refusal('Shown to the user, who can then submit new documents.')),
         ];
   const files = documents.map(
     (paper) =>
       html`<div class="console-buttons">
         <span class="gap"
-          >${wordText(paper.type)}, ${paper.country}${paper.expires && `, until ${paper.expires}`}<br /><span
+          >${wordText(paper.type)}, ${paper.country}${paper.expires && `, expires ${paper.expires}`}<br /><span
             class="quiet"
             >${paper.fileName}</span
           ></span
@@ -71,7 +71,7 @@ async function view(path: `/v1/verifications/${number}`, { fileName, sha256 }: K
   const file = new Blob([fromBase64(content)], { type: 'application/octet-stream' });
   const shown = await pictureOf(file, fileName).catch(
     () =>
-      `This file is no PNG or JPEG of up to ${MAX_MEGAPIXELS} megapixels. A stranger has sent it, so open it with care.`,
+      `Only PNG and JPEG files of up to ${MAX_MEGAPIXELS} megapixels can be previewed. This file is an untrusted upload, so open it with care.`,
   );
   await openDialog(
     fileName,
@@ -86,7 +86,7 @@ async function view(path: `/v1/verifications/${number}`, { fileName, sha256 }: K
 /** Only the pixels of the file reach the page, so it cannot run a script. */
 async function pictureOf(file: Blob, ariaLabel: string): Promise<HTMLElement> {
   if ((pixelsOf(new Uint8Array(await file.arrayBuffer())) ?? Infinity) > MAX_MEGAPIXELS * 1e6) {
-    throw new RangeError('The picture is too large, or of an unknown size');
+    throw new RangeError('The image is too large, or its size is unknown');
   }
   const bitmap = await createImageBitmap(file);
   const { width, height } = bitmap;

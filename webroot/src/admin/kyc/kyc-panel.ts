@@ -18,7 +18,7 @@ const QUEUE: ListOptions<Verification> = {
   ],
   key: ({ account }) => account,
   filter: true,
-  empty: 'No account waits for a decision.',
+  empty: 'No accounts awaiting verification.',
   every: SELDOM,
   page: async () => {
     const { verifications } = await get('/v1/verifications', { limit: 1_000 });

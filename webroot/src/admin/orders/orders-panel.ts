@@ -24,7 +24,7 @@ const COLUMNS: readonly Column<Row>[] = [
   { title: 'Symbol', text: ({ symbol }) => symbol },
   { title: 'Side', text: sideOf },
   { title: 'Type', text: ({ orderType }) => wordText(orderType) },
-  { title: 'In force', text: ({ timeInForce }) => timeInForce.toUpperCase() },
+  { title: 'TIF', text: ({ timeInForce }) => timeInForce.toUpperCase() },
   amount('Quantity', ({ quantity }) => quantity, formatQuantity),
   amount('Filled', ({ filledQuantity }) => filledQuantity, formatQuantity),
   amount('Price', ({ price }) => price),
@@ -42,11 +42,11 @@ export function mount(panel: Panel): void {
       list.restart();
     };
     const list = new RemoteTable<Row>(view, {
-      label: 'Orders of an account',
+      label: 'Account orders',
       columns: COLUMNS,
       key: ({ id }) => id,
       csv: 'orders',
-      empty: 'There are no such orders. Enter the number of an account or a firm.',
+      empty: 'No orders found. Enter an account or firm number.',
       every: SELDOM,
       tools: () => [
         filterInput('Account', (account) => narrow({ account })),
@@ -89,7 +89,7 @@ function cancelButton({ id, account, side, remainingQuantity, symbol, price }: R
       }),
       action: 'Cancel order',
       danger: true,
-      done: `Order ${id} is cancelled.`,
+      done: `Order ${id} cancelled.`,
       submit: () => change('DELETE', `/v1/accounts/${account}/orders/${id}`),
     },
     'Cancel',

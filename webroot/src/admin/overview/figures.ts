@@ -35,10 +35,10 @@ export function healthOf({
 }: Pick<Schema<'SystemMap'>, 'processes' | 'exchange' | 'servers' | 'safe'>): { text: string; isGood: boolean } {
   const unready = processes.filter(({ state }) => state !== 'ready');
   const fault = [
-    !exchange.some(({ leader }) => leader) && 'No leader of the exchange answers',
+    !exchange.some(({ leader }) => leader) && 'The exchange leader is not responding',
     ...servers.map(({ name, up }) => !up && `${name} is down`),
     unready.length > 0 && `${unready.length} of ${processes.length} processes not ready`,
-    processes.length > 1 && !safe && 'Some data has no copy',
+    processes.length > 1 && !safe && 'Some data is not replicated',
   ].find(Boolean);
   const good = processes.length === 1 ? 'The process is ready' : `All ${processes.length} processes are ready`;
   return { text: fault || good, isGood: !fault };

@@ -27,8 +27,8 @@ const EVERY = 5_000;
 const RISK_EVERY = 600_000;
 const RISKIEST = 3;
 
-const NO_ANSWER = { text: 'The processes do not answer', isGood: false };
-const STANDINGS = { continuous: 'Trading', auction: 'In an auction', halted: 'Halted', closed: 'Closed' };
+const NO_ANSWER = { text: 'Processes are not responding', isGood: false };
+const STANDINGS = { continuous: 'Trading', auction: 'In auction', halted: 'Halted', closed: 'Closed' };
 
 type Business = Awaited<ReturnType<typeof readBusiness>>;
 type Target = readonly [type: string, filter?: Values];
@@ -141,7 +141,7 @@ class Overview {
   private members({ counts: { verifications, traders, accounts, firms } }: Business): unknown {
     return card(
       'Members',
-      this.queue('To verify', verifications, ['kyc']),
+      this.queue('Pending verification', verifications, ['kyc']),
       this.figure('Traders', amount(traders), ['users']),
       this.figure('Open accounts', amount(accounts.open), ['users']),
       this.figure('Firms', amount(firms), ['firms']),
@@ -157,11 +157,11 @@ class Overview {
       return isShown ? this.queue(label, queue, ['approvals', filter], moneyText(queue.sums)) : nothing;
     };
     return card(
-      'Money that waits',
+      'Pending transfers',
       row('Withdrawals to approve', { type: 'withdrawal', status: 'requested' }),
       row('Deposits to approve', { type: 'deposit', status: 'requested' }),
       row('Approved, not sent', { status: 'approved' }),
-      row('With the bank', { status: 'sent' }),
+      row('Sent to bank', { status: 'sent' }),
       proposals ? this.queue('Proposals', proposals, ['proposals']) : this.figure('Proposals', '–', ['proposals']),
       market.withdrawalsFrozen ? this.figure('All withdrawals', badge('frozen'), ['day']) : nothing,
     );
@@ -179,11 +179,11 @@ class Overview {
       'Risk',
       this.figure('Kill switches engaged', amount(accounts.killed, 'down'), restricted),
       lends()
-        ? this.figure('Short of margin', amount(accounts.undermargined, 'down'), ['risk', { show: 'margin' }])
+        ? this.figure('Margin shortfalls', amount(accounts.undermargined, 'down'), ['risk', { show: 'margin' }])
         : nothing,
       this.figure('Withdrawals frozen', amount(accounts.withdrawalsFrozen, 'warn'), restricted),
       ranking?.length
-        ? html`<p class="overview-note">Largest possible losses at ${formatClock(this.risksTime).slice(0, 5)}</p>
+        ? html`<p class="overview-note">Largest potential losses at ${formatClock(this.risksTime).slice(0, 5)}</p>
             ${ranking}`
         : nothing,
     );
@@ -200,7 +200,8 @@ class Overview {
   private system(): unknown {
     const { health } = this;
     const state =
-      health && html`<span class="badge ${health.isGood ? 'up' : 'down'}">${health.isGood ? 'Good' : 'Fault'}</span>`;
+      health &&
+      html`<span class="badge ${health.isGood ? 'up' : 'down'}">${health.isGood ? 'Healthy' : 'Degraded'}</span>`;
     const line = this.hasServers ? this.figure(health?.text ?? 'Processes', state, ['cluster']) : nothing;
     const ofServers = this.hasServers && { latency: 'Latency', queues: 'Queues', configuration: 'Configuration' };
     return card(

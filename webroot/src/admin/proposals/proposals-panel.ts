@@ -20,7 +20,7 @@ const SHOWN = ['open', 'all'].map((value) => ({ value, label: wordText(value) })
 const COLUMNS: readonly Column<Proposal>[] = [
   { title: 'Time', text: ({ creationTime }) => timeText(creationTime) },
   { title: 'Proposer', text: ({ proposer }) => proposer },
-  { title: 'Call', text: ({ method, path }) => `${method} ${path}` },
+  { title: 'Request', text: ({ method, path }) => `${method} ${path}` },
   { title: 'Fields', text: ({ body }) => fieldsText(body ?? {}), wrap: true },
   { title: 'Impact', text: (proposal) => impact(proposal).join(' '), cell: warnings, wrap: true },
   badgeColumn('Status', ({ status }) => status),
@@ -37,11 +37,11 @@ export function mount(panel: Panel): void {
       list.restart();
     };
     const list = new RemoteTable<Proposal>(view, {
-      label: 'Proposals of operators',
+      label: 'Operator proposals',
       columns: COLUMNS,
       key: ({ id }) => id,
       csv: 'proposals',
-      empty: 'There are no such proposals.',
+      empty: 'No proposals found.',
       every: SELDOM,
       tools: () => segments({ label: 'Status', options: SHOWN, value: show, change: choose }),
       page: async (after) => {
@@ -60,7 +60,7 @@ function impact({ payout, shortfalls = [] }: Proposal): readonly string[] {
     ? [
         `Maximum payout: ${money(payout.maximum, payout.asset)} (${money(payout.current, payout.asset)} for current holdings).`,
       ]
-    : shortfalls.map(({ account, asset, amount }) => `Shortfall: account ${account} lacks ${money(amount, asset)}.`);
+    : shortfalls.map(({ account, asset, amount }) => `Shortfall: ${money(amount, asset)} in account ${account}.`);
 }
 
 function warnings(proposal: Proposal): unknown {
@@ -71,10 +71,10 @@ function buttons(proposal: Proposal): unknown {
   const { id, proposer, method, path, body, worstCase, transfer, trade } = proposal;
   const call = facts({
     Proposer: proposer,
-    Call: `${method} ${path}`,
+    Request: `${method} ${path}`,
     Fields: fieldsText(body ?? {}) || undefined,
     Before: fieldsText(proposal.facts ?? {}) || undefined,
-    'At worst': worstCase && `It can ${worstCase}.`,
+    'Worst case': worstCase && `It can ${worstCase}.`,
     Transfer:
       transfer &&
       `${transfer.type} of ${formatAmount(transfer.amount, transfer.asset)} ${transfer.asset}, account ${transfer.account}`,
@@ -88,10 +88,15 @@ function buttons(proposal: Proposal): unknown {
   });
   const approval: Form = {
     title: `Approve proposal ${id}`,
-    text: [text, html`<p>The call is executed at once. Ask the proposer if you do not know of it.</p>`],
+    text: [
+      text,
+      html`<p>
+        The request will be executed immediately. If you were not expecting it, check with the proposer first.
+      </p>`,
+    ],
     action: 'Approve',
     danger: true,
-    done: `Proposal ${id} is executed.`,
+    done: `Proposal ${id} executed.`,
     submit: () => change('POST', `/v1/proposals/${id}/approval`),
     next: ({ answer = {} }: Proposal) => {
       const secrets = Object.entries(answer).filter(([name]) => /password|secret/i.test(name));
@@ -101,5 +106,5 @@ function buttons(proposal: Proposal): unknown {
   };
   return proposer === trading.session.user
     ? formButton(refusal('Withdraw'))
-    : html`${formButton(approval)} ${formButton(refusal('Refuse'))}`;
+    : html`${formButton(approval)} ${formButton(refusal('Reject'))}`;
 }

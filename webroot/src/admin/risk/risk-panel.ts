@@ -76,7 +76,7 @@ function ranking(view: ConsoleView): DetailedList<Row<Schema<'AccountRisk'>>> {
     columns: [
       { title: 'Account', text: ({ account }) => String(account), numeric: true },
       amountColumn(
-        'Possible loss',
+        'Potential loss',
         ({ risk }) => risk,
         () => currency,
       ),
@@ -103,12 +103,12 @@ function ranking(view: ConsoleView): DetailedList<Row<Schema<'AccountRisk'>>> {
       numberColumn('Orders', ({ openOrders }) => openOrders),
     ],
     csv: 'risk',
-    empty: 'No account holds or bids for anything.',
+    empty: 'No accounts with positions or open buy orders.',
     tools: () => [filterInput('Currency', valueIn), html`<span class="quiet">${note}</span>`],
     page: async () => {
       const answer = await get('/v1/reports/live/accounts', { asset, limit: 100 });
       currency = answer.asset;
-      note = `In ${answer.asset}, if all buys fill and prices fall by their range of the last hour`;
+      note = `In ${answer.asset}, assuming all buy orders fill and prices fall by the last hour’s range`;
       return { rows: answer.accounts };
     },
   });
@@ -143,10 +143,10 @@ function borrowers(view: ConsoleView): DetailedList<Row<Schema<'Borrower'>>> {
   ];
   return new DetailedList<Row<Schema<'Borrower'>>>(view, {
     ...OF_ACCOUNT,
-    label: 'Accounts that have borrowed',
+    label: 'Accounts with loans',
     columns: columns.filter(({ title }) => lends() || !['State', 'Maintenance', 'Credit limit'].includes(title)),
     csv: 'margin',
-    empty: 'No account has borrowed.',
+    empty: 'No outstanding loans.',
     every: SELDOM,
     page: async () => ({ rows: (await get('/v1/margin', { limit: 500 })).accounts }),
   });
@@ -159,7 +159,7 @@ function pool(view: ConsoleView): RemoteTable<Schema<'LentAsset'>> {
     columns: [
       { title: 'Asset', text: ({ asset }) => asset },
       amountColumn(
-        'Own',
+        'Owned',
         ({ own }) => own,
         ({ asset }) => asset,
       ),
@@ -177,7 +177,7 @@ function pool(view: ConsoleView): RemoteTable<Schema<'LentAsset'>> {
     key: ({ asset }) => asset,
     filter: true,
     csv: 'lending-pool',
-    empty: 'The exchange has nothing to lend. A deposit to account 0 changes that.',
+    empty: 'The lending pool is empty. Deposit to account 0 to fund it.',
     every: SELDOM,
     tools: () => ifOperator(formButton(depositForm(0))),
     page: async () => ({ rows: (await get('/v1/margin', { limit: 1 })).assets }),
@@ -203,7 +203,7 @@ function restricted(view: ConsoleView): DetailedList<Row<Schema<'RestrictedAccou
     ],
     filter: true,
     csv: 'restricted-accounts',
-    empty: 'No account has a kill switch engaged, frozen withdrawals or too little margin.',
+    empty: 'No accounts with an engaged kill switch, frozen withdrawals or a margin shortfall.',
     page: async (after) => {
       const { accounts, next } = await get('/v1/restrictedAccounts', { after, limit: 500 });
       return { rows: accounts, next };

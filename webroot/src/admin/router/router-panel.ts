@@ -66,12 +66,12 @@ function venues(view: ConsoleView, symbol: Value<string>): HTMLElement {
       badgeColumn('Access', ({ access }) => access),
       numberColumn('Bid', ({ bid }) => bid?.price),
       numberColumn('Ask', ({ ask }) => ask?.price),
-      numberColumn('Fee in bps', ({ feeBps }) => feeBps),
-      numberColumn('Age in ms', ({ ageMicros }) => millis(ageMicros)),
-      numberColumn('Round trip in ms', ({ latencyMicros }) => millis(latencyMicros)),
+      numberColumn('Fee (bps)', ({ feeBps }) => feeBps),
+      numberColumn('Age (ms)', ({ ageMicros }) => millis(ageMicros)),
+      numberColumn('Round trip (ms)', ({ latencyMicros }) => millis(latencyMicros)),
     ],
     key: ({ venue }) => venue,
-    empty: 'Nothing is listed.',
+    empty: 'No instruments listed.',
     every: OFTEN,
     tools: () => symbolInput(symbol, () => list.restart()),
     page: async () => {
@@ -99,7 +99,7 @@ function globalBook(view: ConsoleView, symbol: Value<string>): HTMLElement {
       { title: 'Ask venue', text: ({ ask }) => wordText(ask?.venue ?? '') },
     ],
     key: ({ place }) => place,
-    empty: 'No venue has an order.',
+    empty: 'No orders on any venue.',
     every: OFTEN,
     tools: () => symbolInput(symbol, () => list.restart()),
     page: async () => {
@@ -130,7 +130,7 @@ function parentOrders(view: ConsoleView): HTMLElement {
     ],
     key: ({ id }) => id,
     csv: 'parent-orders',
-    empty: 'There are no such orders. Enter the number of an account or a firm.',
+    empty: 'No orders found. Enter an account or firm number.',
     tools: () => [
       filterInput('Account', (account) => narrow({ account })),
       segments({ label: 'Status', options: STATUSES, value: filter.status, change: (status) => narrow({ status }) }),
@@ -164,7 +164,7 @@ async function details({ id }: Parent): Promise<unknown> {
     Limit: order.price && formatDecimal(order.price),
     'Average price': order.averagePrice && formatAverage(order.averagePrice),
     End: timeText(order.endTime),
-    Decisions: `${formatPlain(order.decisions, 0)}${after > 0 ? `, the last ${DECISIONS} below` : ''}`,
+    Decisions: `${formatPlain(order.decisions, 0)}${after > 0 ? `, latest ${DECISIONS} shown` : ''}`,
   });
   return [section('Order', state), [...decisions].reverse().map(decisionSection)];
 }
@@ -178,5 +178,5 @@ function decisionSection({ number, time, children, results, verified }: Schema<'
     </p>`;
   });
   const record = facts({ Time: timeText(time), Record: badge(verified ? 'verified' : 'failed') });
-  return section(`Decision ${number}`, [record, sent.length > 0 ? sent : html`<p>No venue had a price.</p>`]);
+  return section(`Decision ${number}`, [record, sent.length > 0 ? sent : html`<p>No venue was quoting.</p>`]);
 }

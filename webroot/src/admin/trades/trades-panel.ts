@@ -14,7 +14,7 @@ import type { Panel } from '../../workspace/panel.ts';
 
 type Row = Schema<'ReportedTrade'>;
 
-const REASON: Input = { name: 'reason', label: 'Reason', hint: 'Both sides see it. Up to 80 characters.' };
+const REASON: Input = { name: 'reason', label: 'Reason', hint: 'Visible to both counterparties. Up to 80 characters.' };
 
 const COLUMNS: readonly Column<Row>[] = [
   { title: 'Time', text: ({ time }) => timeText(time) },
@@ -34,7 +34,7 @@ const COLUMNS: readonly Column<Row>[] = [
 
 const FIND: Form = {
   title: 'Find a trade',
-  inputs: [{ name: 'execution', label: 'Execution', hint: 'The id that a trader has. In FIX, it is the ExecID.' }],
+  inputs: [{ name: 'execution', label: 'Execution', hint: 'The execution ID reported to the trader (ExecID in FIX).' }],
   action: 'Find',
   submit: ({ execution = '' }) => get(`/v1/trades/${encodeURIComponent(execution)}`),
   next: (trade: WholeTrade) =>
@@ -56,16 +56,16 @@ export function mount(panel: Panel): void {
       list.rows.restart();
     };
     const list = new DetailedList<Row>(view, {
-      label: 'Executions of all accounts',
+      label: 'All executions',
       columns: COLUMNS,
       key: ({ sequence }) => String(sequence),
       csv: 'trades',
-      empty: 'There are no such trades.',
+      empty: 'No trades found.',
       tools: () => [
         filterInput('Account', (account) => narrow({ account })),
         filterInput('Symbol', (symbol) => narrow({ symbol })),
         filterInput('Day', (day) => narrow({ day }), 'date'),
-        formButton(FIND, 'Find by id'),
+        formButton(FIND, 'Find by ID'),
       ],
       page: async (after) => {
         const { day, ...named } = filter;
@@ -83,12 +83,15 @@ function details(trade: WholeTrade): unknown {
   const { match, revision, status, buyer } = trade;
   const path = `/v1/trades/${buyer.executionId}` as const;
   const cancellation: Form = {
-    title: `Cancel trade ${match}`,
-    text: [tradeFacts(trade), html`<p>Both sides get back what they gave, and their fees. This cannot be undone.</p>`],
+    title: `Bust trade ${match}`,
+    text: [
+      tradeFacts(trade),
+      html`<p>The trade is reversed for both counterparties, and fees are refunded. This cannot be undone.</p>`,
+    ],
     inputs: [REASON],
-    action: 'Cancel trade',
+    action: 'Bust trade',
     danger: true,
-    done: `Trade ${match} is cancelled.`,
+    done: `Trade ${match} busted.`,
     submit: (values) => change('POST', `${path}/cancellation`, { ...values, revision }),
   };
   const correction: Form = {
@@ -101,17 +104,17 @@ function details(trade: WholeTrade): unknown {
         type: 'number',
         label: 'Quantity',
         value: buyer.quantity,
-        hint: 'At most the matched quantity.',
+        hint: 'Cannot exceed the matched quantity.',
       },
       REASON,
     ],
     action: 'Correct',
     danger: true,
-    done: `Trade ${match} is corrected.`,
+    done: `Trade ${match} corrected.`,
     submit: (values) => change('POST', `${path}/correction`, { ...values, revision }),
   };
   return section(
-    'Both sides',
+    'Counterparties',
     tradeFacts(trade),
     ...(status === 'cancelled' ? [] : [formButton(correction), formButton(cancellation)]),
   );

@@ -15,10 +15,10 @@ import { marginSection } from './margin-section.ts';
 const LIMITS = {
   maxOpenOrders: 'Open orders',
   maxOrdersPerSecond: 'Orders per second',
-  maxOrderLots: 'Lots of an order',
-  maxOrderUnits: 'Order value in smallest units',
-  maxPositionLots: 'Lots of a position',
-  maxDayLots: 'Lots per day',
+  maxOrderLots: 'Order size (lots)',
+  maxOrderUnits: 'Order value (minor units)',
+  maxPositionLots: 'Position size (lots)',
+  maxDayLots: 'Daily volume (lots)',
 };
 
 /** The state, identity, risk limits and balances of an account. */
@@ -36,8 +36,8 @@ export async function accountDetails(account: number): Promise<unknown> {
     ? []
     : await Promise.all([identityDetails(account), get('/v1/positions', { account }), destinationsOf(account)]);
   const killSwitch: Form = {
-    title: `Kill switch of ${subject}`,
-    text: `The kill switch cancels all orders of the ${isFirm ? 'firm’s accounts' : 'account'}, and rejects new orders and withdrawals.`,
+    title: `Kill switch for ${subject}`,
+    text: `The kill switch cancels all orders in the ${isFirm ? 'firm’s accounts' : 'account'}, and blocks new orders and withdrawals.`,
     action: killed ? 'Release kill switch' : 'Engage kill switch',
     danger: !killed,
     submit: () => change('PUT', `${path}/killSwitch`, { engaged: !killed }),
@@ -89,8 +89,8 @@ function positionsOf({ positions, totals }: Portfolio): unknown {
       `${formatQuantity(quantity)}, worth ${formatAmount(value, asset)} ${asset}`,
     ]);
   const sums = totals.flatMap(({ asset, equity, dayProfit }) => [
-    [`Equity in ${asset}`, formatAmount(equity, asset)],
-    [`Profit today in ${asset}`, formatAmount(dayProfit, asset)],
+    [`Equity (${asset})`, formatAmount(equity, asset)],
+    [`Day P&L (${asset})`, formatAmount(dayProfit, asset)],
   ]);
   return section('Positions', held.length > 0 ? facts([...sums, ...held]) : 'None');
 }
@@ -101,5 +101,5 @@ async function destinationsOf(account: number): Promise<unknown> {
   const payees = answer?.destinations.map(
     (each) => html`<p>${each.label} <span class="quiet">${destinationText(each)}</span></p>`,
   );
-  return section('Destinations', payees === undefined ? 'Not available now' : payees.length > 0 ? payees : 'None');
+  return section('Destinations', payees === undefined ? 'Currently unavailable' : payees.length > 0 ? payees : 'None');
 }

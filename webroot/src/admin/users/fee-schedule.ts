@@ -11,37 +11,37 @@ export function feeSection(account: number, schedule: Schema<'FeeSchedule'> = {}
   const { source, makerFeeBps = 0, takerFeeBps = 0, minimumFee, feePerShare, minimumAsset } = schedule;
   const path = `/v1/accounts/${account}/fees` as const;
   const set: Form = {
-    title: `Fee schedule of account ${account}`,
-    text: 'The schedule applies to new orders in all instruments, instead of their fees.',
+    title: `Fee schedule for account ${account}`,
+    text: 'This schedule overrides instrument fees for all new orders.',
     inputs: [
       {
         name: 'makerFeeBps',
-        label: 'Maker in bps',
+        label: 'Maker fee (bps)',
         type: 'number',
         value: String(makerFeeBps),
-        hint: 'Below 0 is a rebate.',
+        hint: 'A negative value is a rebate.',
       },
-      { name: 'takerFeeBps', label: 'Taker in bps', type: 'number', value: String(takerFeeBps) },
-      { name: 'minimumFee', label: 'Minimum of an order', type: 'number', value: minimumFee, optional: true },
+      { name: 'takerFeeBps', label: 'Taker fee (bps)', type: 'number', value: String(takerFeeBps) },
+      { name: 'minimumFee', label: 'Minimum per order', type: 'number', value: minimumFee, optional: true },
       { name: 'feePerShare', label: 'Fee per share', type: 'number', value: feePerShare, optional: true },
-      { name: 'minimumAsset', label: 'Currency of the minimum', value: minimumAsset, optional: true },
+      { name: 'minimumAsset', label: 'Minimum fee currency', value: minimumAsset, optional: true },
     ],
     action: 'Set fees',
     submit: (values) => change('PUT', path, filled(values)),
   };
   const remove: Form = {
-    title: `Remove the fee schedule of account ${account}`,
-    text: 'New orders then pay the schedule of the firm, or the fees of their instrument.',
+    title: `Remove fee schedule for account ${account}`,
+    text: 'New orders will use the firm’s fee schedule, if any, or the instrument’s fees.',
     action: 'Remove fees',
     submit: () => change('DELETE', path),
   };
   const content =
     source === undefined
-      ? 'Those of the instruments'
+      ? 'Instrument fees'
       : facts({
-          Schedule: source === 'own' ? 'Its own' : 'That of its firm',
-          'Maker in bps': formatDecimal(String(makerFeeBps)),
-          'Taker in bps': formatDecimal(String(takerFeeBps)),
+          Schedule: source === 'own' ? 'Account-specific' : 'Inherited from firm',
+          'Maker fee (bps)': formatDecimal(String(makerFeeBps)),
+          'Taker fee (bps)': formatDecimal(String(takerFeeBps)),
           Minimum: minimumFee && `${formatAmount(minimumFee, minimumAsset)} ${minimumAsset}`,
           'Per share': feePerShare && `${formatQuantity(feePerShare)} ${minimumAsset}`,
         });

@@ -12,8 +12,8 @@ import { lends } from '../../offered.ts';
 export function marginSection(account: number, margin: Margin | undefined, positions: readonly Position[]): unknown {
   const path = `/v1/accounts/${account}` as const;
   const limit: Form = {
-    title: `Credit of account ${account}`,
-    text: 'The account can borrow money, shares and coins up to this value. A lower limit cancels its newest orders that borrow, and leaves its positions.',
+    title: `Credit limit for account ${account}`,
+    text: 'The account can borrow cash, shares and coins up to this value. Lowering the limit cancels its most recent margin orders, but does not close positions.',
     inputs: [
       { name: 'asset', label: 'Currency', value: margin?.asset ?? 'USD' },
       {
@@ -21,11 +21,11 @@ export function marginSection(account: number, margin: Margin | undefined, posit
         label: 'Limit',
         type: 'number',
         value: margin?.creditLimit,
-        hint: '0 allows no new loan.',
+        hint: 'Enter 0 to block new loans.',
       },
     ],
     action: 'Set credit limit',
-    done: 'The limit is set.',
+    done: 'Credit limit updated.',
     submit: (values) => change('PUT', `${path}/creditLimit`, values),
   };
   if (!showsMargin(margin)) {
@@ -35,18 +35,18 @@ export function marginSection(account: number, margin: Margin | undefined, posit
     .filter(({ quantity }) => !isZero(quantity))
     .map(({ symbol, quantity }) => [symbol, `${symbol}: ${formatQuantity(quantity)}`] as const);
   const funding = lends()
-    ? 'What the account cannot pay is a loss of the exchange.'
+    ? 'The exchange absorbs any loss that the account cannot cover.'
     : 'A buy-in spends only the account’s own cash.';
   const liquidation: Form = {
     title: `Liquidate account ${account}`,
-    text: `This closes the position as far as it can trade immediately, and cancels the account’s other orders for it. ${funding}`,
+    text: `This closes as much of the position as can be filled immediately, and cancels the account’s other orders in the instrument. ${funding}`,
     inputs: [
       { name: 'symbol', label: 'Position', options },
-      { name: 'price', label: 'Limit', type: 'number', hint: 'The worst price at which it may trade.' },
+      { name: 'price', label: 'Limit', type: 'number', hint: 'The worst acceptable price.' },
     ],
     action: 'Liquidate',
     danger: true,
-    done: 'The order has traded.',
+    done: 'Liquidation order executed.',
     submit: (values) => change('POST', `${path}/liquidation`, values),
   };
   return section(

@@ -11,14 +11,14 @@ const PAGE = 100;
 export function attachForm(given: { readonly user?: string; readonly account?: number }): Form {
   return {
     title: given.user ? `Attach an account to ${given.user}` : `Attach a user to account ${given.account}`,
-    text: 'For an account whose user was lost. Make sure who is asking, because the user gets all its money and orders.',
+    text: 'Use this if an account has lost its user. Verify the requester’s identity first, because the user gains control of all its funds and orders.',
     inputs: [
       given.user ? { name: 'account', label: 'Account' } : { name: 'user', label: 'User' },
       { name: 'legalName', label: 'Legal name' },
     ],
     action: 'Attach account',
     danger: true,
-    done: 'The account is attached.',
+    done: 'Account attached.',
     submit: ({ user = given.user ?? '', account = given.account, legalName }) =>
       change('PUT', `/v1/users/${encodeURIComponent(user)}/account`, { account: Number(account), legalName }),
   };
@@ -38,7 +38,7 @@ export async function showUnattached(after = ''): Promise<void> {
       </div>`;
     });
     return html`<div class="stack console-form">
-      ${rows.length > 0 ? rows : html`<p>Each account has a user.</p>`}
+      ${rows.length > 0 ? rows : html`<p>Every account has a user.</p>`}
       ${next && html`<div class="actions">${button('Next page', 'Next page', () => showUnattached(next))}</div>`}
     </div>`;
   });

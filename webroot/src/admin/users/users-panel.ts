@@ -30,11 +30,16 @@ const NEW_USER: Form = {
   title: 'New user',
   inputs: [
     { name: 'user', label: 'Name' },
-    { name: 'password', label: 'Password', type: 'password', hint: '12 characters or more, and not a common password' },
+    {
+      name: 'password',
+      label: 'Password',
+      type: 'password',
+      hint: 'At least 12 characters. Common passwords are not allowed.',
+    },
     { name: 'role', label: 'Role', options: USERS },
   ],
   action: 'Create user',
-  done: 'The user can sign in now.',
+  done: 'User created.',
   submit: (values) => change('POST', '/v1/users', values),
 };
 
@@ -51,7 +56,7 @@ export function mount(panel: Panel): void {
       columns: COLUMNS,
       key: ({ user }) => user,
       csv: 'users',
-      empty: 'No user has this name, role or account.',
+      empty: 'No users match this name, role or account.',
       tools: () => [
         filterInput('Find user', find),
         ifOperator(formButton(NEW_USER)),
@@ -89,10 +94,10 @@ async function details({ user: name }: User): Promise<unknown> {
       </div>`,
   );
   const access = facts({
-    ...(user.signInName && { 'Signs in as': user.signInName }),
+    ...(user.signInName && { 'Login name': user.signInName }),
     Role: wordText(user.role),
     Status: badge(statusOf(user)),
-    'Second factor': user.secondFactor ? 'Yes' : 'No',
+    '2FA': user.secondFactor ? 'Yes' : 'No',
     Sessions: user.sessions,
   });
   return [
@@ -108,53 +113,53 @@ function accessForms(
 ): readonly Form[] {
   const toggle = enabled ? 'Disable' : 'Enable';
   const newRole: Form = {
-    title: `Role of ${user}`,
-    text: 'All sessions of the user end, and all keys are revoked.',
+    title: `Role for ${user}`,
+    text: 'This ends all of the user’s sessions and revokes their API keys.',
     inputs: [{ name: 'role', label: 'Role', options: USERS, value: role }],
     action: 'Change role',
     submit: (values) => change('PUT', `${path}/role`, values),
   };
   const resetFactor: Form = {
-    title: `Reset the second factor of ${user}`,
-    text: 'Make sure who is asking, because the password alone will sign in. All sessions end, and all keys are revoked.',
-    action: 'Reset second factor',
+    title: `Reset 2FA for ${user}`,
+    text: 'Verify the requester’s identity first, because the password alone will be enough to log in. This ends all sessions and revokes all API keys.',
+    action: 'Reset 2FA',
     danger: true,
     submit: () => change('DELETE', `${path}/secondFactor`),
   };
   const detach: Form = {
     title: `Detach account ${account} from ${user}`,
-    text: 'For an account that was attached to the wrong user. Its money and orders stay, and wait for another user.',
+    text: 'Use this if the account was attached to the wrong user. It keeps its balances and orders, and can be attached to another user.',
     action: 'Detach account',
-    done: 'The account is detached.',
+    done: 'Account detached.',
     danger: true,
     submit: () => change('DELETE', `${path}/account`),
   };
   return [
     {
       title: `${toggle} ${user}`,
-      text: 'A disabled user can neither sign in nor use keys. Open orders stay.',
+      text: 'A disabled user cannot log in or use API keys. Open orders are not cancelled.',
       inputs: [{ name: 'reason', label: 'Reason', optional: !enabled }],
       action: toggle,
       danger: enabled,
       submit: (values) => change('PUT', path, { enabled: !enabled, ...filled(values) }),
     },
     {
-      title: `End the sessions of ${user}`,
-      text: 'The user must sign in again. Keys and orders stay.',
+      title: `End sessions for ${user}`,
+      text: 'The user will have to log in again. API keys and orders are not affected.',
       action: 'End sessions',
       danger: true,
       submit: () => change('DELETE', `${path}/sessions`),
     },
     {
-      title: `Reset the password of ${user}`,
-      text: 'All sessions of the user end.',
+      title: `Reset password for ${user}`,
+      text: 'This ends all of the user’s sessions.',
       inputs: [
         {
           name: 'newPassword',
           label: 'New password',
           type: 'password',
           optional: true,
-          hint: 'Empty gives a random one.',
+          hint: 'Leave blank to generate one.',
         },
         KEEP_KEYS,
       ],
@@ -163,7 +168,7 @@ function accessForms(
       submit: ({ newPassword, keepKeys }) =>
         change('PUT', `${path}/password`, filled({ newPassword, keepKeys: keepKeys === 'keep' })),
       next: ({ password }: { password?: string }) =>
-        password && showSecrets(`Password of ${user}`, { Password: password }),
+        password && showSecrets(`Password for ${user}`, { Password: password }),
     },
     ...(secondFactor ? [resetFactor] : []),
     ...(account === undefined ? [newRole] : []),
