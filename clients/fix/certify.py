@@ -235,7 +235,7 @@ class Run:
                 return
             if not (skip_others or is_routine(message)) or time.monotonic() > deadline:
                 raise Failure("received " + show(message))
-        raise Failure("the connection has ended")
+        raise Failure("the connection was closed")
 
     def matches(self, message, expected):
         captured = {}
@@ -259,16 +259,16 @@ def read_options():
     parser = argparse.ArgumentParser(description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter)
     parser.add_argument("--host", default="localhost")
     parser.add_argument("--port", type=int, default=9878)
-    parser.add_argument("--tls", action="store_true", help="SSL_CERT_FILE can name a certificate to trust")
-    parser.add_argument("--symbol", required=True, help="an instrument with bids and offers of other accounts")
+    parser.add_argument("--tls", action="store_true", help="use TLS; set SSL_CERT_FILE to trust a custom certificate")
+    parser.add_argument("--symbol", required=True, help="an instrument with bids and offers from other accounts")
     parser.add_argument("--version", choices=BEGIN_STRINGS, help="default: both")
-    parser.add_argument("--only", default="*", metavar="PATTERN", help="names of cases, such as '14*' or 'order-*'")
-    parser.add_argument("--timeout", type=float, default=30, metavar="SECONDS", help="longest wait for a message")
-    parser.add_argument("--verbose", action="store_true", help="prints all messages")
+    parser.add_argument("--only", default="*", metavar="PATTERN", help="cases to run, such as '14*' or 'order-*'")
+    parser.add_argument("--timeout", type=float, default=30, metavar="SECONDS", help="timeout for each message")
+    parser.add_argument("--verbose", action="store_true", help="print all messages")
     options = parser.parse_args()
     options.key, options.secret = os.environ.get("BOURSE_KEY"), os.environ.get("BOURSE_SECRET")
     if not options.key or not options.secret:
-        parser.error("set BOURSE_KEY and BOURSE_SECRET to an API key with the scopes read and trade")
+        parser.error("set BOURSE_KEY and BOURSE_SECRET to an API key with the read and trade scopes")
     return options
 
 

@@ -1,4 +1,4 @@
-"""Buys after a fall below the average of the last bars, with a stop loss and a target. See docs/guides/strategies.md."""
+"""Buys dips below the moving average, with a stop loss and a profit target. See docs/guides/strategies.md."""
 
 from collections import defaultdict, deque
 

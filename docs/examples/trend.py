@@ -1,4 +1,4 @@
-"""Follows the trend: compares the average price of one minute with that of 15 minutes."""
+"""Follows the trend by comparing the 1-minute and 15-minute average prices."""
 
 INPUTS = ["average_1m", "average_15m"]
 CLASSES = ["FLAT", "UP", "DOWN"]

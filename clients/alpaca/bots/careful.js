@@ -1,4 +1,4 @@
-// Unchanged SDK of Alpaca, with its own addresses, and the few calls that the bots need done with care.
+// The unmodified Alpaca SDK with its default URLs, plus fault-tolerant helpers that the bots share.
 import { randomUUID } from 'node:crypto';
 import { Alpaca } from '@alpacahq/alpaca-trade-api';
 
@@ -11,7 +11,7 @@ const ENDED = ['filled', 'canceled', 'expired', 'rejected'];
 
 export const pause = (millis = 400) => new Promise((resolve) => setTimeout(resolve, millis));
 
-// No answer, trouble at the broker, an order that it does not know yet, or a halt.
+// No response, a server error, an order that is not visible yet, or a trading halt.
 const passes = ({ status, message }) => !status || status >= 500 || [404, 429].includes(status) || /halt/.test(message);
 
 async function patiently(call) {
@@ -28,7 +28,7 @@ async function patiently(call) {
 export const lastPrice = (symbol) => patiently(() => alpaca.marketData.getLatestPrice(symbol));
 export const refresh = ({ clientOrderId }) => patiently(() => orders.getOrderByClientOrderId({ clientOrderId }));
 
-// Alpaca takes a client order id only once, so an order can be repeated until it is known to exist.
+// Alpaca accepts each client order ID only once, so it is safe to retry until the order is confirmed.
 export async function place(terms) {
   const order = { type: 'market', clientOrderId: randomUUID(), ...terms };
   try {
@@ -50,7 +50,7 @@ export async function ended(order) {
   return order;
 }
 
-// Returns the order's final state. Status 422 means that it has ended, or that a cancel is already pending.
+// Returns the order's final state. Status 422 means that the order is closed or a cancel is already pending.
 export async function cancel(order) {
   await patiently(() => orders.deleteOrderByOrderID({ orderId: order.id })).catch((error) => {
     if (error.status !== 422) throw error;

@@ -1,4 +1,4 @@
-// Buys 10 shares, holds them under a stop for a moment, and sells them.
+// Buys 10 shares, briefly protects them with a stop, then sells them.
 import { Alpaca } from '@alpacahq/alpaca-trade-api';
 import { buy, cancel, ended, lastPrice, pause, place, sell } from './careful.js';
 
@@ -15,4 +15,4 @@ if (held > 0) {
   await orders.deleteOrderByOrderID({ orderId: stop.id }).catch(async () => (held -= filled(await cancel(stop))));
 }
 while (held > 0) held -= filled(await ended(await sell(symbol, held)));
-process.exit(); // After a cancel, a timer of the SDK would keep Node.js running.
+process.exit(); // After a cancel, an SDK timer would keep Node.js running.

@@ -4,5 +4,5 @@ import { buy, ended } from './careful.js';
 let missing = 30;
 while (missing > 0) {
   const order = await buy('AAPL', Math.min(10, missing));
-  missing -= Number((await ended(order)).filledQty); // An order can trade until it has ended.
+  missing -= Number((await ended(order)).filledQty); // An order can still fill until it reaches a final state.
 }

@@ -1,4 +1,4 @@
-// Bids for 10 shares, takes what is missing, holds them under a stop for a moment, and sells them.
+// Bids for 10 shares, buys any remainder at market, briefly protects them with a stop, then sells them.
 import { buy, cancel, ended, lastPrice, pause, place, sell } from './careful.js';
 
 const symbol = 'AAPL';
@@ -15,4 +15,4 @@ if (held > 0) {
   held -= filled(await cancel(stop));
 }
 while (held > 0) held -= filled(await ended(await sell(symbol, held)));
-process.exit(); // After a cancel, a timer of the SDK would keep Node.js running.
+process.exit(); // After a cancel, an SDK timer would keep Node.js running.

@@ -1,4 +1,4 @@
-// Buys 1: bids twice below the market, and then takes what is missing.
+// Buys 1: bids below the market twice, then buys the remainder at market.
 import { cancel, lastPrice, pause, place } from './careful.js';
 
 const price = await lastPrice();
@@ -8,6 +8,6 @@ for (const share of [0.995, 0.997]) {
   const order = await place('buy', missing, price * share);
   await pause();
   const { filled } = await cancel(order);
-  missing -= filled; // Only an order that has ended says how much has traded.
+  missing -= filled; // The filled quantity is final only once the order is closed.
 }
 if (missing >= 0.01) await place('buy', missing);

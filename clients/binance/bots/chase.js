@@ -1,4 +1,4 @@
-// Buys 1: bids twice below the market, and then takes what is missing.
+// Buys 1: bids below the market twice, then buys the remainder at market.
 import { cancel, lastPrice, pause, place, refresh } from './careful.js';
 
 const price = await lastPrice();
@@ -9,6 +9,6 @@ for (const share of [0.995, 0.997]) {
   await pause();
   const { filled } = await refresh(order);
   await cancel(order);
-  missing -= filled; // The mistake: more can trade while the cancel is on its way.
+  missing -= filled; // The mistake: more can fill while the cancel is in flight.
 }
 if (missing >= 0.01) await place('buy', missing);

@@ -1,7 +1,7 @@
-// Buys in three equal slices, and follows its position on the stream.
+// Buys in three equal slices, and tracks its position from the stream.
 import { afterFee, ended, onReport, pause, place } from './careful.js';
 
-// The total of an order only grows, so it does not matter how often and in which order we hear of it.
+// An order's cumulative quantity only grows, so duplicate and out-of-order reports are harmless.
 const filled = new Map();
 const note = (order) => filled.set(order.id, Math.max(order.filled, filled.get(order.id) ?? 0));
 await onReport(note);

@@ -1,8 +1,8 @@
-// Buys in three equal slices, and follows its position on the stream.
+// Buys in three equal slices, and tracks its position from the stream.
 import { afterFee, onReport, pause, place } from './careful.js';
 
 let position = 0;
-// The mistake: a report can come twice, or never.
+// The mistake: a report can be duplicated or lost.
 await onReport((order, traded) => (position += afterFee(traded)));
 
 for (let slice = 0; slice < 3; slice++) {

@@ -8,7 +8,7 @@ let reported = 0;
 while (bought <= 0.75) {
   if (day !== today()) {
     console.log(`Bought on ${day}: ${bought - reported}`);
-    [day, reported] = [today(), bought]; // Only the day's figure begins anew.
+    [day, reported] = [today(), bought]; // Only the daily total is reset.
   }
   bought += (await ended(await place('buy', 0.25))).filled;
   await pause();

@@ -7,7 +7,7 @@ let bought = 0;
 while (bought <= 0.75) {
   if (day !== today()) {
     console.log(`Bought on ${day}: ${bought}`);
-    [day, bought] = [today(), 0]; // The mistake: a new day does not end the position.
+    [day, bought] = [today(), 0]; // The mistake: the position carries over to the next day.
   }
   bought += (await ended(await place('buy', 0.25))).filled;
   await pause();

@@ -1,5 +1,5 @@
-// Buys, and sells again.
+// Buys, then sells.
 import { afterFee, place } from './careful.js';
 
 const { filled } = await place('buy', 0.1);
-await place('sell', afterFee(filled)); // The venue has taken its fee from the coins.
+await place('sell', afterFee(filled)); // The venue deducted its fee from the coins.

@@ -1,5 +1,5 @@
-// Buys, and sells again.
+// Buys, then sells.
 import { place } from './careful.js';
 
 const { filled } = await place('buy', 0.1);
-await place('sell', filled); // The bug: the venue has taken its fee from the coins.
+await place('sell', filled); // The bug: the venue deducted its fee from the coins.

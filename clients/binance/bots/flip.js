@@ -1,4 +1,4 @@
-// Buys, and sells again with an immediate-or-cancel order that limits its slippage.
+// Buys, then sells with an immediate-or-cancel order to limit slippage.
 import { afterFee, lastPrice, pause, place } from './careful.js';
 
 let held = afterFee((await place('buy', 0.1)).filled);

@@ -1,4 +1,4 @@
-// Buys, protects the position with a stop, and begins anew when that has sold it.
+// Buys, protects the position with a stop, and starts over once it is stopped out.
 import { afterFee, ended } from './careful.js';
 import { placeOnce } from './journal.js';
 
@@ -8,7 +8,7 @@ try {
     let held = afterFee(entry.filled);
     while (held >= 0.01) {
       const stop = await placeOnce('sell', held, undefined, { stopLossPrice: 0.95 * entry.average });
-      held -= (await ended(stop)).filled; // However the stop has ended, what is left gets a new one.
+      held -= (await ended(stop)).filled; // Whatever closed the stop, protect any remaining position with a new one.
     }
   }
 } catch (error) {

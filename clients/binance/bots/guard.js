@@ -1,4 +1,4 @@
-// Buys, protects the position with a stop, and begins anew when that has sold it.
+// Buys, protects the position with a stop, and starts over once it is stopped out.
 import { afterFee, ended, pause, refresh } from './careful.js';
 import { placeOnce } from './journal.js';
 
@@ -8,7 +8,7 @@ try {
     let held = afterFee(entry.filled);
     while (held >= 0.01) {
       const stop = await placeOnce('sell', held, undefined, { stopLossPrice: 0.95 * entry.average });
-      // The mistake: a stop can also end without a trade, when a person or the venue cancels it.
+      // The mistake: a stop can also close without a fill, if a person or the venue cancels it.
       while ((await refresh(stop)).status !== 'closed') await pause();
       held = 0;
     }

@@ -1,4 +1,4 @@
-// Lets a bot survive its death. Each start takes the same steps again, and finds the orders of those that are done.
+// Crash recovery for a bot. Each restart replays the same steps, and looks up the orders that were already placed.
 import { randomUUID } from 'node:crypto';
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { find, place } from './careful.js';
@@ -6,7 +6,7 @@ import { find, place } from './careful.js';
 const FILE = 'orders.txt';
 const saved = existsSync(FILE) ? readFileSync(FILE, 'utf8').split('\n').filter(Boolean) : [];
 
-/** Places the next order, unless an earlier start has done so. Its id is on the disk before the venue hears of it. */
+/** Places the next order, unless an earlier run already did. The ID is written to disk before the order is sent. */
 export async function placeOnce(side, amount, price, params) {
   const earlier = saved.shift();
   const id = earlier ?? randomUUID();

@@ -1,4 +1,4 @@
-// Makes a market: quotes both sides, and renews the quotes.
+// Makes a market: quotes both sides and refreshes the quotes.
 import { lastPrice, pause, place } from './careful.js';
 import { exchange, SYMBOL } from './venue.js';
 

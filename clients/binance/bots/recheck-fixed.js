@@ -1,5 +1,5 @@
-// Buys once at the market. After an error, it asks for the order before it sends it again.
+// Places one market buy. After an error, it queries the order before resending it.
 import { place } from './careful.js';
 
-// It goes on asking until the request has expired and the venue's queries have caught up.
+// Keeps polling until the request has expired and the venue's queries have caught up.
 await place('buy', 0.1);

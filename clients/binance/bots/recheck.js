@@ -1,4 +1,4 @@
-// Buys once at the market. After an error, it asks for the order before it sends it again.
+// Places one market buy. After an error, it queries the order before resending it.
 import { ignoreNotFound, retry } from './careful.js';
 import { exchange, SYMBOL } from './venue.js';
 
@@ -7,5 +7,5 @@ const ask = () => exchange.fetchOrder(undefined, SYMBOL, params).catch(ignoreNot
 const send = () => exchange.createOrder(SYMBOL, 'market', 'buy', 0.1, undefined, params);
 
 let attempts = 0;
-// The mistake: an order that the venue does not know yet can still turn up.
+// The mistake: an order that is not found yet can still appear later.
 await retry(async () => (attempts++ > 0 && (await ask())) || send());

@@ -1,4 +1,4 @@
-// Keeps one bid below the market, and renews it until it is stopped.
+// Keeps one bid below the market, and refreshes it until the bot is stopped.
 import { setTimeout as sleep } from 'node:timers/promises';
 import { cancel, lastPrice, pause, place, retry } from './careful.js';
 import { exchange, SYMBOL } from './venue.js';
@@ -9,7 +9,7 @@ try {
   for (; ; await pause()) {
     const open = await retry(() => exchange.fetchOpenOrders(SYMBOL));
     for (const leftOver of open.filter(isOurs)) await cancel(leftOver);
-    if (open.some(isOurs)) continue; // The account's other orders are not our business.
+    if (open.some(isOurs)) continue; // Ignore the account's other orders.
     const bid = await place('buy', 0.1, 0.99 * (await lastPrice()), `renew-${Date.now()}`);
     await sleep(500);
     await cancel(bid);

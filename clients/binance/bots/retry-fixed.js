@@ -3,6 +3,6 @@ import { lastPrice, place } from './careful.js';
 
 const price = await lastPrice();
 for (const share of [0.99, 0.98, 0.97]) {
-  // It gives the order an id, and looks for that id until the order can no longer turn up.
+  // Assigns a client order ID, and polls for it until it is too late for the order to appear.
   await place('buy', 0.1, price * share);
 }

@@ -7,7 +7,7 @@ await onReport((order, traded) => traded && console.log(`${traded} at ${levels.g
 const price = await lastPrice();
 for (const share of [0.997, 0.995]) {
   const id = crypto.randomUUID();
-  levels.set(id, { share }); // We know the order by our own id before the venue does.
+  levels.set(id, { share }); // Track the order by its client order ID, which is known before it is sent.
   const order = await place('buy', 1, price * share, id);
   await pause();
   await cancel(order);

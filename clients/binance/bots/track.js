@@ -7,7 +7,7 @@ await onReport((order, traded) => traded && console.log(`${traded} at ${levels.g
 const price = await lastPrice();
 for (const share of [0.997, 0.995]) {
   const order = await place('buy', 1, price * share);
-  levels.set(order.id, { share }); // The mistake: a fill can arrive before the answer with this id.
+  levels.set(order.id, { share }); // The mistake: a fill can arrive before the response with this ID.
   await pause();
   await cancel(order);
 }

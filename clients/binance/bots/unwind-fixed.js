@@ -1,4 +1,4 @@
-// Buys, holds for a moment, and does not rest until it has sold again.
+// Buys, holds briefly, then retries until the position is sold.
 import { afterFee, ended, free, pause, place } from './careful.js';
 import { errors } from './venue.js';
 
@@ -6,7 +6,7 @@ const held = afterFee((await ended(await place('buy', 0.1))).filled);
 await pause();
 await place('sell', held).catch(async (error) => {
   if (!(error instanceof errors.InsufficientFunds)) throw error;
-  // The venue's balance is the truth, so we sell what is still there.
+  // The venue's balance is the source of truth, so sell whatever is left.
   const left = Math.min(held, await free('ETH'));
   if (left >= 0.01) await place('sell', left);
 });

@@ -1,4 +1,4 @@
-// Unchanged ccxt, with its own addresses and the key that the crash test gives.
+// Unmodified ccxt with its default URLs, using the API key that the crash test provides.
 
 // The class ccxt.pro.binance. Without the hundred other venues, it loads in a third of the time.
 const ccxt = import.meta.resolve('ccxt');

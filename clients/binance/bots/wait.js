@@ -1,4 +1,4 @@
-// Buys, waits until the order has ended, and sells what it has got.
+// Buys, waits for the order to close, then sells the filled quantity.
 import { afterFee, isOpen, onReport, pause, place } from './careful.js';
 
 const done = new Map();

@@ -3,7 +3,7 @@ import type { Schema } from './types.ts';
 
 type AlertList = Schema<'AlertList'>;
 
-/** The alerts of the signed-in user, which wait on the server, and the webhook that gets what fires. */
+/** Manages the current user's server-side alerts and their webhook. */
 export class Alerts {
   private readonly caller: Caller;
 
@@ -11,12 +11,12 @@ export class Alerts {
     this.caller = caller;
   }
 
-  /** Alerts, firings and webhook. If they still have the given version, the answer has nothing else. */
+  /** Returns alerts, firings and the webhook. If `version` is still current, only the version is returned. */
   async list(version?: string): Promise<AlertList> {
     return this.caller.call('GET', pathOf('/v1/alerts', { version }));
   }
 
-  /** Creates an alert with an id of your choice, or replaces the one that has it. */
+  /** Creates or replaces the alert with the given client-chosen ID. */
   async set(id: string, alert: Schema<'NewAlert'>): Promise<Schema<'Alert'>> {
     return this.caller.call('PUT', `/v1/alerts/${encodeURIComponent(id)}`, alert, { repeatable: true });
   }
@@ -25,12 +25,12 @@ export class Alerts {
     return this.caller.call('DELETE', `/v1/alerts/${encodeURIComponent(id)}`, undefined, { repeatable: true });
   }
 
-  /** Marks the firing with this number and all before it. */
+  /** Marks all firings up to and including this number as seen. */
   async markSeen(number: number): Promise<AlertList> {
     return this.caller.call('PUT', '/v1/firings/seen', { number }, { repeatable: true });
   }
 
-  /** Only this answer has the secret that signs the requests. */
+  /** Sets the webhook URL. The signing secret is returned only in this response. */
   async setWebhook(url: string): Promise<Schema<'AlertWebhook'>> {
     return this.caller.call('PUT', '/v1/webhook', { url });
   }

@@ -3,9 +3,7 @@ import type { LevelText } from './types.ts';
 const FNV_OFFSET = 0x811c9dc5;
 const FNV_PRIME = 0x01000193;
 
-/**
- * Computes the hash that the exchange's core has for these levels. docs/reference/protocol/marketdata-ws.md defines it.
- */
+/** Hashes price levels the same way as the exchange. See docs/reference/protocol/marketdata-ws.md. */
 export function bookHash(sides: readonly (readonly LevelText[])[], tickSize: string, lotSize: string): string {
   const numbers = sides.flatMap((levels) => [
     BigInt(levels.length),

@@ -53,25 +53,28 @@ type Headers = Readonly<Record<string, string>>;
 export interface Options {
   readonly user?: string;
   readonly password?: string;
-  /** Called when a sign-in or a call needs a code of the second factor. */
+  /** Called when a login or request needs a two-factor authentication (2FA) code. */
   readonly askCode?: AskCode;
-  /** A key and its secret, in place of user and password. */
+  /** An API key. Use it with `secret` instead of `user` and `password`. */
   readonly key?: string;
   readonly secret?: string;
-  /** A call is repeated for up to this number of seconds if that is safe. The default is 30. */
+  /** How long to keep retrying a request that is safe to retry, in seconds. Defaults to 30. */
   readonly timeout?: number;
-  /** Keeps the session in a cookie for `session.resume`. The page must have the origin of the server. */
+  /** Stores the session in a cookie for `session.resume`. Works only for same-origin pages. */
   readonly cookie?: boolean;
-  /** Called if the session of a user who signed in by `session.signIn` has ended. */
+  /** Called when a session started with `session.signIn` ends. */
   readonly ended?: () => void;
 }
 
 /**
- * A connection to Bourse. Sign in with `user` and `password`, or with `key` and `secret`. Without them, you can read
- * public market data.
+ * A Bourse client. Authenticate with `user` and `password`, or with an API `key` and `secret`. Public market data needs
+ * no credentials.
+ *
+ * In responses, decimals are strings and times are microseconds since the Unix epoch. Failed requests throw a
+ * `Problem`.
  */
 export class Bourse {
-  /** Signs users in and out, for pages. */
+  /** Interactive login and logout, for web apps. */
   readonly session: Session;
   readonly alerts: Alerts = new Alerts(this);
   readonly chat: Chat = new Chat(this);
@@ -85,7 +88,7 @@ export class Bourse {
   private readonly options: Options;
   private readonly clock: Clock;
 
-  /** @param url address of the server. In a browser, the default is the server of the page */
+  /** @param url the server's base URL. In a browser, it defaults to the server that served the page */
   constructor(
     url: string = globalThis.document?.baseURI ?? 'http://localhost:8080',
     options: Options = {},
@@ -110,7 +113,7 @@ export class Bourse {
     );
   }
 
-  /** Creates a demo account with play money and signs in. The server must be on this machine. */
+  /** Creates a demo account with virtual funds and logs in. The server must be on this machine. */
   static async demo(url?: string): Promise<Bourse> {
     const bourse = new Bourse(url);
     await bourse.session.signInAsDemo();
@@ -119,7 +122,7 @@ export class Bourse {
 
   // --- market data ----------------------------------------------------------------------------------
 
-  /** All instruments with the statistics of the day. */
+  /** Returns all instruments with their daily statistics. */
   async instruments(): Promise<readonly MarketInstrument[]> {
     const found: MarketInstrument[] = [];
     let after: string | undefined;
@@ -134,31 +137,31 @@ export class Bourse {
     return found;
   }
 
-  /** The order book, with up to 5 levels for each side. */
+  /** Returns the order book with up to 5 levels per side, best price first. */
   async book(symbol: string, depth = 5): Promise<OrderBook> {
     return this.call('GET', pathOf('/v1/marketdata/orderBook/L2', { symbol, depth }));
   }
 
-  /** The order book with up to 5 levels for each side: now, and after changes. A slow loop gets the newest one. */
+  /** Yields the order book (up to 5 levels per side) now and on each change. A slow consumer skips to the latest. */
   books(symbol: string, depth = 5): AsyncGenerator<OrderBook> {
     return followBooks(this, symbol, depth);
   }
 
-  /** Candles, oldest first. `query` are the parameters of GET /v1/marketdata/candles. */
+  /** Returns OHLCV bars, oldest first. `query` takes the GET /v1/marketdata/candles parameters. */
   async candles(symbol: string, query: Query = {}): Promise<readonly Candle[]> {
     const path = pathOf('/v1/marketdata/candles', { symbol, resolution: 60, ...query });
     return (await this.call('GET', path)).candles;
   }
 
-  /** Each trade once and in order: from now on, or after the trade with the id `after`. */
+  /** Yields each trade exactly once and in order, starting now or after the trade ID `after`. */
   trades(symbol: string, after?: string): AsyncGenerator<Trade> {
     return followTrades(this, symbol, after);
   }
 
   /**
-   * The items of all symbols that match a pattern such as `BANK*`. It connects again by itself. A slow loop gets only
-   * the newest state of each instrument. If other items may have been left out, it calls `missed`.
-   * Signals resume without loss, as in `signals`.
+   * Yields a channel's items for all symbols that match a pattern such as `BANK*`, reconnecting automatically. States
+   * are conflated, so a slow consumer receives only the latest state per instrument. `missed` is called if other items
+   * may have been dropped. Signals resume without loss, as in `signals`.
    */
   subscribe<C extends keyof ChannelItems>(
     channel: C,
@@ -173,39 +176,41 @@ export class Bourse {
   }
 
   /**
-   * Each signal once, also across lost connections and server restarts. Throws a `Problem` with the code
+   * Yields each signal once, resuming after disconnects and server restarts. Throws a `Problem` with the code
    * `no-longer-kept` if the cursor has expired.
    */
   signals(options: SignalOptions = {}): AsyncGenerator<Schema<'Signal'>> {
     return followSignals(channelAt(this.urlOf('/v1/analysis/stream')), this.clock, options);
   }
 
-  /** Market data for a page, with order books and trades of several instruments on one connection. */
+  /** Creates a callback-based stream of order books and trades for multiple instruments on one connection. */
   marketStream(listener: MarketStreamListener): MarketStream {
     return new MarketStream(channelAt(this.urlOf('/v1/marketdata/stream')), this.clock, listener);
   }
 
   // --- trading --------------------------------------------------------------------------------------
 
-  /** Buys at the market, or at `price` or better. `fields` are fields of POST /v1/order. */
+  /** Places a market buy, or a limit buy if `fields.price` is set. `fields` takes any POST /v1/order field. */
   async buy(symbol: string, quantity: string | number, fields: Partial<NewOrder> = {}): Promise<OrderAnswer> {
     return this.place({ symbol, side: 'buy', quantity, ...fields });
   }
 
-  /** Sells at the market, or at `price` or better. */
+  /** Places a market sell, or a limit sell if `fields.price` is set. */
   async sell(symbol: string, quantity: string | number, fields: Partial<NewOrder> = {}): Promise<OrderAnswer> {
     return this.place({ symbol, side: 'sell', quantity, ...fields });
   }
 
   /**
-   * Places an order. It is placed once, even if the connection breaks: it has a `clientOrderId`. If the error has the
-   * code `unknown-outcome`, the client has repeated it for as long as that is safe: look for the order before you send it again.
+   * Places an order. A `clientOrderId` is generated by default, which makes the automatic retries idempotent.
+   *
+   * Throws a `Problem` if the order is rejected. The code `unknown-outcome` means that it is no longer safe to retry,
+   * so check whether the order exists before resending it.
    */
   async place(order: NewOrder): Promise<OrderAnswer> {
     return this.call('POST', '/v1/order', completed(order), { repeatable: true });
   }
 
-  /** A dry run: what the order would do now. It changes nothing. */
+  /** Returns what the order would do right now, without placing it (a dry run). */
   async preview(order: NewOrder, options: CallOptions = {}): Promise<OrderPreview> {
     return this.call('POST', '/v1/orders/preview', completed(order), {
       repeatable: true,
@@ -219,48 +224,48 @@ export class Bourse {
     return (await this.call('POST', '/v1/orders/batch', { commands })).results;
   }
 
-  /** The dead man's switch: cancels all orders unless it is called again in time. 0 turns it off. */
+  /** Sets the dead man's switch, which cancels all orders unless renewed within `seconds`. 0 disables it. */
   async cancelAfter(seconds: number): Promise<Schema<'CancelTime'>> {
     return this.call('POST', '/v1/orders/cancelAfter', { seconds }, { repeatable: true });
   }
 
-  /** Changes an open order. What you leave out stays. The quantity includes the filled part. */
+  /** Modifies an open order. Omitted fields are unchanged. `quantity` is the new total, including fills. */
   async replace(id: string, change: OrderChange): Promise<OrderAnswer> {
     return this.call('PUT', `/v1/orders/${encodeURIComponent(id)}`, change);
   }
 
-  /** Cancels all open orders, or those in one instrument or of one side, and returns their number. */
+  /** Cancels all open orders, optionally filtered by symbol or side. Returns the number cancelled. */
   async cancelAll(symbol?: string, side?: Schema<'NewOrder'>['side']): Promise<number> {
     const path = symbol === undefined ? pathOf('/v1/orders/all', { side }) : pathOf('/v1/orders', { symbol, side });
     return (await this.call('DELETE', path)).cancelledOrders;
   }
 
-  /** Cancels an order by its id. */
+  /** Cancels an order by ID. */
   async cancel(id: string): Promise<Schema<'CancelAnswer'>> {
     return this.call('DELETE', `/v1/orders/${encodeURIComponent(id)}`);
   }
 
-  /** A page of open orders by id, the oldest first. `query` are the parameters of GET /v1/orders. */
+  /** Returns one page of open orders, oldest first. `query` takes the GET /v1/orders parameters. */
   async orders(query: Query = {}): Promise<readonly Order[]> {
     return (await this.call('GET', pathOf('/v1/orders', query))).orders;
   }
 
-  /** What the account holds, has earned and has open, by instrument. */
+  /** Returns the account's position, P&L and open quantity for each instrument. */
   async positions(): Promise<readonly Position[]> {
     return (await this.portfolio()).positions;
   }
 
-  /** The positions, with equity and profit of the whole account. */
+  /** Returns the positions together with account-level equity and P&L. */
   async portfolio(): Promise<Portfolio> {
     return this.call('GET', '/v1/positions');
   }
 
-  /** What happens to the orders of the account, each event once: from now on, or after a sequence. */
+  /** Yields each of the account's order events once, starting now or after the sequence number `after`. */
   events(after?: number): AsyncGenerator<AccountEvent> {
     return followEvents(this, after);
   }
 
-  /** The events of the account for a page, which loads the account first. */
+  /** Creates a callback-based account event stream, for apps that load a snapshot and then apply updates. */
   eventStream(listener: EventStreamListener): EventStream {
     const url = this.urlOf('/v1/stream');
     const access = {
@@ -273,7 +278,7 @@ export class Bourse {
 
   // --- any call -------------------------------------------------------------------------------------
 
-  /** Makes any call of the API and returns its answer. Throws a Problem if it fails. */
+  /** Sends a request to any REST endpoint and returns the typed response. Throws a `Problem` on failure. */
   async call<M extends Method, Path extends string>(
     method: M,
     path: Path,

@@ -4,7 +4,7 @@ import type { ChatMessage, ChatRoom, Schema } from './types.ts';
 
 const ROOMS = '/v1/chat/rooms';
 
-/** The chat of the signed-in user. */
+/** Chat rooms and messages for the current user. */
 export class Chat {
   private readonly caller: Caller;
 
@@ -12,7 +12,7 @@ export class Chat {
     this.caller = caller;
   }
 
-  /** The user's rooms. With the version of an earlier answer, it waits up to 10 s for a change. */
+  /** Returns the user's rooms. Pass the `version` from an earlier response to long-poll for up to 10 s. */
   rooms(version?: string, options?: CallOptions): Promise<Schema<'ChatRooms'>> {
     return this.caller.call('GET', version === undefined ? ROOMS : pathOf(ROOMS, { version }), undefined, options);
   }
@@ -21,13 +21,13 @@ export class Chat {
     return this.caller.call('POST', ROOMS, { name });
   }
 
-  /** The messages after a sequence, oldest first. */
+  /** Returns the messages after a sequence number, oldest first. */
   async messages(room: string, after = 0, options?: CallOptions): Promise<readonly ChatMessage[]> {
     const path = pathOf(`${inRoom(room)}/messages`, { after });
     return (await this.caller.call('GET', path, undefined, options)).messages;
   }
 
-  /** Sends a text once, even if the connection breaks. After an error, you can send it again with the same id. */
+  /** Sends a message. `id` is an idempotency key, so it is safe to retry with the same ID after an error. */
   send(room: string, text: string, id: string = randomId()): Promise<ChatMessage> {
     return this.caller.call('POST', `${inRoom(room)}/messages`, { id, text }, { repeatable: true });
   }

@@ -7,10 +7,10 @@ import type { AccountEvent, BalanceEvent, Margin, NewOrder, OrderAnswer } from '
 const SESSION_ENDED = 4002;
 const NOT_LOGGED_IN = 4001;
 
-/** Fields of the message `login`: a token or a signature. */
+/** The fields of a `login` message: a token or a signature. */
 export type LoginFields = Readonly<Partial<Record<'token' | keyof Signature, string | undefined>>>;
 
-/** Signs in on a WebSocket. */
+/** Authenticates a WebSocket connection. */
 export interface Access {
   login(): Promise<LoginFields>;
   /** The account that a new stream follows, if the user is a member of a firm. */
@@ -21,24 +21,24 @@ export interface Access {
 
 export interface EventStreamListener {
   event(event: AccountEvent): void;
-  /** If this method is defined, the stream also reports each change of a balance. It is called before `event`. */
+  /** Define this method to receive balance updates. It is called before `event`. */
   balances?(event: BalanceEvent): void;
   /** Reports a new margin state or credit limit. It is only called if `balances` is defined too. */
   margin?(margin: Margin): void;
   /**
-   * Returns the sequence after which events are needed, or undefined for events from now on. It can first load the
-   * account. Called at the start, and if the server no longer has the missing events.
+   * Returns the sequence number to resume after, typically from an account snapshot, or undefined for new events only.
+   * Called at startup, and whenever the server no longer retains the missed events.
    */
   load(): Promise<number | undefined>;
-  /** An attempt has failed. The stream tries again unless it is stopped. */
+  /** An attempt failed. The stream keeps retrying until it is stopped. */
   failed(error: unknown): void;
-  /** The user is signed in. Returns false if this role has no events. */
+  /** Called after login. Return false if this role has no account events. */
   entered?(role: string): boolean;
-  /** `isLive` is true while all events arrive. */
+  /** Reports whether the stream is connected and delivering events. */
   live?(isLive: boolean): void;
 }
 
-/** The events of an account, each once and in order. A new connection resumes after the last event. */
+/** Delivers account events exactly once and in order, resuming from the last event after a reconnect. */
 export class EventStream {
   /** Sequence of the last event, or undefined before the first subscription. */
   sequence: number | undefined;
@@ -91,7 +91,7 @@ export class EventStream {
     this.sequence = undefined;
   }
 
-  /** Places an order that the exchange cancels when the present connection ends. */
+  /** Places a cancel-on-disconnect order that is tied to the current connection. */
   async placeUntilDisconnect(order: NewOrder): Promise<OrderAnswer> {
     await this.request({ type: 'cancel-on-disconnect' });
     this.mustPing = true;

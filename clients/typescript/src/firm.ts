@@ -8,7 +8,7 @@ const OF_AN_ACCOUNT =
 
 /** The accounts of the user's firm. */
 export class Firm {
-  /** The default account for all further calls and event streams. */
+  /** The default account for subsequent requests and event streams. */
   account: number | undefined;
 
   private readonly caller: Caller;
@@ -17,12 +17,12 @@ export class Firm {
     this.caller = caller;
   }
 
-  /** A page of the accounts that the user can read. `query` are the parameters of GET /v1/accounts. */
+  /** Returns one page of the accounts that the user can access. `query` takes the GET /v1/accounts parameters. */
   async accounts(query: Query = {}): Promise<FirmAccounts> {
     return this.caller.call('GET', pathOf('/v1/accounts', query));
   }
 
-  /** Allocates trades of a block account. Each part is booked once, even if the connection breaks. */
+  /** Allocates a block account's trades. Automatic retries never book an allocation twice. */
   async allocate(
     account: number,
     symbol: string,
@@ -33,7 +33,7 @@ export class Firm {
     return (await this.caller.call('POST', '/v1/allocations', body, { repeatable: true })).results;
   }
 
-  /** Adds the chosen account to the address of a call. */
+  /** Adds the default account to a request URL. */
   address(url: URL): URL {
     if (this.account !== undefined && OF_AN_ACCOUNT.test(url.pathname) && !url.searchParams.has('account')) {
       url.searchParams.set('account', String(this.account));

@@ -1,9 +1,9 @@
 import { bookHash } from './book-hash.ts';
 import type { BookMessage, LevelText } from './types.ts';
 
-/** An order book that is updated by messages. The best level of each side is the first. */
+/** A local order book maintained from stream messages. Each side is sorted best price first. */
 export class LiveBook {
-  /** Sequence of the last change, or undefined while there is no book. */
+  /** The sequence number of the last update, or undefined until a snapshot arrives. */
   sequence: number | undefined;
   phase = '';
   tickSize = '1';
@@ -12,7 +12,7 @@ export class LiveBook {
   bids: readonly LevelText[] = [];
   asks: readonly LevelText[] = [];
 
-  /** Applies a message. Returns false if a message before it is missing. */
+  /** Applies a message. Returns false if there is a sequence gap. */
   apply(message: BookMessage): boolean {
     const isChange = message.previous !== undefined;
     if (isChange && message.previous !== this.sequence) {

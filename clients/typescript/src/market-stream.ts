@@ -3,28 +3,28 @@ import type { Clock } from './clock.ts';
 import { problemOf, type Problem } from './request.ts';
 import type { BookMessage, Trade } from './types.ts';
 
-/** An instrument. With a depth, its order book is included, with this number of levels for each side. */
+/** A subscription to one instrument. Set `depth` to include that many order book levels per side. */
 export interface Wanted {
   readonly symbol: string;
   readonly depth?: number;
-  /** False leaves out the trades. */
+  /** Set to false to omit trades. */
   readonly trades?: boolean;
 }
 
 export interface MarketStreamListener {
-  /** A new connection is open. It has no key. The subscriptions are sent after this call. */
+  /** A new, unauthenticated connection is open. Subscriptions are sent after this callback. */
   connected?(): void;
   book?(message: BookMessage): void;
   trades?(trades: readonly Trade[], symbol: string): void;
-  /** Operators have corrected the trade with this id. If there are no terms, they have cancelled it. */
+  /** An operator corrected the trade with this ID, or busted it if `terms` is undefined. */
   amended?(id: string, terms: Pick<Trade, 'price' | 'quantity'> | undefined, symbol: string): void;
-  /** All trades from now on arrive. Earlier ones are in `GET /v1/marketdata/trades`. */
+  /** The trade subscription is active. Fetch earlier trades from `GET /v1/marketdata/trades`. */
   subscribed?(symbol: string): void;
-  /** The server left out trades because this side was slow. */
+  /** The server dropped trades because this client was too slow. */
   missed?(symbol: string): void;
-  /** The server rejected a subscription. An unknown instrument is tried again. */
+  /** The server rejected a subscription. Subscriptions to unknown instruments are retried. */
   refused?(problem: Problem, symbol: string): void;
-  /** The answer to a ping is overdue, or it has arrived after all. */
+  /** Called with true when a ping response is overdue, and with false once it arrives. */
   stale?(isStale: boolean): void;
   /** The connection is lost. `isAbsent` is true if it never opened. */
   lost?(isAbsent: boolean): void;
@@ -42,7 +42,7 @@ const CHANGES_PER_SECOND = 20;
 const SECOND = 1_000;
 const UNLISTED_PAUSE = 2_500;
 
-/** Order books and trades from the WebSocket of market data. It reconnects and subscribes again by itself. */
+/** Streams order books and trades from the market data WebSocket. Reconnects and resubscribes automatically. */
 export class MarketStream {
   private readonly listener: MarketStreamListener;
   private readonly clock: Clock;
@@ -67,7 +67,7 @@ export class MarketStream {
     });
   }
 
-  /** Adds an instrument, or replaces its subscription. The whole book arrives first. */
+  /** Subscribes to an instrument, replacing any existing subscription. A full book snapshot arrives first. */
   follow(wanted: Wanted): void {
     this.wanted.set(wanted.symbol, { ...wanted });
     if (this.channel.isRunning) {
@@ -87,7 +87,7 @@ export class MarketStream {
     this.channel.stop();
   }
 
-  /** Sends a key or access token for deeper books. `answered` gets the allowed depth, or the error. */
+  /** Authenticates with a key or access token for deeper books. `answered` receives the allowed depth or an error. */
   logIn(token: string, answered: (depth: number, fault: string) => void): void {
     this.request({ type: 'login', token }, ({ body, problem }) => answered(body?.depth ?? 0, problem?.detail ?? ''));
   }

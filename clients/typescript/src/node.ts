@@ -1,4 +1,4 @@
-/* The client in Node.js, which has a WebSocket of its own only from version 22 on. */
+/* The Node.js entry point. Node.js has no built-in WebSocket before version 22. */
 
 import { WebSocket } from 'ws';
 import { runtime } from './channel.ts';

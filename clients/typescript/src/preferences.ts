@@ -2,7 +2,7 @@ import type { Caller } from './request.ts';
 import { randomId } from './signature.ts';
 import type { Schema } from './types.ts';
 
-/** A change of one item of a document. The path has names of members, and ids of the elements of arrays. */
+/** A change to one item in a document. The path consists of property names and array element IDs. */
 export interface PreferenceChange {
   readonly operation: Schema<'PreferenceChange'>['operation'];
   readonly path: readonly string[];
@@ -15,7 +15,7 @@ export interface Versioned<T> {
   readonly version: string | undefined;
 }
 
-/** The named JSON documents of the signed-in user, such as layouts. */
+/** Stores named JSON documents, such as layouts, for the current user. */
 export class Preferences {
   private readonly caller: Caller;
 
@@ -27,12 +27,12 @@ export class Preferences {
     return (await this.caller.call('GET', '/v1/preferences')).names;
   }
 
-  /** The version of each document by name, so that one call shows which documents have changed elsewhere. */
+  /** Returns each document's version by name, so that one request detects changes made elsewhere. */
   async versions(): Promise<Readonly<Record<string, string>>> {
     return (await this.caller.call('GET', '/v1/preferences')).versions;
   }
 
-  /** Returns a document, or undefined if there is none. The server does not check its form. */
+  /** Returns a document, or undefined if there is none. The server does not validate its structure. */
   async get<T = unknown>(name: string): Promise<T | undefined> {
     return (await this.getVersioned<T>(name)).document;
   }
@@ -41,7 +41,7 @@ export class Preferences {
     return versioned(await this.caller.call('GET', pathOfName(name)));
   }
 
-  /** Changes up to 100 items and leaves the others. Changes with the same id are applied once. */
+  /** Updates up to 100 items and leaves the rest unchanged. `id` is an idempotency key. */
   async merge<T = unknown>(name: string, changes: readonly PreferenceChange[], id = randomId()): Promise<Versioned<T>> {
     const body = { id, changes: changes.map((change) => ({ ...change, content: JSON.stringify(change.content) })) };
     return versioned(await this.caller.call('POST', pathOfName(name), body, { repeatable: true }));

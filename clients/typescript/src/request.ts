@@ -9,8 +9,8 @@ const QUERY = /\/v1\/(reports|history)\//;
 export const PAGE_HEADER = 'bourse-page';
 
 /**
- * An error of the API. `code` is stable, `message` is a sentence for people, and `field` names the wrong field if there
- * is one. The status is 0 if there was no answer.
+ * An API error. `code` is a stable identifier to match on, `message` is human-readable, and `field` is the invalid
+ * request field, if any. `status` is the HTTP status, or 0 if there was no response.
  */
 export class Problem extends Error {
   override readonly name = 'Problem';
@@ -34,14 +34,14 @@ export class Problem extends Error {
   }
 }
 
-/** Makes an error from problem details, in an answer or in a message of a WebSocket. */
+/** Creates an error from the problem details in an HTTP response or WebSocket message. */
 export function problemOf(status: number, details: unknown, retryAfter = 0): Problem {
   const { code, detail, title, field } = (details ?? {}) as Partial<Record<string, string>>;
   const message = detail ?? title ?? `The server returned HTTP ${status}.`;
   return new Problem(status, code ?? 'http-error', message, { field, retryAfter });
 }
 
-/** Parameters of a call. Undefined ones are left out. */
+/** Query parameters. Undefined values are omitted. */
 export type Query = Readonly<Record<string, string | number | undefined>>;
 
 /** Adds parameters to a path. */
@@ -52,7 +52,7 @@ export function pathOf<Path extends string>(path: Path, query: Query): `${Path}?
   return `${path}?${new URLSearchParams(parameters)}`;
 }
 
-/** Sends one request and returns its answer. Throws a Problem if it fails. */
+/** Sends one request and returns the response. Throws a `Problem` on failure. */
 export async function request(
   url: URL,
   method: string,
@@ -99,14 +99,14 @@ function objectOf(text: string): unknown {
 }
 
 export interface CallOptions {
-  /** Whether the call can be sent again if its outcome is unknown. GET calls can. */
+  /** Marks the request as idempotent, so that it is retried if the outcome is unknown. This is the default for GET. */
   readonly repeatable?: boolean;
   readonly signal?: AbortSignal;
-  /** A code of the second factor, for a call that asks for one. */
+  /** A 2FA code, for endpoints that require one. */
   readonly code?: string;
 }
 
-/** Makes the calls of the API. */
+/** Sends REST API requests. */
 export interface Caller {
   call<M extends Method, Path extends string>(
     method: M,

@@ -7,8 +7,8 @@ const MAX_QUESTIONS = 5;
 const final = new WeakSet<Problem>();
 
 /**
- * Gets a code of the authenticator app, or a recovery code. `refusal` is `code-required` at first, and `wrong-code`
- * after a wrong one. Without a code, the call fails with the refusal.
+ * Supplies an authenticator code or a recovery code. `refusal` has the code `code-required` on the first attempt, and
+ * `wrong-code` after an incorrect entry. Return undefined to fail the request with that error.
  */
 export type AskCode = (refusal: Problem) => string | undefined | Promise<string | undefined>;
 

@@ -17,11 +17,11 @@ export interface Credentials {
 export type Send = (method: string, path: string, body?: unknown, token?: string, code?: string) => Promise<unknown>;
 
 /**
- * The tokens of a user. They are renewed when they are needed. With credentials, the session signs in
- * by itself. Without them, the user signs in, and `ended` is called if the session cannot be renewed.
+ * Holds a user's tokens and refreshes them on demand. A session with stored credentials logs in automatically.
+ * Otherwise, call `signIn`; `ended` is then called if the session cannot be refreshed.
  */
 export class Session {
-  /** Changes with each sign-in and sign-out. Calls of an earlier session are neither repeated nor answered. */
+  /** Changes on every login and logout. Requests from an earlier session are not retried and return no result. */
   epoch = 0;
 
   private readonly send: Send;
@@ -40,12 +40,12 @@ export class Session {
     this.ended = ended;
   }
 
-  /** Empty if nobody is signed in. */
+  /** The user, or an empty string when logged out. */
   get user(): string {
     return this.tokens?.user ?? '';
   }
 
-  /** The name that the user signs in with. It differs from `user` for a demo account that has got a name. */
+  /** The login name. It differs from `user` for a demo account that was saved under a username. */
   get displayName(): string {
     return this.tokens?.signInName ?? this.user;
   }
@@ -63,17 +63,17 @@ export class Session {
     return this.tokens !== undefined;
   }
 
-  /** Whether the user's role needs a second factor, so that the session can do nothing but enrol one. */
+  /** Whether the user's role requires 2FA enrolment before the session can be used for anything else. */
   get mustEnrol(): boolean {
     return this.tokens?.mustEnrol === true;
   }
 
-  /** Signs in, with a code if the user has a second factor. The password is not stored. */
+  /** Logs in, with a code if the user has 2FA enabled. The password is not stored. */
   async signIn(user: string, password: string, code?: string): Promise<void> {
     this.begin((await this.send('POST', '/v1/session', { user, password }, undefined, code)) as Tokens);
   }
 
-  /** Confirms a second factor, and returns its recovery codes. The server replaces the session by a new one. */
+  /** Completes 2FA enrolment and returns the recovery codes. The server issues a new session. */
   async confirmSecondFactor(confirmation: Schema<'EnrolmentConfirmation'>): Promise<readonly string[]> {
     const { epoch } = this;
     const sent = this.send('PUT', '/v1/user/secondFactor', confirmation, await this.token());
@@ -89,12 +89,12 @@ export class Session {
     return confirmed;
   }
 
-  /** Creates a demo account with play money and signs in. */
+  /** Creates a demo account with virtual funds and logs in. */
   async signInAsDemo(): Promise<void> {
     this.begin((await this.send('POST', '/v1/demo')) as Tokens);
   }
 
-  /** Gives the demo account a name and a password. The session goes on. */
+  /** Sets a username and password for the demo account. The session stays valid. */
   async nameDemo(user: string, password: string): Promise<void> {
     const { epoch } = this;
     await this.send('PUT', '/v1/demo', { user, password }, await this.token());
@@ -105,7 +105,7 @@ export class Session {
     }
   }
 
-  /** Continues the session in the cookie. Returns false if the user has signed in or out in the meantime. */
+  /** Resumes the session stored in the cookie. Returns false if the user logged in or out in the meantime. */
   async resume(): Promise<boolean> {
     const { epoch } = this;
     const tokens = (await this.send('PUT', '/v1/session', {})) as Tokens;
@@ -116,13 +116,13 @@ export class Session {
     return true;
   }
 
-  /** Deletes the tokens. The session goes on at the server. */
+  /** Discards the local tokens. The session stays valid on the server. */
   forget(): void {
     this.epoch++;
     this.tokens = undefined;
   }
 
-  /** Deletes the tokens, then ends the session at the server. */
+  /** Discards the local tokens, then ends the session on the server. */
   async signOut(): Promise<void> {
     const token = this.tokens?.accessToken;
     this.forget();
@@ -131,7 +131,7 @@ export class Session {
     }
   }
 
-  /** Returns a valid access token, or undefined if nobody is signed in. */
+  /** Returns a valid access token, or undefined when logged out. */
   async token(): Promise<string | undefined> {
     const hasUser = this.tokens !== undefined || this.credentials !== undefined;
     if (hasUser && this.clock.now() >= this.renewAt) {

@@ -1,7 +1,7 @@
 import { pathOf, type Caller } from './request.ts';
 import type { Breach, HopBursts, Kill, Schema, SystemMap } from './types.ts';
 
-/** The running system, for operators and auditors. Traders can read the latency. */
+/** System monitoring for operators and auditors. Traders can read latency statistics. */
 export class System {
   private readonly caller: Caller;
 
@@ -14,27 +14,27 @@ export class System {
     return this.caller.call('GET', '/v1/system');
   }
 
-  /** What waits, and what was lost, dropped or conflated. */
+  /** Returns queue depths and the counts of lost, dropped and conflated messages. */
   async queues(): Promise<Schema<'SystemQueues'>> {
     return this.caller.call('GET', '/v1/system/queues');
   }
 
-  /** Each hop of an order and of a tick, in the last 1, 10 or 60 seconds. */
+  /** Returns per-hop order and tick latency over the last 1, 10 or 60 seconds. */
   async latency(seconds = 10): Promise<Schema<'SystemLatency'>> {
     return this.caller.call('GET', pathOf('/v1/system/latency', { seconds }));
   }
 
-  /** The traffic of a hop in windows of 5 ms. */
+  /** Returns a hop's traffic in 5 ms windows. */
   async bursts(hop: string, seconds = 10): Promise<HopBursts> {
     return this.caller.call('GET', pathOf('/v1/system/bursts', { hop, seconds }));
   }
 
-  /** Messages that took longer than their threshold, newest first and without their traffic. */
+  /** Returns latency threshold breaches, latest first, without the surrounding traffic. */
   async breaches(): Promise<readonly Breach[]> {
     return (await this.caller.call('GET', '/v1/system/breaches')).breaches;
   }
 
-  /** A breach of the list with the traffic around it. */
+  /** Returns a breach together with the surrounding traffic. */
   async traffic({ process, late }: Breach): Promise<Breach> {
     return this.caller.call('GET', `/v1/system/breaches/${encodeURIComponent(process)}/${late.time}`);
   }
@@ -44,7 +44,7 @@ export class System {
     return this.caller.call('POST', '/v1/system/kills', { process });
   }
 
-  /** The last kills and what they lost, newest first. */
+  /** Returns recent kills and any resulting message loss, latest first. */
   async kills(): Promise<readonly Kill[]> {
     return (await this.caller.call('GET', '/v1/system/kills')).kills;
   }

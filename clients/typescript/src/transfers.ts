@@ -2,7 +2,7 @@ import { pathOf, type Caller, type Query } from './request.ts';
 import { randomId } from './signature.ts';
 import type { Destination, Schema, Transfer } from './types.ts';
 
-/** Deposits, withdrawals and their destinations. Each transfer is made once, even if the connection breaks. */
+/** Deposits, withdrawals and withdrawal destinations. Automatic retries never duplicate a transfer. */
 export class Transfers {
   private readonly caller: Caller;
 
@@ -10,12 +10,12 @@ export class Transfers {
     this.caller = caller;
   }
 
-  /** A page of transfers, the newest first. `query` are the parameters of GET /v1/transfers. */
+  /** Returns one page of transfers, latest first. `query` takes the GET /v1/transfers parameters. */
   async list(query: Query = {}): Promise<readonly Transfer[]> {
     return (await this.caller.call('GET', pathOf('/v1/transfers', query))).transfers;
   }
 
-  /** Asks the bank to collect an amount. `cost` is what deposited shares have cost together. */
+  /** Requests a deposit, using `reference` as the idempotency key. For shares, `cost` is the total cost basis. */
   async deposit(
     asset: string,
     amount: string | number,
@@ -26,7 +26,7 @@ export class Transfers {
     return this.caller.call('POST', '/v1/deposits/requests', body, { repeatable: true });
   }
 
-  /** Withdraws to the destination with the given id, or to the only one. */
+  /** Requests a withdrawal to a destination ID, which is optional if there is only one. Retries are idempotent. */
   async withdraw(
     asset: string,
     amount: string | number,
@@ -41,7 +41,7 @@ export class Transfers {
     return this.caller.call('DELETE', `/v1/transfers/${id}`, undefined, { repeatable: true });
   }
 
-  /** Stops all withdrawals of an account or a firm until an operator releases them. */
+  /** Freezes all withdrawals from an account or firm. Only an operator can lift the freeze. */
   async freeze(account: number): Promise<void> {
     await this.caller.call('PUT', `/v1/accounts/${account}/withdrawalFreeze`, { frozen: true }, { repeatable: true });
   }
@@ -50,7 +50,7 @@ export class Transfers {
     return (await this.caller.call('GET', '/v1/destinations')).destinations;
   }
 
-  /** Needs a session, because a key cannot choose where money goes. */
+  /** Adds a withdrawal destination. Requires a login session, because API keys cannot add destinations. */
   async addDestination(destination: Schema<'NewDestination'>): Promise<Destination> {
     return this.caller.call('POST', '/v1/destinations', destination, { repeatable: true });
   }

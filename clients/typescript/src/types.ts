@@ -1,18 +1,18 @@
 /*
- * The types of the API. `contract.ts` is generated from the OpenAPI and AsyncAPI documents of the server, and this file
- * only names its parts. Decimal numbers are texts. Times are microseconds since 1970 UTC.
+ * Aliases for the API types in `contract.ts`, which is generated from the server's OpenAPI and AsyncAPI specifications.
+ * Decimals are strings, and times are microseconds since the Unix epoch.
  */
 
 import type { components, paths } from './contract.ts';
 
-/** A schema of the contracts by its name. */
+/** Looks up an API schema by name. */
 export type Schema<Name extends keyof components['schemas']> = components['schemas'][Name];
 
 export type Method = 'GET' | 'POST' | 'PUT' | 'DELETE';
 
 /**
- * The successful answer of a call, such as `Answer<'GET', '/v1/orders/17'>`. It is `unknown` if the contract has no
- * such call, or if the compiler knows nothing of the path.
+ * An endpoint's success response, such as `Answer<'GET', '/v1/orders/17'>`. It is `unknown` if the endpoint does not
+ * exist or the path is not known at compile time.
  */
 export type Answer<M extends Method, Target extends string> = Target extends `${infer Path}?${string}`
   ? Answer<M, Path>
@@ -62,7 +62,7 @@ export type FirmAccount = Schema<'FirmAccount'>;
 export type FirmAccounts = Schema<'FirmAccounts'>;
 export type HopBursts = Schema<'HopBursts'>;
 export type HopLatency = Schema<'HopLatency'>;
-/** An instrument of the exchange. Unlike instruments of the analysis, it has a base and a quote asset. */
+/** An exchange-listed instrument. Unlike signal service instruments, it always has a base and a quote asset. */
 export type Instrument = With<Schema<'Instrument'>, 'base' | 'quote'>;
 export type Kill = Schema<'Kill'>;
 export type KillOutcome = Schema<'KillOutcome'>;
@@ -124,7 +124,7 @@ type EventWith<Kind extends Event['event'], Present extends keyof Event> = With<
 
 type Amended = 'executionId' | 'match' | 'tradeTime' | 'revision' | 'reason' | 'before';
 
-/** An event of an order of the account. Its kind says which of the optional fields it has. */
+/** An order event. The event type determines which optional fields are present. */
 export type AccountEvent =
   | EventWith<'accepted', 'orderType' | 'timeInForce' | 'postOnly' | 'quantity'>
   | EventWith<
@@ -140,10 +140,10 @@ export type AccountEvent =
   | EventWith<'triggered', never>
   | EventWith<'cancelled', 'quantity' | 'reason'>;
 
-/** An event that has changed balances. It is one of an order, or of the kind `balance`. */
+/** An event that changed balances: either an order event or a `balance` event. */
 export type BalanceEvent = With<Event, 'balances'>;
 
-/** The items of each channel that takes patterns. */
+/** The item type for each channel that supports symbol patterns. */
 export interface ChannelItems {
   readonly states: Schema<'StateRow'>;
   readonly signals: Schema<'Signal'>;

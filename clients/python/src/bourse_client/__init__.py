@@ -1,16 +1,18 @@
-"""The Python client of Bourse. It has no dependencies, and runs on Python 3.9 and newer.
+"""The Python client for Bourse. It requires Python 3.9 or later and has no dependencies.
 
     from bourse_client import Bourse
 
     bourse = Bourse.demo("http://localhost:8080")
-    print(bourse.buy("AERO01", 10))                   # at the market
-    print(bourse.buy("AERO01", 10, price="22.15"))    # at 22.15 or better
+    print(bourse.buy("AERO01", 10))                   # market order
+    print(bourse.buy("AERO01", 10, price="22.15"))    # limit order
 
-Prices and quantities can be text, int or Decimal. Times can be a datetime, a pandas Timestamp, ISO 8601
-text or microseconds since 1970. A time without a zone is in UTC. Answers are those of the REST API:
-decimal numbers are text, and times are microseconds. frame() makes a pandas table of them.
+Pass prices and quantities as str, int or Decimal. Pass times as a datetime, a pandas Timestamp, an ISO 8601 string or
+microseconds since the Unix epoch. Naive times are treated as UTC.
 
-A Strategy runs unchanged in a backtest and against a running Bourse. A Sandbox is an exchange for tests.
+Methods return REST API responses as dicts, with decimals as strings and times in microseconds. frame() converts them to
+a pandas DataFrame.
+
+A Strategy runs unchanged in backtests and live trading. A Sandbox is a local exchange for tests.
 """
 
 from .client import Bourse, Problem, frame

@@ -1,4 +1,4 @@
-"""python -m bourse_client FILE: trades the strategy of a file at a running Bourse."""
+"""python -m bourse_client FILE: runs the strategy in FILE against a live Bourse server."""
 
 from __future__ import annotations
 
@@ -22,14 +22,14 @@ from .strategy import StrategyRuntime, load
 
 
 def main() -> None:
-    """The key and the secret come from the environment, because all users of a machine can read a command line."""
+    """Reads the API key and secret from the environment, because command lines are visible to other users."""
     parser = argparse.ArgumentParser(
-        "python -m bourse_client", description="Trades the strategy of a file at a running Bourse.",
-        epilog="The account is that of the variables BOURSE_KEY and BOURSE_SECRET.")
+        "python -m bourse_client", description="Runs a strategy file against a live Bourse server.",
+        epilog="Set BOURSE_KEY and BOURSE_SECRET to your account's API key and secret.")
     parser.add_argument("file")
     parser.add_argument("--url", default="http://localhost:8080", help="default: %(default)s")
     parser.add_argument("--demo", action="store_true", help="trade with a new demo account")
-    parser.add_argument("--symbols", help="follow these instruments, separated by commas")
+    parser.add_argument("--symbols", help="comma-separated symbols to subscribe to")
     parser.add_argument("--param", action="append", default=[], metavar="NAME=VALUE", help="set a parameter")
     parser.add_argument("--child", action="store_true", help=argparse.SUPPRESS)  # The program `bourse` has started it.
     parser.add_argument("--socket", help=argparse.SUPPRESS)  # The socket of `bourse backtest`.
@@ -45,17 +45,17 @@ def main() -> None:
         return _backtest(arguments.file, parameters, arguments.socket, arguments.seed)
     key, secret = os.environ.get("BOURSE_KEY"), os.environ.get("BOURSE_SECRET")
     if not arguments.demo and not (key and secret):
-        parser.error("set BOURSE_KEY and BOURSE_SECRET to a key of your account, or use --demo")
+        parser.error("set BOURSE_KEY and BOURSE_SECRET to your API key and secret, or use --demo")
     strategy = load(arguments.file, parameters)
     strategy.symbols = arguments.symbols.split(",") if arguments.symbols else strategy.symbols
     bourse = Bourse.demo(arguments.url) if arguments.demo else Bourse(arguments.url, key=key, secret=secret)
     signal.signal(signal.SIGTERM, _interrupt)
     signal.signal(signal.SIGINT, _interrupt)
-    print(f"{type(strategy).__name__} trades at {arguments.url}. Stop it with Ctrl-C.", flush=True)
+    print(f"{type(strategy).__name__} is trading at {arguments.url}. Stop it with Ctrl-C.", flush=True)
     trade(strategy, bourse)
     left = len(bourse.orders())
     if left:
-        print(f"Orders that stay open: {left}")
+        print(f"Orders left open: {left}")
 
 
 def _backtest(file: str, parameters: dict[str, str], address: str, seed: int) -> None:
@@ -70,7 +70,7 @@ def _backtest(file: str, parameters: dict[str, str], address: str, seed: int) ->
             run.start(load(file, parameters))
             run.end()
         except SystemExit as exit:
-            raise RuntimeError(f"{exit!r} has ended the strategy. self.stop() ends a run with its results"
+            raise RuntimeError(f"{exit!r} terminated the strategy. Call self.stop() to end a run and keep its results"
                                ).with_traceback(exit.__traceback__) from None
 
 

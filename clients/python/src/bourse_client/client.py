@@ -1,4 +1,4 @@
-"""The calls and streams of a running Bourse."""
+"""The REST and WebSocket client."""
 
 from __future__ import annotations
 
@@ -46,7 +46,11 @@ _NAMES = re.compile(r"symbol|base|quote|asset|id|.*Id|match|reference|name|user|
 
 
 class Problem(Exception):
-    """An error of the API. `code` is stable, `field` names the wrong field if there is one."""
+    """An API error.
+
+    `code` is a stable identifier to match on, and `detail` is a human-readable message. `status` is the HTTP status, or
+    0 if there was no response. `field` is the invalid request field, if any.
+    """
 
     def __init__(self, status: int, code: str, detail: str, field: str | None = None) -> None:
         super().__init__(f"{code}: {detail}")
@@ -54,11 +58,11 @@ class Problem(Exception):
 
 
 class Bourse:
-    """A connection to Bourse. Safe for all threads.
+    """A thread-safe Bourse client.
 
-    Sign in with `user` and `password`, or with `key` and `secret`. Without them, you can read public
-    market data. A request is repeated for up to `timeout` seconds if that is safe. If a sign-in or a call
-    needs a code of your second factor, `ask_code` is called for it.
+    Authenticate with `user` and `password`, or with an API `key` and `secret`. Public market data needs no credentials.
+    Requests that are safe to retry are retried for up to `timeout` seconds, and failed requests raise Problem.
+    `ask_code` is called whenever a login or request needs a two-factor authentication (2FA) code.
     """
 
     def __init__(self, url: str = "http://localhost:8080", user: str | None = None, password: str | None = None,
@@ -76,7 +80,7 @@ class Bourse:
 
     @classmethod
     def demo(cls, url: str = "http://localhost:8080") -> Bourse:
-        """Creates a demo account with play money and signs in. The server must be on this machine."""
+        """Creates a demo account with virtual funds and logs in. The server must be on this machine."""
         bourse = cls(url)
         bourse._keep(bourse.call("POST", "/v1/demo"))
         return bourse
@@ -84,26 +88,26 @@ class Bourse:
     # --- market data ------------------------------------------------------------------------------
 
     def instruments(self) -> list[Json]:
-        """All instruments with the statistics of the day."""
+        """Returns all instruments with their daily statistics."""
         return self._all("/v1/marketdata/instruments", "instruments")
 
     def book(self, symbol: str, depth: int = 5) -> Json:
-        """The order book: `bids` and `asks`, the best level first."""
+        """Returns the order book. `bids` and `asks` list levels with a `price` and `quantity`, best price first."""
         return self.call("GET", "/v1/marketdata/orderBook/L2", symbol=symbol, depth=depth)
 
     def candles(self, symbol: str, resolution: int = 60, limit: int = 500,
                 start: Time | None = None, end: Time | None = None) -> list[Json]:
-        """Candles of `resolution` seconds, oldest first."""
+        """Returns OHLCV bars of `resolution` seconds, oldest first."""
         return list(self.call(
             "GET", "/v1/marketdata/candles",
             symbol=symbol, resolution=resolution, limit=limit, startTime=start, endTime=end)["candles"])
 
     def trades(self, symbol: str, after: str | int | None = None,
                amended: Callable[[Json], object] | None = None) -> Iterator[Json]:
-        """Yields each trade once and in order: from now on, or after the trade with the id `after`.
+        """Yields each trade exactly once and in order, starting now or after the trade ID `after`.
 
-        While it is connected, it calls `amended(message)` when operators cancel or correct a trade. The
-        message has the `type` "trade-cancelled" or "trade-corrected", and the id of the trade as `match`.
+        While connected, it calls `amended(message)` when an operator busts or corrects a trade. The message's `type` is
+        "trade-cancelled" or "trade-corrected", and `match` is the trade ID.
         """
         if after is None:
             newest = self.call("GET", "/v1/marketdata/trades", symbol=symbol, limit=1)["trades"]
@@ -142,7 +146,7 @@ class Bourse:
             last = int(page[-1]["id"])
 
     def query(self, sql: str, limit: int | None = None) -> Json:
-        """Queries the history with one SELECT. The answer has `columns`, `types`, `rows` and `complete`."""
+        """Runs one SQL SELECT on historical data. Returns `columns`, `types`, `rows` and `complete`."""
         return self.call("POST", "/v1/history/query", _given(sql=sql, limit=limit), repeatable=True)
 
     # --- subscriptions ----------------------------------------------------------------------------
@@ -150,14 +154,14 @@ class Bourse:
     def signals(self, *patterns: str, engine: str | None = None, after: str = "latest",
                 cursor_file: str | os.PathLike[str] | None = None,
                 missed: Callable[[], object] | None = None) -> Iterator[Json]:
-        """Yields each signal of the matching symbols once, and resumes after a lost connection or a server restart.
+        """Yields each signal for the matching symbols once, resuming after disconnects and server restarts.
 
-        `after` is the "cursor" of a signal, "oldest" for all retained signals, or "latest" for future ones.
-        `cursor_file` saves the position whenever your loop asks for the next signal, and overrides `after` if it
-        exists. After your program restarts, only the signal that it was processing can come again, with the same "id".
+        `after` is a signal's "cursor", "oldest" for all retained signals, or "latest" for new signals only. The
+        position is saved to `cursor_file` each time your loop requests the next signal, and an existing file overrides
+        `after`. If your program restarts, only the signal it was processing can be redelivered, with the same "id".
 
-        Raises Problem with the code "no-longer-kept" if the cursor has expired. If `missed` is given, it is called
-        instead, and the loop continues with future signals.
+        Raises Problem with the code "no-longer-kept" if the cursor has expired. If you pass `missed`, it is called
+        instead, and the loop continues with new signals.
         """
         file = Path(cursor_file) if cursor_file else None
         if file and file.exists():
@@ -197,11 +201,11 @@ class Bourse:
     def subscribe(self, channel: Literal["states", "signals", "news", "trades"], *patterns: str,
                   missed: Callable[[], object] | None = None,
                   amended: Callable[[Json], object] | None = None) -> Iterator[Json]:
-        """Yields the "states", "signals", "news" or "trades" of all symbols that match a pattern such as "BANK*".
+        """Yields "states", "signals", "news" or "trades" for all symbols that match a pattern such as "BANK*".
 
-        It connects again by itself. A slow loop gets only the newest state of each instrument. If other
-        items may have been left out, it calls `missed()`. It calls `amended` as `trades` does.
-        Signals resume without loss, as in `signals`.
+        Reconnects automatically. States are conflated, so a slow consumer receives only the latest state per
+        instrument. `missed()` is called if other items may have been dropped. `amended` works as in `trades`, and
+        signals resume without loss as in `signals`.
         """
         if channel == "signals":
             yield from self.signals(*patterns, missed=missed)
@@ -233,21 +237,28 @@ class Bourse:
     # --- trading ----------------------------------------------------------------------------------
 
     def buy(self, symbol: str, quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
-        """Buys at the market, or at `price` or better. `fields` are further fields of POST /v1/order."""
+        """Places a market buy, or a limit buy if `price` is given. See `place`."""
         return self.place(symbol, "buy", quantity, price, **fields)
 
     def sell(self, symbol: str, quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
-        """Sells at the market, or at `price` or better."""
+        """Places a market sell, or a limit sell if `price` is given. See `place`."""
         return self.place(symbol, "sell", quantity, price, **fields)
 
     def place(self, symbol: str, side: Side,
               quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
-        """Places an order. It is placed once, even if the connection breaks: it has a clientOrderId."""
+        """Places an order and returns the response, which includes its `id`, `status` and `filledQuantity`.
+
+        `quantity` is in the base asset and `price` is in the quote currency. `fields` takes any other POST /v1/order
+        field. A clientOrderId is generated by default, which makes the automatic retries idempotent.
+
+        Raises Problem if the order is rejected. If the code is "unknown-outcome", check whether the order exists before
+        resending it.
+        """
         return self.call("POST", "/v1/order", _order(symbol, side, quantity, price, **fields), repeatable=True)
 
     def preview(self, symbol: str, side: Side,
                 quantity: Number | None = None, price: Number | None = None, **fields: Any) -> Json:
-        """A dry run: what the order would do now. It changes nothing."""
+        """Returns what the order would do right now, without placing it (a dry run)."""
         return self.call("POST", "/v1/orders/preview", _order(symbol, side, quantity, price, **fields), repeatable=True)
 
     def batch(self, *commands: Json) -> list[Json]:
@@ -259,40 +270,40 @@ class Bourse:
         return list(self.call("POST", "/v1/orders/batch", {"commands": completed})["results"])
 
     def cancel_after(self, seconds: int, account: int | None = None) -> Json:
-        """The dead man's switch: cancels all orders unless it is called again in time. 0 turns it off."""
+        """Sets the dead man's switch, which cancels all orders unless renewed within `seconds`. 0 disables it."""
         return self.call("POST", "/v1/orders/cancelAfter", {"seconds": seconds}, repeatable=True, account=account)
 
     def replace(self, order: str | int, quantity: Number | None = None, price: Number | None = None,
                 account: int | None = None, **fields: Any) -> Json:
-        """Changes an open order. What you leave out stays. The quantity includes the filled part."""
+        """Modifies an open order. Omitted fields are unchanged. `quantity` is the new total, including fills."""
         return self.call("PUT", _path_of(order), _given(quantity=quantity, price=price, **fields), account=account)
 
     def cancel(self, order: str | int, account: int | None = None) -> Json:
-        """Cancels an order by its id."""
+        """Cancels an order by ID."""
         return self.call("DELETE", _path_of(order), account=account)
 
     def cancel_all(self, symbol: str | None = None, account: int | None = None, side: str | None = None) -> int:
-        """Cancels all open orders, or those in one instrument or of one side, and returns their number."""
+        """Cancels all open orders, optionally filtered by symbol or side. Returns the number cancelled."""
         path = "/v1/orders/all" if symbol is None else "/v1/orders"
         return int(self.call("DELETE", path, symbol=symbol, side=side, account=account)["cancelledOrders"])
 
     def orders(self, **query: Any) -> list[Json]:
-        """A page of open orders by id, the oldest first. `query` are the parameters of GET /v1/orders."""
+        """Returns one page of open orders, oldest first. `query` takes the GET /v1/orders parameters."""
         return list(self.call("GET", "/v1/orders", **query)["orders"])
 
     def positions(self, account: int | None = None) -> Json:
-        """What the account traded and has open, by instrument."""
+        """Returns the account's `positions` by instrument, and `totals` such as cash and equity by currency."""
         return self.call("GET", "/v1/positions", account=account)
 
     def latency(self, seconds: int = 10) -> dict[str, Json]:
-        """The latency of each hop of an order and of a tick in the last 1, 10 or 60 seconds, by the hop's name."""
+        """Returns order and tick latency over the last 1, 10 or 60 seconds, keyed by hop name."""
         return {hop["hop"]: hop for hop in self.call("GET", "/v1/system/latency", seconds=seconds)["hops"]}
 
     def events(self, after: int | None = None, balances: bool = False) -> Iterator[Json]:
-        """Yields what happens to the account's orders, each event once: from now on, or after a sequence.
+        """Yields each of the account's order events once, starting now or after the sequence number `after`.
 
-        With `balances`, it also yields each change of a balance, and of the margin state.
-        Raises `exchange-restored` if a restore of the exchange has lost an event that was yielded.
+        Set `balances` to include balance and margin updates. Raises Problem with the code "exchange-restored" if an
+        event that was already yielded has been lost in a restore.
         """
         wait = _Backoff()
         timeline = None
@@ -325,12 +336,12 @@ class Bourse:
     # --- transfers --------------------------------------------------------------------------------
 
     def transfers(self, **query: Any) -> list[Json]:
-        """A page of deposits and withdrawals, the newest first. `query` are the parameters of GET /v1/transfers."""
+        """Returns one page of transfers, latest first. `query` takes the GET /v1/transfers parameters."""
         return list(self.call("GET", "/v1/transfers", **query)["transfers"])
 
     def deposit(self, asset: str, amount: Number, reference: str | None = None, account: int | None = None,
                 cost: Number | None = None) -> Json:
-        """Asks the bank to collect an amount, once even if the connection breaks. `cost` is that of all the shares."""
+        """Requests a deposit, using `reference` as the idempotency key. For shares, `cost` is the total cost basis."""
         body = {"asset": asset, "amount": amount, "reference": reference or secrets.token_hex(16)}
         if cost is not None:
             body["cost"] = cost
@@ -338,7 +349,7 @@ class Bourse:
 
     def withdraw(self, asset: str, amount: Number, destination: str | None = None, reference: str | None = None,
                  account: int | None = None) -> Json:
-        """Withdraws to the destination with the given id, or to the only one. It is made once."""
+        """Requests a withdrawal to a destination ID, which is optional if there is only one. Retries are idempotent."""
         body = _given(asset=asset, amount=amount, destination=destination, reference=reference or secrets.token_hex(16))
         return self.call("POST", "/v1/withdrawals", body, repeatable=True, account=account)
 
@@ -347,31 +358,31 @@ class Bourse:
         return self.call("DELETE", f"/v1/transfers/{transfer}", repeatable=True)
 
     def freeze_withdrawals(self, account: int) -> None:
-        """Stops all withdrawals of an account or a firm until an operator releases them."""
+        """Freezes all withdrawals from an account or firm. Only an operator can lift the freeze."""
         self.call("PUT", f"/v1/accounts/{account}/withdrawalFreeze", {"frozen": True}, repeatable=True)
 
     def destinations(self, account: int | None = None) -> list[Json]:
-        """Where withdrawals can go."""
+        """Returns the saved withdrawal destinations."""
         return list(self.call("GET", "/v1/destinations", account=account)["destinations"])
 
     def add_destination(self, label: str, address: str, kind: Literal["iban", "other"] = "iban",
                         institution: str | None = None, account: int | None = None) -> Json:
-        """Adds a bank account, depot or wallet. It needs a session, because a key cannot choose where money goes."""
+        """Adds a withdrawal destination. Requires a login session, because API keys cannot add destinations."""
         body = _given(label=label, type=kind, address=address, institution=institution)
         return self.call("POST", "/v1/destinations", body, repeatable=True, account=account)
 
     def remove_destination(self, destination: str, account: int | None = None) -> None:
-        """Withdrawals that were requested before keep the destination."""
+        """Removes a destination. Withdrawals that were already requested are not affected."""
         self.call("DELETE", f"/v1/destinations/{destination}", repeatable=True, account=account)
 
     # --- firms ------------------------------------------------------------------------------------
 
     def accounts(self, **query: Any) -> list[Json]:
-        """All accounts of the firm that the user can read. Pass a number as `account` to the methods above."""
+        """Returns the firm's accounts that the user can access. Other methods take their numbers as `account`."""
         return self._all("/v1/accounts", "accounts", **query)
 
     def allocate(self, account: int, symbol: str, side: Side, quantities: Mapping[int, Number]) -> list[Json]:
-        """Allocates trades of a block account, and returns the results. `quantities` is {receiver: quantity}."""
+        """Allocates a block account's trades and returns the results. `quantities` is {receiver: quantity}."""
         parts = [{"receiver": receiver, "quantity": quantity, "reference": secrets.token_hex(16)}
                  for receiver, quantity in quantities.items()]
         body = {"account": account, "symbol": symbol, "side": side, "allocations": parts}
@@ -381,10 +392,11 @@ class Bourse:
 
     def call(self, method: str, path: str, body: Json | None = None, repeatable: bool | None = None,
              code: str | None = None, **query: Any) -> Json:
-        """Makes any call of the API and returns its answer. Raises Problem if it fails.
+        """Sends a request to any REST endpoint and returns the decoded response. Raises Problem on failure.
 
-        `repeatable` says that the call can be sent again if its outcome is unknown. GET calls can.
-        `code` is a code of your second factor, for a call that asks for one.
+        Set `repeatable` if the request is idempotent, so that it is retried when the outcome is unknown. This is the
+        default for GET. `code` is a 2FA code, for endpoints that require one. Other keyword arguments become query
+        parameters.
         """
         query = {name: _parameter(value) for name, value in _given(**query).items()}
         target = path + ("?" + urllib.parse.urlencode(query) if query else "")
@@ -503,9 +515,9 @@ class Bourse:
 
 
 def frame(rows: Iterable[Json] | Json) -> pandas.DataFrame:
-    """A pandas table of candles, trades, orders or instruments, or of the answer of `query`. It needs pandas.
+    """Converts bars, trades, orders, instruments or a `query` response to a DataFrame. Requires pandas.
 
-    Decimal numbers become floats, and times become Timestamps in UTC. Symbols and ids stay text.
+    Decimals become floats, and times become UTC Timestamps. Symbols and IDs remain strings.
     """
     import pandas
 
@@ -565,8 +577,8 @@ class _Stream:
         if status != 101:
             self.close()
             if status < 500 and status != 429:
-                raise Problem(status, "no-websocket", f"{path} answered with status {status}")
-            raise ConnectionError(f"{path} answered with status {status}")
+                raise Problem(status, "no-websocket", f"{path} returned HTTP {status}")
+            raise ConnectionError(f"{path} returned HTTP {status}")
 
     def __enter__(self) -> _Stream:
         return self

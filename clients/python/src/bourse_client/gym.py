@@ -1,4 +1,4 @@
-"""A Gymnasium environment, in which an agent's orders move the market. It needs gymnasium.
+"""A Gymnasium environment, in which an agent's orders move the market. Requires gymnasium.
 
     env = gymnasium.make("bourse_client.gym:Bourse-v0", symbol="AERO01")
 """
@@ -32,17 +32,18 @@ class _Agent(Strategy):
 
 
 class TradingEnv(gymnasium.Env[Observation, numpy.int64]):
-    """One step is one bar of one instrument. For other observations and actions, copy this file.
+    """A single-instrument environment with one bar per step. Copy this file to customize observations or actions.
 
-    The action 0 is short by `quantity`, 1 is flat and 2 is long. The observation has shape (window + 1,): the last log
-    returns in percent with the oldest first, and then the position divided by `quantity`. The reward is the change of
-    the equity, after fees. An episode is truncated at the market's end. `files` and `options` are those of `Simulation`.
+    Action 0 targets a short position of `quantity`, 1 is flat, and 2 is long. The observation has shape (window + 1,):
+    recent log returns in percent, oldest first, followed by the position divided by `quantity`. The reward is the
+    change in equity, net of fees. An episode terminates if equity falls to zero, and is truncated when the market ends.
+    `files` and `options` are passed to `Simulation`.
     """
 
     def __init__(self, symbol: str = "AERO01", files: tuple[str | Path, ...] = (), bars: str = "", window: int = 10,
                  quantity: float = 100, **options: Any) -> None:
         if window < 1 or quantity <= 0:
-            raise ValueError(f"window and quantity must be more than 0, but are {window} and {quantity}")
+            raise ValueError(f"window and quantity must be greater than 0, but are {window} and {quantity}")
         self.action_space = gymnasium.spaces.Discrete(3)
         self.observation_space = gymnasium.spaces.Box(-100, 100, (window + 1,), numpy.float32)
         self._symbol, self._bars, self._window, self._quantity = symbol, bars, window, quantity
@@ -55,7 +56,7 @@ class TradingEnv(gymnasium.Env[Observation, numpy.int64]):
 
     def reset(self, *, seed: int | None = None,
               options: dict[str, Any] | None = None) -> tuple[Observation, dict[str, Any]]:
-        """Starts a market whose seed follows from `seed`, and lets the first `window` returns pass."""
+        """Starts a new market with a seed derived from `seed`, and runs it until `window` returns are available."""
         super().reset(seed=seed)
         self.simulation.start(_Agent(self._symbol, self._bars, self._window), int(self.np_random.integers(2**63)))
         if not self._run_to_bar(self._window + 1):
@@ -63,7 +64,7 @@ class TradingEnv(gymnasium.Env[Observation, numpy.int64]):
         return self._observe()
 
     def step(self, action: numpy.int64) -> tuple[Observation, float, bool, bool, dict[str, Any]]:
-        """Trades at the market, and goes on to the end of the next bar."""
+        """Trades to the target position with a market order, and advances to the next bar's close."""
         if not self.action_space.contains(action):
             raise ValueError(f"action must be 0, 1 or 2, but is {action!r}")
         before = self._agent.equity

@@ -1,4 +1,4 @@
-"""Runs a strategy against a running Bourse, by its REST calls and streams."""
+"""Runs a strategy against a live Bourse server over REST and WebSocket."""
 
 from __future__ import annotations
 
@@ -33,9 +33,10 @@ _CLOCK_POLL = 0.02
 
 
 def trade(strategy: Strategy, bourse: Bourse) -> None:
-    """Trades with the account of `bourse` until the strategy stops, fails or is interrupted. Open orders stay.
+    """Trades on the client's account until the strategy stops, raises an exception or is interrupted.
 
-    In a sandbox, the strategy has the market's clock, and from `on_start` on each step waits for it.
+    Open orders are not cancelled on exit. In a sandbox, the strategy runs on market time, and every step after
+    `on_start` waits for the strategy.
     """
     _LiveMarket(strategy, bourse).run()
 
@@ -317,7 +318,7 @@ class _LiveMarket:
         if self._money is None or time.monotonic() > self._money[0]:
             traded = {self._instruments[symbol]["quote"] for symbol in self._wanted["symbols"] or self._instruments}
             if len(traded) != 1:
-                raise ValueError(f"cash and equity need one currency, and the symbols have {_some(traded)}")
+                raise ValueError(f"cash and equity require a single currency, but the symbols use {_some(traded)}")
             totals = [each for each in self._bourse.positions()["totals"] if each["asset"] in traded]
             if not totals:
                 balances = self._bourse.call("GET", "/v1/account")["balances"]
@@ -452,7 +453,7 @@ def _total(balance: Json) -> Decimal:
 
 
 def _warn(events: str) -> None:
-    print(f"Some {events} may be missing, because the connection broke or the strategy is too slow.", file=sys.stderr)
+    print(f"Some {events} may be missing, because the connection dropped or the strategy is too slow.", file=sys.stderr)
 
 
 def _now() -> int:

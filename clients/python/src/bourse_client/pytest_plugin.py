@@ -1,4 +1,4 @@
-"""The fixture `bourse_sandbox`. pytest finds it by itself once this package is installed."""
+"""Provides the `bourse_sandbox` fixture, which pytest discovers automatically once this package is installed."""
 
 from __future__ import annotations
 

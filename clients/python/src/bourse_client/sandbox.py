@@ -1,4 +1,4 @@
-"""An exchange for tests. It runs in the program `bourse`, which $BOURSE, ./bourse or the PATH must have.
+"""A local exchange for tests. Requires the `bourse` executable, found through $BOURSE, ./bourse or the PATH.
 
     with Sandbox(paused=True, seed=7) as sandbox:
         sandbox.trader().client().buy("BTCUSDT", "0.01")
@@ -24,7 +24,7 @@ _STOP_SECONDS = 10
 
 @dataclass(frozen=True)
 class Trader:
-    """What a program needs to trade, on all APIs. A reset changes none of it."""
+    """A trader's URL and credentials, which work with every API and survive a reset."""
 
     name: str
     url: str
@@ -33,15 +33,16 @@ class Trader:
     secret: str = field(repr=False)
 
     def client(self) -> Bourse:
-        """A client of Bourse's own API with this key."""
+        """Returns a client for the native Bourse API, authenticated as this trader."""
         return Bourse(self.url, key=self.key, secret=self.secret)
 
 
 class Sandbox:
-    """Starts `bourse sandbox` on free ports, and waits until it is ready. It ends with this process at the latest.
+    """Starts `bourse sandbox` on free ports and waits until it is ready. The sandbox never outlives this process.
 
-    The options are those of the command, such as `empty=True` or `scenario="market.yaml"`. If it cannot start,
-    SimulationError says why. A call returns when all APIs show its effect, or raises Problem.
+    Keyword arguments become command-line options, such as `empty=True` or `scenario="market.yaml"`. Raises
+    SimulationError if startup fails. Control methods return once their effect is visible in every API, and raise
+    Problem if the sandbox rejects the request.
     """
 
     def __init__(self, **options: Any) -> None:
@@ -52,7 +53,7 @@ class Sandbox:
             if ready is None:
                 self.stop()
                 errors.seek(0)
-                raise SimulationError(f"the sandbox has not started: {errors.read().strip()}")
+                raise SimulationError(f"the sandbox failed to start: {errors.read().strip()}")
         self.url: str = ready["url"]
         self.fix_port: int = ready["fixPort"]
         self.binary_port: int = ready["binaryPort"]
@@ -62,7 +63,7 @@ class Sandbox:
         self._http = urllib.request.build_opener(urllib.request.ProxyHandler({}))
 
     def trader(self, name: str | None = None) -> Trader:
-        """A trader of the scenario, by default the first. Without a scenario, there are "alice" and "bob"."""
+        """Returns the named trader, or the first by default. The default scenario has "alice" and "bob"."""
         for trader in self._traders:
             if name in (None, trader.name):
                 return trader
@@ -70,32 +71,32 @@ class Sandbox:
 
     @property
     def time(self) -> datetime:
-        """The time of the market, in UTC."""
+        """The current market time in UTC."""
         return _EPOCH + timedelta(microseconds=self._request("", None)["time"])
 
     def step(self, duration: str) -> None:
-        """Lets this much of the market's time pass, such as "500ms" or "2h"."""
+        """Advances market time by a duration such as "500ms" or "2h"."""
         self.call("step", duration=duration)
 
     def set_balance(self, asset: str, amount: Number, trader: str | None = None) -> None:
-        """Sets how much of an asset a trader has."""
+        """Sets a trader's available balance in an asset."""
         self.call("balance", trader=self.trader(trader).name, asset=asset, amount=str(amount))
 
     def set_credit(self, asset: str, amount: Number, trader: str | None = None) -> None:
-        """Lets a trader sell short and buy on margin, up to an amount of a currency."""
+        """Sets a trader's credit limit for short selling and margin buying, in the currency `asset`."""
         self.call("credit", trader=self.trader(trader).name, asset=asset, amount=str(amount))
 
     def inject(self, *script: str | Json, seed: int | None = None, trader: str | None = None) -> None:
-        """Gives a trader the faults of a seed, or a script such as "lost-answer", {"fault": "refusal", "nth": 2}."""
+        """Arms faults for a trader from a seed, or from a script: "lost-answer", {"fault": "refusal", "nth": 2}."""
         faults = [{"fault": each} if isinstance(each, str) else each for each in script]
         self.call("faults", trader=self.trader(trader).name, script=faults or None, seed=seed)
 
     def reset(self) -> None:
-        """Returns to the start, without faults of earlier calls. Streams are closed."""
+        """Restores the initial state, clears injected faults and closes all streams."""
         self.call("reset")
 
     def call(self, call: str, /, **fields: Any) -> Json:
-        """Posts to /v1/sandbox/CALL and returns the answer, as in call("halt", symbol="BTCUSDT")."""
+        """Posts to /v1/sandbox/CALL and returns the response. For example: call("halt", symbol="BTCUSDT")."""
         return self._request(f"/{call}", json.dumps(_given(**fields), default=_plain).encode())
 
     def _request(self, path: str, body: bytes | None) -> Json:
@@ -112,7 +113,7 @@ class Sandbox:
         return self._process.poll() is None
 
     def stop(self) -> None:
-        """Ends the process."""
+        """Stops the sandbox process."""
         with self._process:
             try:
                 if self.running:

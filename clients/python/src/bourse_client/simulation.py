@@ -1,10 +1,10 @@
-"""Backtests from Python. They run in the program `bourse`, which $BOURSE, ./bourse or the PATH must have.
+"""Runs backtests from Python. Requires the `bourse` executable, found through $BOURSE, ./bourse or the PATH.
 
     results = backtest(Dip(fall=0.01), "prices.csv", fee_bps=5)
     results = backtest(Dip(fall=0.01), frame, symbol="ACME")
     results.equity.plot()
 
-Both sides take turns on a socket, with one line of JSON each. See docs/reference/protocol/strategy.md.
+The two processes exchange JSON lines over a socket in lockstep. See docs/reference/protocol/strategy.md.
 """
 
 from __future__ import annotations
@@ -42,13 +42,13 @@ _decode = json.JSONDecoder().raw_decode
 
 
 class SimulationError(Exception):
-    """The program `bourse` has refused something, or has ended."""
+    """The `bourse` process rejected a request, failed to start or exited."""
 
 
 class Results:
-    """The tables of a backtest as DataFrames, by the names of their files: `results.trades`, `results.equity`.
+    """Backtest results, with one DataFrame per output file, such as `results.trades` and `results.equity`.
 
-    Times are Timestamps in UTC. It needs pandas.
+    Times are UTC Timestamps. Requires pandas.
     """
 
     def __init__(self, folder: str | Path) -> None:
@@ -62,7 +62,7 @@ class Results:
     def __getattr__(self, name: str) -> pandas.DataFrame:
         files: dict[str, bytes] = vars(self).get("_files", {})
         if name not in files:
-            raise AttributeError(f"there is no table {name!r}, there are {', '.join(files)}")
+            raise AttributeError(f"no table named {name!r}; available tables: {', '.join(files)}")
         table = vars(self)[name] = _table(files[name])
         return table
 
@@ -72,7 +72,7 @@ class Results:
 
 @dataclass(frozen=True)
 class Saved:
-    """A moment of a simulation: its seed, the decisions so far, and a copy of the strategy. It can be pickled."""
+    """A picklable simulation checkpoint: the seed, the decisions so far, and a copy of the strategy."""
 
     start: bytes
     answers: tuple[tuple[int, bytes], ...]
@@ -89,17 +89,17 @@ class _Over:
     account: tuple[float, float] = (math.nan, math.nan)
 
     def send(self, command: list[Any]) -> None:
-        raise SimulationError("the run of this strategy is over. That of the present run is `simulation.strategy`")
+        raise SimulationError("this strategy's run is over; use `simulation.strategy` for the current run")
 
     def money(self) -> tuple[float, float]:
         return self.account
 
     def worth(self, symbol: str) -> float:
-        raise SimulationError("the run of this strategy is over")
+        raise SimulationError("this strategy's run is over")
 
 
 class Run:
-    """Takes a strategy through the runs that the other end of a socket offers."""
+    """Drives a strategy through backtest runs over a socket connected to `bourse`."""
 
     _answers_kept: int | None = 0  # Only a simulation can be saved.
     _present: StrategyRuntime | None = None
@@ -111,16 +111,16 @@ class Run:
     @property
     def _runtime(self) -> StrategyRuntime:
         if self._present is None:
-            raise SimulationError("there is no run, call start or restore")
+            raise SimulationError("no active run; call start or restore first")
         return self._present
 
     @property
     def strategy(self) -> Strategy:
-        """The strategy of the present run. Between two steps, you can place orders with it."""
+        """The current run's strategy. You can use it to place orders between steps."""
         return self._runtime.strategy
 
     def start(self, strategy: Strategy, seed: int | None = None) -> None:
-        """Starts a run, and abandons the one before. Without a seed, it is that of the options, or a random one."""
+        """Starts a run, abandoning any previous run. `seed` defaults to the seed option, or to a random seed."""
         wanted = subscription(strategy)
         market = self._begin(_line(_given(seed=seed, **wanted)))
         self.seed: int = market["seed"]
@@ -149,7 +149,7 @@ class Run:
         return market
 
     def step(self, until: int = NEVER) -> bool:
-        """Goes on to the next events, but not beyond a time. Returns False if the market or the strategy has ended."""
+        """Advances to the next events, but not past `until` (epoch microseconds). Returns False once the run ends."""
         runtime = self._present or self._runtime
         if self._ended or runtime.stopped:
             return False
@@ -176,7 +176,7 @@ class Run:
         return not (self._ended or runtime.stopped)
 
     def run(self, seconds: float | None = None) -> bool:
-        """Goes on for so many seconds of the market, or to its end. Returns False if it has ended."""
+        """Advances by `seconds` of market time, or to the end by default. Returns False once the run ends."""
         runtime = self._runtime
         until = NEVER if seconds is None else runtime.time + round(seconds * 1_000_000)
         while runtime.time < until:
@@ -185,7 +185,7 @@ class Run:
         return True
 
     def end(self) -> None:
-        """Runs to the end, and lets the other side write the results."""
+        """Runs to the end and waits for `bourse` to write the results."""
         self.run()
         if self._running:
             self.strategy.on_stop()
@@ -193,15 +193,16 @@ class Run:
             self._read()
 
     def save(self) -> Saved:
-        """The present moment, from which `restore` can go on any number of times."""
+        """Returns a checkpoint that you can pass to `restore` any number of times."""
         runtime = copy.deepcopy(self._runtime)
         return Saved(self._start, tuple(self._answers), self._steps, self._checksum,
                      tuple(copy.deepcopy(self._pending)), runtime)
 
     def restore(self, saved: Saved) -> None:
-        """Returns to a saved moment, with a new copy of its strategy as `strategy`.
+        """Restores a checkpoint, and sets `strategy` to a fresh copy of the saved strategy.
 
-        The market is computed again from its seed and the decisions, without calling the strategy.
+        The market is replayed from the seed and the recorded decisions, without calling the strategy. Raises
+        SimulationError if the replay differs from the saved run.
         """
         self.seed = self._begin(saved.start)["seed"]
         answers, line = dict(saved.answers), b""
@@ -212,24 +213,24 @@ class Run:
             if not line.startswith(b"["):
                 self._parse(line)
         if self._checksum != saved.checksum:
-            raise SimulationError("this is not the market that was saved: its files, options or version differ")
+            raise SimulationError("the market does not match the checkpoint: the files, options or version differ")
         self._start, self._answers, self._steps = saved.start, collections.deque(saved.answers), saved.steps
         self._pending, self._present = list(copy.deepcopy(saved.pending)), copy.deepcopy(saved.runtime)
         self._runtime.market, self._wake, self._ended = self, -1, line.endswith(b'["end"]]\n')
 
     def send(self, command: list[Any]) -> None:
-        """Notes a command, which goes to the market with the next step."""
+        """Queues a command to be sent with the next step."""
         _line(command)  # Fail here if JSON cannot encode a value, so that the traceback shows the strategy's line.
         self._pending.append(command)
 
     def money(self) -> tuple[float, float]:
-        """The cash and the equity of the account."""
+        """Returns the account's (cash, equity)."""
         self._send(b"?\n")
         cash, equity = self._read()
         return float(cash), float(equity)
 
     def worth(self, symbol: str) -> float:
-        """What one share or contract is worth in the account's currency."""
+        """Returns the value of one share or contract in the account currency."""
         self._send(b"?" + _line(symbol))
         return float(self._read())
 
@@ -238,7 +239,7 @@ class Run:
 
     def _parse(self, line: bytes) -> Any:
         if not line:
-            raise SimulationError("bourse has ended, see its message above")
+            raise SimulationError("bourse exited; see its output above")
         message = _decode(line.decode())[0]
         if type(message) is dict and "error" in message:
             if self._present:
@@ -249,12 +250,11 @@ class Run:
 
 
 class Simulation(Run):
-    """A market in virtual time that you take forward yourself. It reads its files once for all runs.
+    """A market in virtual time that you advance step by step. Input files are read once and shared by all runs.
 
-    `files` and `options` are those of `bourse backtest`, with `fee_bps=5` for `--fee-bps 5`. Without files and without
-    `replay`, the market is the crowd. Close it, or use it in a `with` block.
-
-    In place of a file, it takes a DataFrame with the same columns, or DataFrames by their symbols.
+    `files` and `options` are passed to `bourse backtest`, so `fee_bps=5` means `--fee-bps 5`. Instead of a file, you
+    can pass a DataFrame with the same columns, or a {symbol: DataFrame} mapping. With no files and no `replay`,
+    simulated traders make the market. Call `close` when you are done, or use a `with` block.
     """
 
     _answers_kept = None
@@ -271,7 +271,7 @@ class Simulation(Run):
                 selector.register(server, selectors.EVENT_READ)
                 selector.register(worker.channel, selectors.EVENT_READ)
                 if selector.select()[0][0].fileobj is not server:
-                    raise SimulationError("bourse has failed, see its message above")
+                    raise SimulationError("bourse failed; see its output above")
             connection = resources.enter_context(server.accept()[0])
             connection.settimeout(None)
             super().__init__(connection)
@@ -295,10 +295,11 @@ class Simulation(Run):
 
 
 def backtest(strategy: Strategy | str | Path, *files: Prices, **options: Any) -> Results:
-    """Runs a strategy, or the file of one, with the arguments of `Simulation`. `from_` stands for --from.
+    """Backtests a Strategy instance or a strategy file. Takes the same arguments as `Simulation` (`from_` for --from).
 
-    With a file, `param={"fall": [0.01, 0.02]}` and `seeds=range(100)` make a sweep, whose table is `results.sweep`.
-    The first call starts a `bourse` process, which later calls reuse. It exits with this process.
+    With a strategy file, `param={"fall": [0.01, 0.02]}` and `seeds=range(100)` run a parameter sweep, reported in
+    `results.sweep`. The first call starts a `bourse` process, which later calls reuse and which exits with this
+    process. Raises SimulationError if that process reports a failure.
     """
     if isinstance(strategy, Strategy):
         named = subscription(strategy)["symbols"]
@@ -313,7 +314,7 @@ def backtest(strategy: Strategy | str | Path, *files: Prices, **options: Any) ->
         options = {**_with_results(options, folder), "strategy": strategy}
         with _running(options, _paths(files, folder)) as worker:
             if worker.wait() not in (0, _ROWS_DROPPED):
-                raise SimulationError("bourse has failed, see its message above")
+                raise SimulationError("bourse failed; see its output above")
         return _reported(options["out"])
 
 
@@ -378,7 +379,7 @@ def _with_results(options: Json, folder: str) -> Json:
     """Adds the output options. The DataFrames are read from CSV, so a temporary folder gets no other format."""
     options = _given(**options)
     if "csv" not in _text(options.get("format", "csv")).lower():
-        raise ValueError(f"format must be a list with csv, but is {options['format']!r}")
+        raise ValueError(f"format must include csv, but is {options['format']!r}")
     temporary = {"out": Path(folder, "result"), "format": "csv", "tables_only": True}
     return options if "out" in options else {**temporary, **options}
 
@@ -386,7 +387,7 @@ def _with_results(options: Json, folder: str) -> Json:
 def _command(subcommand: str, options: Json, files: Iterable[str | Path] = ()) -> list[str]:
     program = os.environ.get("BOURSE") or shutil.which("./bourse") or shutil.which("bourse")
     if not program:
-        raise SimulationError("there is no ./bourse, and none on the PATH: set BOURSE to the path of that program")
+        raise SimulationError("bourse not found in this directory or on the PATH: set BOURSE to the executable's path")
     command = [program, subcommand]
     for name, value in _given(**options).items():
         option = "--" + name.rstrip("_").replace("_", "-")

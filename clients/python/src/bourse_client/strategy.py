@@ -1,4 +1,4 @@
-"""A trading strategy, and what it is told. The same class runs in a backtest and against a running Bourse.
+"""The Strategy base class and its event types. The same strategy runs in backtests and live trading.
 
     from bourse_client import Strategy
 
@@ -8,7 +8,7 @@
         def on_bar(self, bar):
             self.target(bar.symbol, 100 if bar.close < bar.open * (1 - self.fall) else 0)
 
-Prices and quantities arrive as numbers, and times as microseconds since 1970 in UTC.
+Prices and quantities arrive as numbers, and times as microseconds since the Unix epoch.
 """
 
 from __future__ import annotations
@@ -39,7 +39,7 @@ _SHORTEST_TIMER = 0.001
 
 
 class Bar(NamedTuple):
-    """A bar that has ended. `end` is the first microsecond after it. A period without trades has no bar."""
+    """A completed bar from `start` (inclusive) to `end` (exclusive). Intervals without trades produce no bar."""
 
     symbol: str
     start: int
@@ -52,7 +52,7 @@ class Bar(NamedTuple):
 
 
 class Trade(NamedTuple):
-    """A trade of the market. `aggressor` is "buy", "sell", "auction", or None if a file does not say."""
+    """A public trade. `aggressor` is "buy", "sell", "auction", or None if the input file does not provide it."""
 
     symbol: str
     time: int
@@ -62,7 +62,8 @@ class Trade(NamedTuple):
 
 
 class Book(NamedTuple):
-    """The best levels of a book without your own orders, as [price, quantity] and the best first. A side can be empty."""
+    """The top of the order book, excluding your orders. Levels are [price, quantity], best first. Sides can be empty.
+    """
 
     symbol: str
     time: int
@@ -71,7 +72,7 @@ class Book(NamedTuple):
 
 
 class Signal(NamedTuple):
-    """An engine has put an instrument into the class `name`."""
+    """A signal: `engine` classified the instrument as `name`."""
 
     symbol: str
     time: int
@@ -81,7 +82,7 @@ class Signal(NamedTuple):
 
 
 class News(NamedTuple):
-    """A headline. Without symbols, it is about the whole market."""
+    """A news headline. `symbols` is empty for market-wide news."""
 
     symbols: list[str]
     time: int
@@ -114,9 +115,9 @@ class OrderEvent(NamedTuple):
 
 @dataclass
 class Order:
-    """An order of the strategy that is in flight or open. `quantity` is the unfilled part.
+    """An in-flight or open order. `quantity` is the unfilled quantity.
 
-    It is `cancelling` from the strategy's cancel until that is confirmed.
+    `cancelling` is True while a cancel request is awaiting confirmation.
     """
 
     id: str
@@ -139,27 +140,27 @@ class Market(Protocol):
         """
 
     def money(self) -> tuple[float, float]:
-        """The cash and the equity."""
+        """Returns the account's (cash, equity)."""
 
     def worth(self, symbol: str) -> float:
         """What one share or contract is worth in the account's currency, or 0 before its first price."""
 
 
 class Strategy:
-    """Override the methods whose names begin with `on_`. They are called one at a time, in the order of the events.
+    """The base class for strategies. Override the `on_` callbacks, which are called one at a time in event order.
 
-    A class attribute that is a number, a flag or a text is a parameter: `Dip(fall=0.01)`, or `--param fall=0.01`.
-    So is an argument of `__init__` with such a default.
+    Numeric, boolean and string class attributes are parameters, as are `__init__` arguments with defaults of those
+    types. Set them with `Dip(fall=0.01)` or `--param fall=0.01`.
     """
 
     symbols: Sequence[str] = ()
-    """The instruments to follow, or empty for all. From `on_start` on, it lists the followed instruments."""
+    """The symbols to subscribe to, or empty for all. Holds the resolved list by the time `on_start` is called."""
 
     bars: str = ""
-    """1s, 1m, 5m, 1h, 1d, 1w or 1mo. The default is the period of the bars in the input file, or else 1m."""
+    """The bar interval: 1s, 1m, 5m, 1h, 1d, 1w or 1mo. Defaults to the input file's interval, or 1m."""
 
     depth: int = 5
-    """The levels of each side for `on_book`, up to 50. A running Bourse shows more than 5 only to its users."""
+    """Price levels per side for `on_book`, up to 50. A live server requires a login for more than 5."""
 
     _runtime: StrategyRuntime
 
@@ -167,58 +168,58 @@ class Strategy:
         _set_parameters(self, parameters)
 
     def on_start(self) -> None:
-        """Before the first event. Set up your state and your timers here."""
+        """Called before the first event. Set up your state and timers here."""
 
     def on_bar(self, bar: Bar) -> None:
-        """A bar has ended. `prices` has the closes of all bars that have ended with it."""
+        """Called when a bar closes. `prices` already includes every bar that closed at the same time."""
 
     def on_trade(self, trade: Trade) -> None:
-        """Somebody has traded, perhaps you."""
+        """Called for each public trade, including your own."""
 
     def on_book(self, book: Book) -> None:
-        """The best levels of the other traders have changed. Your own orders are in `orders`, and not in the book."""
+        """Called when the top of the book changes. The book excludes your own orders, which are in `orders`."""
 
     def on_signal(self, signal: Signal) -> None:
-        """An engine has sent a signal."""
+        """Called when an engine emits a signal."""
 
     def on_news(self, news: News) -> None:
-        """News has come."""
+        """Called for each news headline."""
 
     def on_fill(self, fill: Fill) -> None:
-        """One of your orders has traded. `position` already includes the fill."""
+        """Called when one of your orders is fully or partially filled. `position` already includes the fill."""
 
     def on_order(self, event: OrderEvent) -> None:
-        """One of your orders has an event other than a fill."""
+        """Called for order events other than fills, including rejections."""
 
     def on_timer(self, name: str) -> None:
-        """A timer of `after` or `every` is due."""
+        """Called when a timer set with `after` or `every` fires."""
 
     def on_stop(self) -> None:
-        """After the last event. The market of a backtest has ended by then, while a running one still takes orders."""
+        """Called after the last event. You can still send orders here in live trading, but not in a backtest."""
 
     @property
     def time(self) -> int:
-        """The market's time in microseconds. Never use the computer's, which a backtest does not follow."""
+        """Market time in epoch microseconds. Use this instead of the system clock, which backtests do not follow."""
         return self._runtime.time
 
     @property
     def now(self) -> datetime:
-        """The market's time in UTC."""
+        """The current market time in UTC."""
         return _EPOCH + timedelta(microseconds=self._runtime.time)
 
     @property
     def prices(self) -> Mapping[str, float]:
-        """By symbol, the price of the last bar or trade that the strategy was given."""
+        """The latest bar close or trade price delivered to the strategy, by symbol."""
         return self._runtime.prices
 
     @property
     def orders(self) -> Mapping[str, Order]:
-        """Your orders that are in flight or open, by id."""
+        """Your in-flight and open orders, by ID."""
         return self._runtime.orders
 
     @property
     def cash(self) -> float:
-        """The money of the account, including what open orders hold."""
+        """The account's cash balance, including funds held for open orders."""
         return self._runtime.market.money()[0]
 
     @property
@@ -227,38 +228,39 @@ class Strategy:
         return self._runtime.market.money()[1]
 
     def position(self, symbol: str) -> float:
-        """The quantity that the account has, negative if it is short."""
+        """Returns the position size, which is negative for a short position."""
         return float(self._runtime.positions.get(symbol, 0))
 
     def buy(self, symbol: str, quantity: Amount | None = None, price: Amount | None = None, **fields: Any) -> str:
-        """Buys at the market, or at `price` or better, and returns the id of the order.
+        """Places a market buy, or a limit buy if `price` is given, and returns the order ID.
 
-        `fields` are further fields of POST /v1/order, such as `stopLossPrice`. A float is rounded: a quantity down to
-        the lot, the limit to the tick on the safe side, and other prices to the nearest tick. Other values must fit.
-        The order takes time to reach the market, and `on_fill` and `on_order` say what became of it.
+        `fields` takes any other POST /v1/order field, such as `stopLossPrice`. Floats are rounded: quantities down to
+        the lot size, the limit price to the less aggressive tick, and other prices to the nearest tick. Other types are
+        not rounded. Orders are asynchronous, so `on_fill` and `on_order` report the outcome. Raises ValueError for an
+        unknown symbol or an invalid number.
         """
         return self._runtime.place(symbol, "buy", _given(quantity=quantity, price=price, **fields))
 
     def sell(self, symbol: str, quantity: Amount | None = None, price: Amount | None = None, **fields: Any) -> str:
-        """Sells as `buy` buys. What the account does not have is sold short, unless `sellShort` is False."""
+        """Like `buy`, but sells. Any quantity beyond the position is sold short, unless `sellShort` is False."""
         return self._runtime.place(symbol, "sell", _given(quantity=quantity, price=price, **fields))
 
     def target(self, symbol: str, position: Amount | None = None, *, weight: float | None = None) -> str | None:
-        """Trades the difference to a position at the market. It replaces the unfilled rest of the previous target.
+        """Trades to a target position with a market order, replacing the unfilled remainder of the previous target.
 
-        Open market orders of `buy` and `sell` stay, and count toward the position.
-        With `weight`, the position is worth that part of the equity, and -0.5 is a short position of half of it. If the
-        account cannot afford the whole order, it gets smaller. Returns its id, or None if none is needed.
+        Pass either `position`, a quantity, or `weight`, a fraction of equity: -0.5 is a short position worth half the
+        equity. Open market orders from `buy` and `sell` are kept and count toward the target. The order is reduced if
+        the account cannot afford all of it. Returns the order ID, or None if no order is needed.
         """
         if (position is None) == (weight is None):
-            raise ValueError(f"target needs a position or a weight, but has {position!r} and {weight!r}")
+            raise ValueError(f"target requires either a position or a weight, but got {position!r} and {weight!r}")
         runtime = self._runtime
         return runtime.target(symbol, runtime.weighed(symbol, weight, self.equity) if position is None else position)
 
     def rebalance(self, weights: Mapping[str, float]) -> None:
-        """Gives each symbol its weight as a `target`, and closes all other positions in the followed symbols.
+        """Trades each symbol to its target weight, and closes positions in all other subscribed symbols.
 
-        Positions get smaller before others grow, so that the sales pay for the purchases.
+        Orders that reduce a position are sent first, so that their proceeds fund the others.
         """
         runtime, equity = self._runtime, self.equity
         wanted = {symbol: Decimal(0) for symbol in self.symbols
@@ -268,15 +270,15 @@ class Strategy:
             runtime.target(symbol, wanted[symbol])
 
     def replace(self, order: str, quantity: Amount | None = None, price: Amount | None = None, **fields: Any) -> None:
-        """Changes an open order. What you leave out stays. The quantity includes the filled part."""
+        """Modifies an open order. Omitted fields are unchanged. `quantity` is the new total, including fills."""
         self._runtime.change("replace", order, _given(quantity=quantity, price=price, **fields))
 
     def cancel(self, order: str) -> None:
-        """Cancels an order, which can still trade until `on_order` confirms that. Does nothing if it has ended."""
+        """Requests a cancel. The order can still fill until `on_order` confirms it. Ignored for a closed order."""
         self._runtime.change("cancel", order, None)
 
     def cancel_all(self, symbol: str | None = None) -> None:
-        """Cancels all open orders of the account, or those in one instrument."""
+        """Cancels all of the account's open orders, optionally in one instrument only."""
         if symbol is not None:
             self._runtime.steps(symbol)
         self._runtime.market.send(["cancel-all", symbol])
@@ -284,15 +286,15 @@ class Strategy:
             order.cancelling |= symbol in (None, order.symbol)
 
     def after(self, seconds: float | None, name: str = "") -> None:
-        """Calls `on_timer(name)` once. It replaces a timer of that name, and None ends it."""
+        """Calls `on_timer(name)` once after `seconds`, replacing any timer with that name. None cancels the timer."""
         self._runtime.set_timer(name, seconds, repeats=False)
 
     def every(self, seconds: float, name: str = "") -> None:
-        """Calls `on_timer(name)` again and again, also while the market is closed."""
+        """Calls `on_timer(name)` every `seconds` of market time, even while the market is closed."""
         self._runtime.set_timer(name, seconds, repeats=True)
 
     def stop(self) -> None:
-        """Ends the run after the present event."""
+        """Stops the run after the current event."""
         self._runtime.stopped = True
 
 
@@ -330,7 +332,7 @@ class StrategyRuntime:
         strategy.on_start()
         for name, value in subscription(strategy).items():
             if value != before[name]:
-                raise ValueError(f"{name}: on_start is too late to change it, set it in the class or in __init__")
+                raise ValueError(f"{name}: cannot be changed in on_start; set it in the class or in __init__")
 
     def steps(self, symbol: str) -> tuple[Decimal, Decimal]:
         """The tick and the lot of an instrument."""
@@ -345,7 +347,7 @@ class StrategyRuntime:
                  **self._exact(symbol, side, fields), "symbol": symbol, "side": side}
         is_exit = order.get("reduceOnly") or order.get("closePosition")
         if side == "buy" and order["orderType"] == "stop" and "price" not in order and not is_exit:
-            raise ValueError("price: a stop that buys needs the highest price that it may pay, unless it is reduceOnly")
+            raise ValueError("price: a buy stop requires a maximum price, unless it is reduceOnly")
         name = str(order["clientOrderId"])
         if name in self.orders:
             raise ValueError(f"clientOrderId must be unused, but an open order has {name!r}")
@@ -406,7 +408,7 @@ class StrategyRuntime:
     def change(self, kind: str, name: str, fields: Json | None) -> None:
         """Sends a change, unless the strategy was told that the order has ended."""
         if not isinstance(name, str):
-            raise ValueError(f"order must be an id that buy or sell has returned, but is {name!r}")
+            raise ValueError(f"order must be an ID returned by buy or sell, but is {name!r}")
         order = self.orders.get(name)
         if order:
             terms = [] if fields is None else [self._exact(order.symbol, order.side, fields)]
@@ -497,7 +499,7 @@ class StrategyRuntime:
         if event.event.endswith("rejected") and event.reason != "before-the-start":
             self.rejected += 1
             if self.rejected <= self.warnings:
-                more = " Further ones are not printed." if self.rejected == self.warnings else ""
+                more = " Further rejections are not printed." if self.rejected == self.warnings else ""
                 print(f"{self.strategy.now:%Y-%m-%d %H:%M:%S} order {event.order} in {event.symbol} {event.event}:"
                       f" {event.reason}{more}", file=sys.stderr)
         return event
@@ -533,7 +535,7 @@ def load(file: str | Path, parameters: Mapping[str, str]) -> Strategy:
              if inspect.isclass(each) and issubclass(each, Strategy) and each.__module__ == module.__name__}
     final = [each for each in found if not found.intersection(each.__subclasses__())]
     if len(final) != 1:
-        raise ValueError(f"{file} has {len(final)} classes that extend Strategy, and it must have one")
+        raise ValueError(f"{file} must define exactly one Strategy subclass, but defines {len(final)}")
     # The parameters are there before the class's own __init__ runs.
     strategy: Strategy = final[0].__new__(final[0])
     defaults, arguments = _parameters(strategy), _arguments(strategy)
@@ -542,7 +544,7 @@ def load(file: str | Path, parameters: Mapping[str, str]) -> Strategy:
     final[0].__init__(strategy, **{name: value for name, value in given.items() if name in arguments})
     for name, value in given.items():
         if name not in arguments and getattr(strategy, name) != value:
-            raise ValueError(f"{name}: __init__ has overwritten the parameter {value!r}")
+            raise ValueError(f"{name}: __init__ overwrote the parameter value {value!r}")
     return strategy
 
 

@@ -1,4 +1,4 @@
-"""Buys one share, with one call and no loop."""
+"""Buys one share with a single request."""
 
 from alpaca.trading.client import TradingClient
 from alpaca.trading.requests import MarketOrderRequest

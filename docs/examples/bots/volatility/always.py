@@ -1,4 +1,4 @@
-"""A signalling module, the bot's own way to plug in a strategy: always buy ETH."""
+"""A signalling module (the bot's strategy plugin mechanism) that always buys ETH."""
 import time
 
 

@@ -8,7 +8,7 @@ trading_options:
   RECHECK_INTERVAL: 60
   CHANGE_IN_PRICE: 10
   STOP_LOSS: 5
-  TAKE_PROFIT: -1  # always reached, so it sells at once, also in a paused market
+  TAKE_PROFIT: -1  # always reached, so the bot sells immediately, even in a paused market
   CUSTOM_LIST: True
   TICKERS_LIST: tickers.txt
   USE_TRAILING_STOP_LOSS: False

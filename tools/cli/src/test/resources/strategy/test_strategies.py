@@ -167,7 +167,7 @@ class DailyBars(Market):
         self.assertEqual((10, 212.3), (strategy.orders["1"].quantity, strategy.orders["1"].price))
 
     def test_a_stop_that_buys_says_that_it_needs_a_price(self):
-        with self.assertRaisesRegex(ValueError, "a stop that buys needs"):
+        with self.assertRaisesRegex(ValueError, "a buy stop requires"):
             self.acme({1: lambda s: s.buy("ACME", 10, stopPrice=105)})
 
     def test_a_wrong_change_of_an_order_that_waits_for_the_open_leaves_it_as_it_is(self):
@@ -191,7 +191,7 @@ class DailyBars(Market):
 
     def test_a_strategy_knows_its_symbols_and_cannot_choose_them_too_late(self):
         self.assertEqual(("ACME", "BOLT"), tuple(sorted(self.play(Script()).symbols)))
-        with self.assertRaisesRegex(ValueError, "bars: on_start is too late"):
+        with self.assertRaisesRegex(ValueError, "bars: cannot be changed in on_start"):
             self.play(type("Late", (Strategy,), {"on_start": lambda self: setattr(self, "bars", "1w")})())
 
     def test_a_strategy_whose_run_is_over_keeps_its_account_and_trades_in_no_other_run(self):
@@ -199,7 +199,7 @@ class DailyBars(Market):
         second = self.acme({})
         self.market.finish()
         self.assertEqual((100_000 - 110, 100_000, False), (first.equity, second.equity, self.market.step()))
-        with self.assertRaisesRegex(SimulationError, "run of this strategy is over"):
+        with self.assertRaisesRegex(SimulationError, "this strategy's run is over"):
             first.buy("ACME", 1)
         self.assertEqual(0, len(self.market.finish().trades))
 
@@ -249,7 +249,7 @@ class Loading(unittest.TestCase):
             self.assertEqual(5, self.load(source, size="5").size)
 
     def test_a_parameter_that_the_constructor_overwrites_is_refused(self):
-        with self.assertRaisesRegex(ValueError, "size: __init__ has overwritten"):
+        with self.assertRaisesRegex(ValueError, "size: __init__ overwrote"):
             self.load("class Own(Strategy):\n  size = 1\n  def __init__(self): self.size = 1", size="5")
 
     def test_a_neighbour_can_have_the_name_strategy_and_the_class_can_be_pickled(self):
@@ -378,7 +378,7 @@ class Crowd(Market):
     def test_a_saved_simulation_knows_its_market(self):
         self.play(Watcher(), seconds=10, seed=7)
         saved = self.market.save()
-        with self.assertRaisesRegex(SimulationError, "not the market that was saved"):
+        with self.assertRaisesRegex(SimulationError, "does not match the checkpoint"):
             self.market.restore(type(saved)(**{**vars(saved), "start": saved.start.replace(b":7,", b":8,")}))
 
     def test_signals_and_news_come(self):

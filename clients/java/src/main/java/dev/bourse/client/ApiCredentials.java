@@ -8,19 +8,23 @@ import java.util.UUID;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** An API key with its secret, as {@code POST /v1/keys} returns them. */
+/** An API key and its secret, as returned by {@code POST /v1/keys}. */
 public record ApiCredentials(String key, String secret) {
 
     /** A logon is signed like a REST request with this method, {@link #TARGET} and no body. */
     public static final String METHOD = "LOGON";
 
-    /** The target in the signature of a logon. */
+    /** The request target used in a logon signature. */
     public static final String TARGET = "binary";
 
     private static final String ALGORITHM = "HmacSHA256";
     private static final String SHA_256_OF_NO_BODY = "e3b0c44298fc1c149afbf4c8996fb92427ae41e4649b934ca495991b7852b855";
 
-    /** Writes the key, the time, a new nonce and their signature into a logon. The secret is never sent. */
+    /**
+     * Signs a logon by setting its key, timestamp, nonce and signature. The secret is never sent.
+     *
+     * @param nowMicros the current time in microseconds since the Unix epoch
+     */
     public LogonEncoder sign(LogonEncoder logon, long nowMicros) {
         String nonce = UUID.randomUUID().toString();
         String text = String.join("\n", METHOD, TARGET, String.valueOf(nowMicros), nonce, SHA_256_OF_NO_BODY);
@@ -41,7 +45,7 @@ public record ApiCredentials(String key, String secret) {
             mac.init(new SecretKeySpec(Base64.getUrlDecoder().decode(secret), ALGORITHM));
             return mac.doFinal(text.getBytes(StandardCharsets.US_ASCII));
         } catch (GeneralSecurityException missing) {
-            throw new IllegalStateException("every Java has " + ALGORITHM, missing);
+            throw new IllegalStateException("this JVM does not support " + ALGORITHM, missing);
         }
     }
 }

@@ -37,8 +37,11 @@ import java.util.function.Consumer;
 import org.agrona.concurrent.UnsafeBuffer;
 
 /**
- * A connection to the binary gateway. Any thread can send requests. Each returns the id that its answer repeats, and
- * fields that you do not set are absent. One thread must call {@link #receive} in a loop, which also keeps the
+ * A connection to the binary gateway. Prices are in ticks and quantities are in lots; see {@link #describe}.
+ *
+ * <p>Any thread can send requests. Each request method returns a request ID, which the response echoes, and fields that
+ * you do not set are treated as absent. Rejections are delivered to {@link BinaryListener#onRejected}, while an {@link
+ * IOException} means that the connection failed. One thread must call {@link #receive} in a loop, which also keeps the
  * connection alive.
  */
 public final class BinaryClient implements AutoCloseable {
@@ -61,7 +64,7 @@ public final class BinaryClient implements AutoCloseable {
     private volatile long subscription = -1;
     private volatile long sequence = NEW_EVENTS;
 
-    /** @param socket a connected socket, with or without TLS. If it has no timeout, it gets one of 10 s */
+    /** @param socket a connected plain or TLS socket. Its read timeout is set to 10 s if it has none */
     public BinaryClient(Socket socket) throws IOException {
         this.socket = socket;
         socket.setTcpNoDelay(true);
@@ -71,7 +74,7 @@ public final class BinaryClient implements AutoCloseable {
         input = new DataInputStream(new BufferedInputStream(socket.getInputStream()));
     }
 
-    /** Logs on, see {@link ApiCredentials#sign}. Other requests can be sent without waiting for the answer. */
+    /** Logs on; see {@link ApiCredentials#sign}. You can send more requests without waiting for the response. */
     public synchronized long logOn(Consumer<LogonEncoder> fields) throws IOException {
         fields.accept(new LogonEncoder()
                 .wrapAndApplyHeader(cleared(), 0, sentHeader)
@@ -80,13 +83,14 @@ public final class BinaryClient implements AutoCloseable {
         return send(LogonEncoder.BLOCK_LENGTH);
     }
 
-    /** Requests the events after the {@link #sequence} of an earlier connection, or {@link #NEW_EVENTS}. */
+    /** Subscribes to events after an earlier connection's {@link #sequence}, or to {@link #NEW_EVENTS}. */
     public long subscribe(long after) throws IOException {
         return subscribe(after, 0);
     }
 
     /**
-     * Like {@link #subscribe(long)}, but is refused with {@code exchange-restored} if a restore has lost that event.
+     * Like {@link #subscribe(long)}, but is rejected with {@code exchange-restored} if that event was lost in a
+     * restore.
      *
      * @param timeline the timeline that {@code GET /v1/market} returned during the earlier connection
      */
@@ -94,7 +98,7 @@ public final class BinaryClient implements AutoCloseable {
         return subscribe(after, timeline, false);
     }
 
-    /** As {@link #subscribe(long, int)}, and can also request each change of a balance. */
+    /** Like {@link #subscribe(long, int)}, optionally including balance and margin updates. */
     public synchronized long subscribe(long after, int timeline, boolean balances) throws IOException {
         subscription = ++requestId;
         sequence = after;
@@ -115,7 +119,7 @@ public final class BinaryClient implements AutoCloseable {
         return send(PlaceOrderEncoder.BLOCK_LENGTH);
     }
 
-    /** Changes an order. */
+    /** Modifies an open order. */
     public synchronized long replace(Consumer<ReplaceOrderEncoder> fields) throws IOException {
         fields.accept(new ReplaceOrderEncoder()
                 .wrapAndApplyHeader(cleared(), 0, sentHeader)
@@ -131,7 +135,7 @@ public final class BinaryClient implements AutoCloseable {
         return send(CancelOrderEncoder.BLOCK_LENGTH);
     }
 
-    /** Cancels all orders of an account, or those in one instrument. */
+    /** Cancels all of an account's open orders, optionally in one instrument only. */
     public synchronized long cancelAll(Consumer<CancelOrdersEncoder> fields) throws IOException {
         fields.accept(new CancelOrdersEncoder()
                 .wrapAndApplyHeader(cleared(), 0, sentHeader)
@@ -139,7 +143,7 @@ public final class BinaryClient implements AutoCloseable {
         return send(CancelOrdersEncoder.BLOCK_LENGTH);
     }
 
-    /** Asks for the ticks and lots of an instrument. */
+    /** Requests an instrument's tick size and lot size. */
     public synchronized long describe(String symbol) throws IOException {
         new DescribeInstrumentEncoder()
                 .wrapAndApplyHeader(cleared(), 0, sentHeader)
@@ -157,8 +161,8 @@ public final class BinaryClient implements AutoCloseable {
     }
 
     /**
-     * Makes the next 1 to 20 calls of {@link #place}, {@link #replace} and {@link #cancel} a batch. If other threads
-     * send too, synchronize on this client until the last of these calls.
+     * Groups the next 1 to 20 {@link #place}, {@link #replace} and {@link #cancel} calls into a batch. If other threads
+     * also send requests, synchronize on this client until the batch is complete.
      */
     public synchronized long batch(int requests) throws IOException {
         new BatchEncoder()
@@ -168,15 +172,15 @@ public final class BinaryClient implements AutoCloseable {
         return send(BatchEncoder.BLOCK_LENGTH);
     }
 
-    /** The listener has handled all events up to this sequence. */
+    /** Returns the sequence number up to which the listener has handled all events. */
     public long sequence() {
         return sequence;
     }
 
     /**
-     * Waits for one message and handles it. The gateway sends at least one each second.
+     * Blocks until one message arrives, and dispatches it. The gateway sends at least one message per second.
      *
-     * @throws IOException if the connection has ended, with the gateway's reason if it gave one
+     * @throws IOException if the connection is closed or times out. The message includes the gateway's reason, if any
      */
     public void receive(BinaryListener listener) throws IOException {
         input.readFully(received.byteArray(), 0, HEADER);
@@ -237,10 +241,10 @@ public final class BinaryClient implements AutoCloseable {
     }
 
     /**
-     * Receives messages until the listener has handled the answer to a request. The events of the request can come
-     * later.
+     * Receives messages until the listener has handled the response to a request. Order events caused by the request
+     * may arrive later.
      *
-     * @param request the id of a request whose answer has not been received yet
+     * @param request the ID of a request that is still awaiting its response
      */
     public void await(long request, BinaryListener listener) throws IOException {
         while (answered != request) {

@@ -13,42 +13,45 @@ import dev.bourse.client.protocol.PreviewedDecoder;
 import dev.bourse.client.protocol.RejectedDecoder;
 import dev.bourse.client.protocol.TradeAmendedDecoder;
 
-/** Receives the messages of the gateway. A message is valid only during the call. */
+/**
+ * Handles responses and events from the gateway. Callbacks run on the thread that calls {@link BinaryClient#receive}. A
+ * decoder is valid only during its callback, so copy any values that you need later.
+ */
 public interface BinaryListener {
 
     /** A request was executed. */
     default void onConfirmed(ConfirmedDecoder message) {}
 
-    /** The order of a dry run would be accepted. */
+    /** A dry run found that the order would be accepted. */
     default void onPreviewed(PreviewedDecoder message) {}
 
-    /** The ticks and lots of an instrument have arrived. */
+    /** The gateway returned an instrument's tick size and lot size. */
     default void onDescribed(InstrumentDescribedDecoder message) {}
 
     /** A request failed. */
     default void onRejected(RejectedDecoder message) {}
 
-    /** A balance changed. Only a subscription that asks for balances has this event. */
+    /** A balance changed. Sent only if the subscription includes balances. */
     default void onBalanceChanged(BalanceChangedDecoder message) {}
 
-    /** The credit limit or the margin state changed. Only a subscription that asks for balances has this event. */
+    /** The credit limit or margin state changed. Sent only if the subscription includes balances. */
     default void onMarginChanged(MarginChangedDecoder message) {}
 
     /** The exchange accepted an order. */
     default void onAccepted(OrderAcceptedDecoder message) {}
 
-    /** An order traded. */
+    /** An order was fully or partially filled. */
     default void onExecuted(OrderExecutedDecoder message) {}
 
-    /** An operator cancelled or corrected a trade. */
+    /** An operator busted or corrected a trade. */
     default void onTradeAmended(TradeAmendedDecoder message) {}
 
-    /** The prices or the quantity of an order changed. */
+    /** An order's price or quantity was modified. */
     default void onReplaced(OrderReplacedDecoder message) {}
 
-    /** The open part of an order was cancelled. */
+    /** An order's remaining quantity was cancelled. */
     default void onCancelled(OrderCancelledDecoder message) {}
 
-    /** The market reached the stop price of an order. */
+    /** A stop order was triggered. */
     default void onTriggered(OrderTriggeredDecoder message) {}
 }

@@ -1,6 +1,6 @@
 /**
- * A client of the binary gateway, for the programs of members. Requests flow out over TCP. Answers and the events of
- * orders flow in.
+ * The Java client for the binary gateway. It sends requests over TCP, and delivers responses and order events to a
+ * listener.
  */
 @NullMarked
 package dev.bourse.client;

@@ -14,12 +14,12 @@ import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.ExtensionContext;
 
 /**
- * Starts a sandbox, and resets it before each test. Register it in a field with {@code RegisterExtension}. All tests
- * with the same options share one process, and take turns in it if JUnit runs them in parallel.
+ * Starts a sandbox and resets it before each test. Register it in a field with {@code RegisterExtension}. Tests with
+ * the same options share one process, and use it one at a time even if JUnit runs them in parallel.
  *
- * <p>The program is the first of these: the system property {@code bourse.program}, the variable {@code BOURSE},
- * {@code ./bourse}, and {@code bourse} on the PATH. A call returns when all APIs show its effect. If the sandbox
- * refuses it, it throws an {@link IllegalArgumentException} with the reason.
+ * <p>The executable is looked up in this order: the {@code bourse.program} system property, the {@code BOURSE}
+ * environment variable, {@code ./bourse}, and {@code bourse} on the PATH. Control methods return once their effect is
+ * visible in every API, and throw {@link IllegalArgumentException} if the sandbox rejects the request.
  */
 public final class SandboxExtension implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback {
     private static final ExtensionContext.Namespace STORE = ExtensionContext.Namespace.create(SandboxExtension.class);
@@ -28,9 +28,9 @@ public final class SandboxExtension implements BeforeAllCallback, BeforeEachCall
     private volatile @Nullable SandboxProcess process;
 
     /**
-     * The address and credentials with which a program trades on all APIs. They stay the same after a reset.
+     * A trader's URL and credentials, which work with every API and survive a reset.
      *
-     * @param url the trader's own address, at which the faults also apply to requests without a key
+     * @param url a trader-specific base URL, where faults also apply to unauthenticated requests
      */
     public record TraderAccess(URI url, long account, String key, String secret) {
         @Override
@@ -39,27 +39,27 @@ public final class SandboxExtension implements BeforeAllCallback, BeforeEachCall
         }
     }
 
-    /** @param options of {@code bourse sandbox}, such as {@code "--paused", "--seed=7"} */
+    /** @param options command-line options for {@code bourse sandbox}, such as {@code "--paused", "--seed=7"} */
     public SandboxExtension(String... options) {
         this.options = List.of(options);
     }
 
-    /** The address of the page and of all APIs over HTTP and WebSocket. */
+    /** The base URL for the web UI and all HTTP and WebSocket APIs. */
     public URI url() {
         return URI.create(running().announcement().path("url").asText());
     }
 
-    /** The port for FIX. */
+    /** The FIX port. */
     public int fixPort() {
         return running().announcement().path("fixPort").asInt();
     }
 
-    /** The port of the binary gateway. */
+    /** The binary gateway port. */
     public int binaryPort() {
         return running().announcement().path("binaryPort").asInt();
     }
 
-    /** A trader of the scenario. Without one, there are {@code alice} and {@code bob}. */
+    /** Looks up a trader by name. The default scenario has {@code alice} and {@code bob}. */
     public TraderAccess trader(String name) {
         JsonNode traders = running().announcement().path("traders");
         for (JsonNode trader : traders) {
@@ -75,12 +75,12 @@ public final class SandboxExtension implements BeforeAllCallback, BeforeEachCall
                 "the trader must be one of " + traders.findValuesAsText("name") + ", but is '" + name + "'");
     }
 
-    /** The time of the market. */
+    /** The current market time. */
     public Instant time() {
         return Instant.EPOCH.plus(running().get("").path("time").asLong(), ChronoUnit.MICROS);
     }
 
-    /** Lets whole milliseconds of the market's time pass. */
+    /** Advances market time. The duration must be a whole number of milliseconds. */
     public void step(Duration duration) {
         if (!duration.truncatedTo(ChronoUnit.MILLIS).equals(duration)) {
             throw new IllegalArgumentException("the duration must be in whole milliseconds, but is " + duration);
@@ -88,17 +88,17 @@ public final class SandboxExtension implements BeforeAllCallback, BeforeEachCall
         call("step", Map.of("duration", duration.toMillis() + "ms"));
     }
 
-    /** Gives a trader a script of faults, each such as {@code Map.of("fault", "lost-answer", "nth", 2)}. */
+    /** Arms a fault script for a trader. Each entry looks like {@code Map.of("fault", "lost-answer", "nth", 2)}. */
     public void inject(String trader, List<? extends Map<String, ?>> script) {
         call("faults", Map.of("trader", trader, "script", script));
     }
 
-    /** Makes a call without fields, such as {@code pause} or {@code close}. */
+    /** Sends a control request that takes no fields, such as {@code pause} or {@code close}. */
     public JsonNode call(String name) {
         return call(name, Map.of());
     }
 
-    /** Posts to {@code /v1/sandbox/NAME}, and returns the answer. Decimal numbers are text, such as {@code "0.5"}. */
+    /** Posts to {@code /v1/sandbox/NAME} and returns the response. Decimals are strings, such as {@code "0.5"}. */
     public JsonNode call(String name, Map<String, ?> fields) {
         return running().post("/" + name, fields);
     }

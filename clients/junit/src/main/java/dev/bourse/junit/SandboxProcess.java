@@ -48,7 +48,7 @@ final class SandboxProcess implements AutoCloseable {
                     .lines()
                     .filter(line -> line.startsWith("{"))
                     .findFirst()
-                    .orElseThrow(() -> new IllegalStateException("the sandbox has not started: " + errors())));
+                    .orElseThrow(() -> new IllegalStateException("the sandbox failed to start: " + errors())));
         } catch (IOException missing) {
             throw new UncheckedIOException(
                     "'" + command.get(0) + "' cannot be started: set BOURSE to the path of bin/bourse", missing);
@@ -91,7 +91,7 @@ final class SandboxProcess implements AutoCloseable {
             }
             return answer;
         } catch (IOException lost) {
-            throw new UncheckedIOException("the sandbox does not answer. " + errors(), lost);
+            throw new UncheckedIOException("the sandbox is not responding. " + errors(), lost);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
             throw new IllegalStateException("interrupted while waiting for the sandbox", interrupted);

@@ -1,6 +1,6 @@
 /**
- * Lets the JUnit tests of a trading program run against a sandbox. The sandbox is a process of its own, so that the
- * program keeps its version of Java and of each library. {@link dev.bourse.junit.SandboxExtension} is the entry point.
+ * Runs a bot's JUnit tests against a sandbox. The sandbox is a separate process, so it does not constrain the bot's
+ * Java or library versions. {@link dev.bourse.junit.SandboxExtension} is the entry point.
  */
 @NullMarked
 package dev.bourse.junit;

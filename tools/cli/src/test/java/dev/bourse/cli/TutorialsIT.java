@@ -106,7 +106,7 @@ class TutorialsIT {
                                         .strip()),
                         folder,
                         market))
-                .containsSubsequence("Revert trades at", "has bought", "open orders: 0");
+                .containsSubsequence("Revert is trading at", "has bought", "open orders: 0");
     }
 
     @Test
