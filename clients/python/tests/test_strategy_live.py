@@ -79,6 +79,19 @@ class StrategyTest(unittest.TestCase):
 
         self.assertEqual([], bourse.orders())
 
+    def test_a_weight_is_priced_from_the_book_before_the_first_trade_arrives(self):
+        class Invested(Strategy):
+            symbols = [SYMBOL]
+
+            def on_start(self):
+                self.order = self.target(SYMBOL, weight=0.01)
+                self.stop()
+
+        strategy = Invested()
+        trade(strategy, Bourse.demo(URL))
+
+        self.assertIsNotNone(strategy.order)
+
     def test_a_strategy_hears_the_market_and_knows_its_account(self):
         strategy = RoundTrip()
         trade(strategy, Bourse.demo(URL))

@@ -331,7 +331,7 @@ class _LiveMarket:
         if symbol in self._runtime.prices:
             return self._runtime.prices[symbol]
         book = self._bourse.book(symbol, 1)
-        best = [float(book[side][0][0]) for side in ("bids", "asks") if book[side]]
+        best = [float(book[side][0]["price"]) for side in ("bids", "asks") if book[side]]
         return sum(best) / max(1, len(best))
 
     def _positions(self, balances: Iterable[Json]) -> list[Event]:
