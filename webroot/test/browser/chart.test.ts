@@ -103,15 +103,15 @@ describe('the chart', () => {
       });
     });
     await expect(page.locator('.chart-mark')).toHaveText('Buy 10 at 22.25');
-    await expect(candles(page)).toHaveAccessibleName(/of 5m/);
+    await expect(candles(page)).toHaveAccessibleName(/, 5m chart/);
     await button(page, 'Back to live').press('Enter');
     await expect(page.locator('.chart-mark')).toHaveCount(0);
-    await expect(candles(page)).toHaveAccessibleName(/of 1m/);
+    await expect(candles(page)).toHaveAccessibleName(/, 1m chart/);
     await candles(page).press(']');
-    await expect(candles(page)).toHaveAccessibleName(/of 5m/);
+    await expect(candles(page)).toHaveAccessibleName(/, 5m chart/);
     for (const period of ['1s', '1mo', '1h']) {
       await page.getByRole('radio', { name: period, exact: true }).press('Enter');
-      await expect(candles(page)).toHaveAccessibleName(new RegExp(`of ${period}, \\d\\d+ bars`));
+      await expect(candles(page)).toHaveAccessibleName(new RegExp(`, ${period} chart, \\d\\d+ bars`));
     }
     await expect(page).toHaveURL(/#AERO01\/1h$/);
 

@@ -50,7 +50,7 @@ describe('the overview', () => {
 
     await expect(figure('Withdrawals to approve')).toContainText(/[1-9].*USD · oldest/s);
     await expect(figure('Turnover today')).toContainText(/\d USD/);
-    await expect(part(panel(page, 'overview'), 'System')).toContainText(/ready\s*Good/);
+    await expect(part(panel(page, 'overview'), 'System')).toContainText(/ready\s*Healthy/);
     const { entries } = await operate('GET', `/v1/audit?user=${user.name}`);
     const reads = entries
       .map(({ call }) => call)
@@ -94,7 +94,7 @@ describe('the console', () => {
     await expect(part(dialog, 'Steps')).toContainText(new RegExp(`List ${symbol}\\s*Done\\s*Set limits\\s*Pending`));
     await expect(dialog.getByLabel('Tick')).not.toBeEditable();
     await expectSound(page, 'dialog');
-    await send(page, { maxOrderQuantity: '1.000' });
+    await send(page, { maxOrderQuantity: '1000' });
     await expect(part(dialog, 'Steps')).toContainText(/Set limits\s*Done\s*Open for trading\s*Pending/);
     await page.reload();
     await act(panel(page, 'overview'), `Finish listing ${symbol}`);
@@ -266,7 +266,7 @@ describe('the console', () => {
     await firms.getByRole('row', { name: broker.name }).press('Enter');
     await expect(part(firms, 'Members')).toContainText('Admin');
     await expect(
-      page.getByRole('button', { name: /^(Edit|Add|Change|Engage|List a|Halt market|Open accounts$)(?! a panel)/ }),
+      page.getByRole('button', { name: /^(Edit|Add|Change|Engage|List a|Halt market|Open accounts$)(?! panel)/ }),
     ).toHaveCount(0);
     await button(firms, 'Show allocations').press('Enter');
     await expect(firms).toContainText('No allocations found');

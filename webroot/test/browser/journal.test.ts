@@ -75,7 +75,7 @@ describe('a position with a bracket', () => {
     await expect(again.locator('tbody tr')).toHaveCount(2);
     await expect(again.locator('.journal-readout'), 'a deposit is no profit').toContainText('P&L +30.00');
     await again.getByRole('slider').press('Home');
-    await expect(again.getByRole('slider')).toHaveAttribute('aria-valuetext', /profit 0\.00$/);
+    await expect(again.getByRole('slider')).toHaveAttribute('aria-valuetext', /P&L 0\.00$/);
     await expectSound(other.page, '[data-panel=journal]');
 
     await again.locator('tbody tr').last().press('Enter');

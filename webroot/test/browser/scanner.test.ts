@@ -25,7 +25,7 @@ async function enterScan(user?: User): Promise<void> {
 
   await expect(panel(page, 'scanner').locator('tbody tr')).toHaveText([/100\.30/]);
   await expect(panel(page, 'alerts').locator('tbody tr')).toHaveText([
-    /All\s*Enters Dear.*Waiting/s,
+    /All\s*Enters Dear.*Active/s,
     new RegExp(`${stock.symbol}\\s*Enters Dear`),
   ]);
 }

@@ -15,7 +15,7 @@ describe('the running system', () => {
       'Redis up',
       'PostgreSQL up',
     ]);
-    await expect(cluster.getByRole('img', { name: /^(\d+) of \1 partitions/ })).toHaveCount(3);
+    await expect(cluster.getByRole('img', { name: /: (\d+) of \1 partitions/ })).toHaveCount(3);
     await expect(cluster.getByRole('group', { name: 'Engines' })).toContainText('crossover');
     await expect(cluster.getByRole('group', { name: 'Kills' })).toContainText('./bourse start demo');
     await queues.getByRole('radio', { name: 'Queued' }).press('ArrowRight');

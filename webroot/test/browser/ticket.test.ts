@@ -368,7 +368,7 @@ describe('the ticket', () => {
 
     await orders.getByLabel('Pause TWAP').press('Enter');
     await expect(rows).toContainText('Paused');
-    await orders.getByLabel('Change TWAP').press('Enter');
+    await orders.getByLabel('Modify TWAP').press('Enter');
     await page.getByRole('dialog').getByLabel('Quantity').fill('90');
     await page.keyboard.press('Enter');
     await expect(rows.getByRole('progressbar')).toHaveAttribute('max', '90');
