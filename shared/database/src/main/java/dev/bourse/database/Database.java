@@ -64,8 +64,7 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
                             return null;
                         }))
                 .recover(refused -> Future.failedFuture(new StartFailure(
-                        "the database " + options.address() + " has refused the tables of " + schema + ": "
-                                + reason(refused),
+                        "the database " + options.address() + " rejected the migration of schema " + schema + ": " + reason(refused),
                         refused)));
     }
 
@@ -113,8 +112,7 @@ public record Database(Vertx vertx, DatabaseOptions options, Pool pool) {
             try (ResultSet rights = query.executeQuery()) {
                 if (rights.next()) {
                     LOG.warn(
-                            "the login {} of PostgreSQL can do more than use the schema {}, give each group its own"
-                                    + " role as docs/operate/install.md shows",
+                            "the PostgreSQL user {} has privileges beyond the schema {}. Give each group" + " its own role, see docs/operate/install.md",
                             options.user(),
                             schema);
                 }

@@ -62,25 +62,22 @@ record Migrations(DatabaseOptions server, String schema) {
             found = level(connection);
         }
         if (found.build() > DataVersion.NEWEST + 1) {
-            throw new FlywayException("a release with version " + found.build() + " has changed them, and this build"
-                    + " can use those up to version " + (DataVersion.NEWEST + 1) + ". Start that release");
+            throw new FlywayException("a release with data version " + found.build() + " has migrated it, but this build supports only up to version " + (DataVersion.NEWEST + 1) + ". Start that release");
         }
         if (found.build() > DataVersion.NEWEST) {
             LOG.warn(
                     Logging.FOR_THE_TERMINAL,
-                    "a newer release has added to the tables of {}. This release runs with them, but only the newer"
-                            + " one can restore their backups",
+                    "a newer release has extended the schema {}. This release can use it, but only the" + " newer release can restore its backups",
                     schema);
         } else if (found.build() > 0 && found.build() < DataVersion.NEWEST && hasAnyAfter(found)) {
             LOG.warn(
                     Logging.FOR_THE_TERMINAL,
-                    "adding to the tables of {}. The earlier release runs with them until the switch, but only this"
-                            + " one can restore their backups from now on",
+                    "extending the schema {}. The previous release can use it until the version switch, but" + " only this release can restore new backups",
                     schema);
         }
         int changes = apply(found, new Level(MigrationVersion.LATEST, DataVersion.NEWEST));
         if (changes > 0) {
-            LOG.info("applied {} changes to the schema {} of {}", changes, schema, server.address());
+            LOG.info("applied {} migrations to the schema {} of {}", changes, schema, server.address());
         }
     }
 

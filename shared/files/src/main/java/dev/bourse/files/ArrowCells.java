@@ -88,7 +88,7 @@ final class ArrowCells {
         int length = texts.getValueLength(row);
         if (length < 0 || length > MAX_TEXT_BYTES) {
             throw new UncheckedIOException(
-                    new IOException("a text must have at most " + MAX_TEXT_BYTES + " bytes, but has " + length));
+                    new IOException("a string must have at most " + MAX_TEXT_BYTES + " bytes, but has " + length));
         }
         return new String(texts.get(row), StandardCharsets.UTF_8);
     }

@@ -77,7 +77,7 @@ final class ArrowCodec extends AbstractCompressionCodec {
         while (unpacked.writerIndex() < length) {
             int read = content.readNBytes(part, 0, Math.clamp(length - unpacked.writerIndex(), 0, part.length));
             if (read == 0) {
-                throw new IOException("a buffer ends too early");
+                throw new IOException("a buffer is truncated");
             }
             unpacked.writeBytes(part, 0, read);
         }

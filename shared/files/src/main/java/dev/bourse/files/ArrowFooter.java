@@ -35,7 +35,7 @@ final class ArrowFooter {
         ByteBuffer tail = read(file, end, tailBytes);
         int length = tail.getInt();
         if (!StandardCharsets.ISO_8859_1.encode(ArrowRows.MAGIC).equals(tail)) {
-            throw new IOException("the file is cut off");
+            throw new IOException("the file is truncated");
         }
         if (length > MAX_BYTES) {
             throw new IOException("the footer must have at most " + MAX_BYTES + " bytes, but has " + length);
@@ -69,7 +69,7 @@ final class ArrowFooter {
     private static ByteBuffer read(FileChannel file, long from, int length) throws IOException {
         ByteBuffer bytes = ByteBuffer.allocate(length).order(ByteOrder.LITTLE_ENDIAN);
         if (from < ArrowRows.MAGIC.length() || file.read(bytes, from) < length) {
-            throw new IOException("the file is cut off");
+            throw new IOException("the file is truncated");
         }
         return bytes.flip();
     }

@@ -48,7 +48,7 @@ final class ArrowRows implements RowSource {
             }
         });
         if (names.isEmpty()) {
-            throw new IOException("no column has numbers, times or texts");
+            throw new IOException("no column contains numbers, timestamps or strings");
         }
     }
 
@@ -133,7 +133,7 @@ final class ArrowRows implements RowSource {
 
     @Override
     public String toString() {
-        return "Feather" + (leftOut.isEmpty() ? "" : ", without columns of other types: " + String.join(", ", leftOut));
+        return "Feather" + (leftOut.isEmpty() ? "" : ", skipping columns of unsupported types: " + String.join(", ", leftOut));
     }
 
     /** Wraps a failure of the code that receives the rows, so that it is not taken for damage to the file. */

@@ -108,7 +108,7 @@ final class BarRows implements AutoCloseable {
         newest.clear();
         List<String> notes = new ArrayList<>(spacing.notes());
         if (leftOutSplits) {
-            notes.add("splits for which the prices are already adjusted are left out");
+            notes.add("splits are ignored if the prices are already adjusted for them");
         }
         return notes;
     }

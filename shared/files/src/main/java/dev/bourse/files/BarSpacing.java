@@ -218,8 +218,8 @@ final class BarSpacing {
             notedLength = length;
             notes.add(
                     length == 0
-                            ? "a single bar does not show its length, so it counts at its time (--bar-length)"
-                            : "bars of " + text(length) + " (--bar-length) count at their end");
+                            ? "the length of a single bar cannot be inferred, so its timestamp is" + " used as is (--bar-length)"
+                            : "bars of " + text(length) + " (--bar-length) take effect at their close");
         }
     }
 

@@ -47,7 +47,7 @@ final class DbnMetadata {
             throw new IOException("the file does not begin with DBN");
         }
         if (version < 1 || version > 3) {
-            throw new IOException("the version of DBN must be from 1 to 3, but is " + version);
+            throw new IOException("the DBN version must be from 1 to 3, but is " + version);
         }
         bytesLeft = Integer.toUnsignedLong(prelude.getInt(4));
         ByteBuffer fixed = read(input, FIXED_BYTES);
@@ -79,7 +79,7 @@ final class DbnMetadata {
             String number = askedByNumber ? asked : found;
             if (number.matches("\\d{1,10}") && !found.isEmpty()) {
                 if (++count > MAX_MAPPINGS) {
-                    throw new IOException("the file has more than " + MAX_MAPPINGS + " mappings of symbols");
+                    throw new IOException("the file has more than " + MAX_MAPPINGS + " symbol mappings");
                 }
                 long id = Long.parseLong(number);
                 mappings.put(id, new Mapping(from, to, askedByNumber ? found : asked, mappings.get(id)));
@@ -112,7 +112,7 @@ final class DbnMetadata {
             return LocalDate.of((int) (date / 10_000), (int) (date / 100 % 100), (int) (date % 100))
                     .toEpochDay();
         } catch (DateTimeException invalid) {
-            throw new IOException("the metadata is damaged: " + date + " is not a date as yyyymmdd", invalid);
+            throw new IOException("the metadata is damaged: " + date + " is not a date in yyyymmdd format", invalid);
         }
     }
 
@@ -137,7 +137,7 @@ final class DbnMetadata {
     private ByteBuffer read(InputStream input, int bytes) throws IOException {
         bytesLeft -= bytes;
         if (bytesLeft < 0) {
-            throw damage("its parts are longer than the whole");
+            throw damage("its sections exceed its total length");
         }
         try {
             byte[] read = input.readNBytes(bytes);
@@ -148,7 +148,7 @@ final class DbnMetadata {
         } catch (BoundedInput.TooLargeException tooLarge) {
             throw tooLarge;
         } catch (IOException broken) {
-            throw new IOException("the metadata is damaged or cut off", broken);
+            throw new IOException("the metadata is damaged or truncated", broken);
         }
     }
 

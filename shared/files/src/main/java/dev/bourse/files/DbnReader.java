@@ -116,7 +116,7 @@ public final class DbnReader implements Closeable {
             throw damage("it has " + length + " bytes, but its type " + type() + " needs " + kind.bytes);
         }
         if (type() == SYMBOL_MAPPING && !metadata.map(instrument(), current.array(), length)) {
-            throw damage("the mapping of a symbol is cut off, or the file has too many");
+            throw damage("a symbol mapping is truncated, or the file has too many");
         }
         if (kind != Kind.OTHER && kind != Kind.BAR && kind != Kind.STATUS) {
             require("side", side(), "ABN");
@@ -145,7 +145,7 @@ public final class DbnReader implements Closeable {
         } catch (BoundedInput.TooLargeException tooLarge) {
             throw tooLarge;
         } catch (IOException broken) {
-            throw new IOException("record " + number + ": the file is damaged or cut off", broken);
+            throw new IOException("record " + number + ": the file is damaged or truncated", broken);
         }
         throw damage("its length is less than the " + HEADER_BYTES + " bytes of a header");
     }
@@ -160,7 +160,7 @@ public final class DbnReader implements Closeable {
             case 0x11, 0x20, 0x21, 0x22, 0x23, 0x24 -> Kind.BAR;
             case 0x12 -> Kind.STATUS;
             case 0x13, 0x14, 0x15, SYMBOL_MAPPING, 0x17, 0x18 -> Kind.OTHER;
-            default -> throw damage("its type " + type + " is none of DBN 1 to 3");
+            default -> throw damage("its type " + type + " is not defined in DBN 1 to 3");
         };
     }
 

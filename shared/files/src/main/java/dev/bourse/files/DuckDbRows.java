@@ -204,7 +204,7 @@ final class DuckDbRows implements RowSource {
                 copy(result.chunk().vector(0), rows);
             }
             if (rows.isEmpty() && !ended) {
-                throw new IOException("the file is damaged or cut off after row " + number);
+                throw new IOException("the file is damaged or truncated after row " + number);
             }
         }
 

@@ -26,7 +26,7 @@ public record FileDay(LocalDate date, ZoneId zone) {
                 .or(() -> monthFirst(file.name()))
                 .or(file.fileName()::date)
                 .orElseThrow(() -> new IOException(
-                        "the file has times of day only. Set --date, or put the date into its name as yyyymmdd"));
+                        "the file has times of day only. Set --date, or put the date in the file name as yyyymmdd"));
         return new FileDay(date, hints.zone().orElse(NEW_YORK));
     }
 

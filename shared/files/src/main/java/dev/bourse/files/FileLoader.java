@@ -65,9 +65,9 @@ final class FileLoader implements AutoCloseable {
         if (messages.isPresent()) {
             if (!file.hasNeighbour(messages.get())) {
                 throw new IOException(
-                        file.name() + ": the file has no times, and needs " + messages.get() + " beside it");
+                        file.name() + ": the file has no timestamps, and needs " + messages.get() + " in the same directory");
             }
-            return List.of("left out, since it is read together with " + messages.get());
+            return List.of("skipped, because it is read together with " + messages.get());
         }
         try {
             Optional<TickFormat> format =
@@ -92,7 +92,7 @@ final class FileLoader implements AutoCloseable {
             return byTicker(feather, feather.names());
         }
         if (file.beginsWith("FEA1")) {
-            throw new IOException("the version of Feather must be 2, but is 1. Write the file again with pandas");
+            throw new IOException("the Feather version must be 2, but is 1. Write the file again with pandas");
         }
         if (DbnReader.begins(file.head())) {
             return new DbnRows(file);

@@ -42,12 +42,12 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
                                 "a list such as time=ts,price=p with the roles " + List.of(ColumnRole.values()))
                         .orElse(Map.of()),
                 settings.text("data.file.symbol"),
-                parsed(settings, "data.file.zone", ZoneId::of, "a zone such as America/New_York or +02:00"),
+                parsed(settings, "data.file.zone", ZoneId::of, "a time zone such as America/New_York or +02:00"),
                 parsed(settings, "data.file.date", LocalDate::parse, "a date such as 2026-03-02"),
                 choice(settings, "data.file.time-unit", ReadHints.Unit.class),
                 choice(settings, "data.file.date-order", ReadHints.DateOrder.class),
                 choice(settings, "data.file.decimal-mark", ReadHints.DecimalMark.class),
-                parsed(settings, "data.file.bar-length", FileOptions::barLength, "a time such as 5m, 1d, 1w or 1mo"),
+                parsed(settings, "data.file.bar-length", FileOptions::barLength, "a duration such as 5m, 1d, 1w or 1mo"),
                 choice(settings, "data.file.bar-time", ReadHints.BarStamp.class),
                 CalendarOptions.from(settings).calendar());
         return new FileOptions(
@@ -60,7 +60,7 @@ public record FileOptions(ReadHints hints, OptionalInt priceDecimals, OptionalIn
     private static BarSize barLength(String text) {
         BarSize size = BarSize.parse(text);
         if (!size.isTime() || size.nominalMillis() > Duration.ofDays(372).toMillis()) {
-            throw new IllegalArgumentException(text + " is no time of up to a year");
+            throw new IllegalArgumentException(text + " is not a duration of up to a year");
         }
         return size;
     }

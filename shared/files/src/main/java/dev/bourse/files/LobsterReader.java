@@ -133,7 +133,7 @@ public final class LobsterReader implements Closeable {
         }
         nanoOfDay = messages.nanos();
         type = TYPES.get((int) messages.whole(1, "type", 1, TYPES.size()) - 1);
-        orderId = messages.whole(2, "order id", -1, Long.MAX_VALUE);
+        orderId = messages.whole(2, "order ID", -1, Long.MAX_VALUE);
         size = messages.whole(3, "size", 0, Integer.MAX_VALUE);
         price = messages.whole(4, "price", type == Type.HALT ? -1 : 0, EMPTY_LEVEL);
         long direction = messages.whole(5, "direction", -1, 1);

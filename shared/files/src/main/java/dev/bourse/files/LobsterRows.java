@@ -70,6 +70,6 @@ final class LobsterRows implements RowSource {
         return "LOBSTER, " + day + ", "
                 + LobsterReader.bookOf(file)
                         .map(name -> "with the quotes of " + name)
-                        .orElse("without quotes, since it has no orderbook file");
+                        .orElse("without quotes, because there is no orderbook file");
     }
 }

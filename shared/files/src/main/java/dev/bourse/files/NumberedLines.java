@@ -42,7 +42,7 @@ public final class NumberedLines implements Closeable {
         } catch (BoundedInput.TooLargeException tooLarge) {
             throw new IOException(place() + tooLarge.getMessage(), tooLarge);
         } catch (IOException broken) {
-            throw new IOException(place() + "the file is damaged or cut off", broken);
+            throw new IOException(place() + "the file is damaged or truncated", broken);
         }
     }
 

@@ -66,7 +66,7 @@ final class Overlaps {
                 Optional<String> conflict = span.conflictWith(other);
                 if (conflict.isPresent()) {
                     throw new IllegalArgumentException(
-                            other.file + " has " + symbols.apply(symbol) + " at the same time, " + conflict.get());
+                            other.file + " contains " + symbols.apply(symbol) + " for the same period, " + conflict.get());
                 }
             }
             if (kept++ < MAX_SPANS) {
@@ -111,12 +111,12 @@ final class Overlaps {
             if (first > other.end() || end() < other.first) {
                 return Optional.empty();
             }
-            String apart = ". Their volumes would be added. Analyse them one by one";
+            String apart = ". Their volumes would be summed. Analyse them separately";
             if (!content.kind().equals(other.content.kind())) {
                 return Optional.of("as " + other.content.kind() + " and not as " + content.kind() + apart);
             }
             if (hasLongerBarsThan(other) || other.hasLongerBarsThan(this)) {
-                return Optional.of("as bars of another length" + apart);
+                return Optional.of("as bars of a different length" + apart);
             }
             if (hasIds && other.hasIds) {
                 return Optional.empty();
@@ -127,8 +127,7 @@ final class Overlaps {
             // Files of consecutive periods can both contain the moment at their boundary.
             boolean touches = first == other.last || last == other.first;
             return content.guessedSymbol() && other.content.guessedSymbol() && !touches
-                    ? Optional.of("by its name. They can be one instrument or two. Join them with --symbol,"
-                            + " or analyse them one by one")
+                    ? Optional.of("judging by its name. They may or may not be the same instrument. Merge them" + " with --symbol, or analyse them separately")
                     : Optional.empty();
         }
 

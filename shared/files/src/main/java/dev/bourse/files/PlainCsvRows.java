@@ -120,7 +120,7 @@ final class PlainCsvRows implements RowSource {
             } catch (BoundedInput.TooLargeException tooLarge) {
                 throw tooLarge;
             } catch (IOException damaged) {
-                throw new IOException("the file is damaged or cut off after row " + taken, damaged);
+                throw new IOException("the file is damaged or truncated after row " + taken, damaged);
             }
             boolean last = filled < buffer.length;
             int start = 0;

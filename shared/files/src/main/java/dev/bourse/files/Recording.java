@@ -192,7 +192,7 @@ public final class Recording implements AutoCloseable {
         }
         List<String> notes = bars.finish(symbol -> ranks[symbol], this::add, (close, verdict) -> {
             ledger.counters().ticks(1);
-            drop(close, verdict, "another bar has the same symbol and time, but other values");
+            drop(close, verdict, "another bar has the same symbol and time, but different values");
         });
         if (!notes.isEmpty()) {
             listener.understood("all files", notes);
@@ -232,8 +232,7 @@ public final class Recording implements AutoCloseable {
             listener.understood(
                     "all files",
                     List.of(
-                            "symbols with values that do not fit their decimals: " + inexact.size() + ". "
-                                    + inexact.getFirst(),
+                            "symbols with too many decimal places: " + inexact.size() + ". " + inexact.getFirst(),
                             "such values are rejected, but floating-point numbers like 0.30000000000000004 are"
                                     + " rounded"));
         }
@@ -262,9 +261,9 @@ public final class Recording implements AutoCloseable {
 
     private static String detail(RecordVerdict verdict, RecordedSymbol symbol) {
         return switch (verdict) {
-            case PRICE_SCALE, PRICE_RANGE, SIZE_SCALE, SIZE_RANGE -> symbol + ", and the value does not fit them";
-            case DUPLICATE -> "another row has the same symbol, time and id, but other values";
-            case UNKNOWN_TRADE -> "no trade in the 24 hours before the cancel has its id";
+            case PRICE_SCALE, PRICE_RANGE, SIZE_SCALE, SIZE_RANGE -> symbol + ", and the value cannot be represented at that precision";
+            case DUPLICATE -> "another row has the same symbol, time and ID, but different values";
+            case UNKNOWN_TRADE -> "the cancel's ID matches no trade in the preceding 24 hours";
             default -> "";
         };
     }

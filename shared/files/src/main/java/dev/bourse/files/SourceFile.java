@@ -74,7 +74,7 @@ public final class SourceFile {
             this.head = content.readNBytes(HEAD);
         } catch (IOException broken) {
             throw new IOException(
-                    name + ": " + Objects.requireNonNullElse(broken.getMessage(), "the file is cut off"), broken);
+                    name + ": " + Objects.requireNonNullElse(broken.getMessage(), "the file is truncated"), broken);
         }
     }
 
@@ -89,7 +89,7 @@ public final class SourceFile {
                 }
             }
         } else if (!Files.isRegularFile(path) || !Files.isReadable(path)) {
-            throw new IOException(path + " is not a readable file or folder");
+            throw new IOException(path + " is not a readable file or directory");
         } else {
             SourceFile file = new SourceFile(path, path.toString(), UnpackBudget.of(path, maxRatio), null);
             if (file.beginsWith("PK\3\4")) {
@@ -129,7 +129,7 @@ public final class SourceFile {
         boolean data =
                 new FileName(name).hasKnownExtension() && !NO_DATA.matcher(name).matches();
         if (!data) {
-            listener.understood(parent + "/" + name, List.of("left out, since the name is not that of a data file"));
+            listener.understood(parent + "/" + name, List.of("skipped, because the name does not look like a data file"));
         }
         return data;
     }

@@ -113,9 +113,8 @@ public final class EmbeddedPostgres implements AutoCloseable {
             String said = launched.lastWords();
             throw new StartFailure("PostgreSQL cannot start in " + data + ":" + said + "\n"
                     + (said.contains(LOCK)
-                            ? "End the server that uses this folder. If there is none, delete " + data.resolve(LOCK)
-                            : "Remove the cause, and start again. If its files are damaged, move " + folder
-                                    + " away and run './bourse restore BACKUPS --only=database'"));
+                            ? "Stop the server that uses this directory. If there is none, delete " + data.resolve(LOCK)
+                            : "Fix the cause and restart. If its files are damaged, move " + folder + " away and run './bourse restore BACKUPS --only=database'"));
         }
         return this;
     }

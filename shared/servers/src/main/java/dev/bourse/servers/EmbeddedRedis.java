@@ -65,7 +65,7 @@ public final class EmbeddedRedis implements AutoCloseable {
         close();
         RunningRedis.in(folder).filter(RunningRedis::staysAlive).ifPresent(other -> {
             throw new StartFailure(
-                    "another process of Bourse uses " + folder + ", end it, or start this one in another folder");
+                    "another Bourse process is using " + folder + ", stop it or start this one in another directory");
         });
         ServerProcess launched = launch();
         if (!launched.reaches(new RunningRedis(url(), launched.pid())::hasLoaded)) {
@@ -73,11 +73,8 @@ public final class EmbeddedRedis implements AutoCloseable {
             Path files = folder.resolve("data").resolve(APPEND_ONLY);
             throw new StartFailure("Redis cannot start in " + folder + ":" + said + "\n"
                     + (said.contains("check-aof")
-                            ? "Copy " + files + ", and run that program with "
-                                    + files.resolve("appendonly.aof.manifest")
-                                    + ". It is beside " + ServerPrograms.redis()
-                                    + ", and drops all changes after the damage. Or"
-                            : "Remove the cause, and start again. If its files are damaged,")
+                            ? "Copy " + files + ", and run that program with " + files.resolve("appendonly.aof.manifest") + ". It is located next to " + ServerPrograms.redis() + ", and drops all changes after the damage. Or"
+                            : "Fix the cause and restart. If its files are damaged,")
                     + " move " + folder + " away and run './bourse restore BACKUPS --only=redis'");
         }
         return this;

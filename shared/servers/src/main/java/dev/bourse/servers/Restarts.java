@@ -40,14 +40,14 @@ final class Restarts {
             if (System.nanoTime() - began > LONGEST_PAUSE.toNanos()) {
                 backoff.reset();
             }
-            replaceLater(server, "has ended with these lines:" + server.lastWords());
+            replaceLater(server, "exited with this output:" + server.lastWords());
         });
     }
 
     private void replaceLater(ServerProcess dead, String reason) {
         if (!dead.isEndedOnPurpose()) {
             long millis = backoff.nextMillis();
-            LOG.warn("starting {} again in {} ms, because it {}", name, millis, reason);
+            LOG.warn("restarting {} in {} ms, because it {}", name, millis, reason);
             CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS).execute(() -> replace(dead));
         }
     }

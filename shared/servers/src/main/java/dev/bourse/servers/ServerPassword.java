@@ -48,7 +48,7 @@ final class ServerPassword {
             byte[] text = (user + ":" + password).getBytes(StandardCharsets.UTF_8);
             return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(text), 0, BYTES);
         } catch (NoSuchAlgorithmException missing) {
-            throw new IllegalStateException("every Java has SHA-256", missing);
+            throw new IllegalStateException("every JVM supports SHA-256", missing);
         }
     }
 

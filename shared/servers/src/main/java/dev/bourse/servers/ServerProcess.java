@@ -91,7 +91,7 @@ final class ServerProcess implements AutoCloseable {
             throw new StartFailure("cannot start " + name + ": " + failed.getCause(), failed);
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new StartFailure("the start of " + name + " was interrupted", interrupted);
+            throw new StartFailure("interrupted while starting " + name, interrupted);
         }
     }
 
@@ -133,7 +133,7 @@ final class ServerProcess implements AutoCloseable {
             return process.isAlive();
         } catch (InterruptedException interrupted) {
             Thread.currentThread().interrupt();
-            throw new StartFailure("the start of a server was interrupted", interrupted);
+            throw new StartFailure("interrupted while starting a server", interrupted);
         }
     }
 

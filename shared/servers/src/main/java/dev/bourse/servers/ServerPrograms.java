@@ -54,10 +54,7 @@ final class ServerPrograms {
     }
 
     private static StartFailure otherVersion(Path data, String needed, Path program) {
-        return new StartFailure(("the database in %1$s is of PostgreSQL %2$s, and %3$s is of version %4$s, which cannot"
-                        + " read it. To keep the data, install version %2$s, for example with 'conda create --prefix"
-                        + " FOLDER --channel conda-forge postgresql=%2$s', and set %5$s=FOLDER, or convert the database"
-                        + " with pg_upgrade. To begin with an empty exchange, start Bourse in another folder")
+        return new StartFailure(("the database in %1$s was created by PostgreSQL %2$s, but %3$s is version %4$s, which" + " cannot read it. To keep the data, install version %2$s, for example with 'conda create" + " --prefix DIR --channel conda-forge postgresql=%2$s', and set %5$s=DIR, or convert the" + " database with pg_upgrade. To begin with an empty exchange, start Bourse in another" + " directory")
                 .formatted(data, needed, program, majorVersion(program), VARIABLE));
     }
 
@@ -69,9 +66,7 @@ final class ServerPrograms {
         }
         Path program = Path.of(folder, "bin", "postgres").toAbsolutePath();
         if (!POSTGRES.check().test(program)) {
-            throw new StartFailure(VARIABLE + " must be a folder with bin/postgres of " + POSTGRES.title()
-                    + (Installer.isRoot() ? " that the user nobody can run, such as one in /opt" : "") + ", but is '"
-                    + folder + "'");
+            throw new StartFailure(VARIABLE + " must be a directory containing bin/postgres from " + POSTGRES.title() + (Installer.isRoot() ? " that the user nobody can run, such as one in /opt" : "") + ", but is '" + folder + "'");
         }
         return List.of(program);
     }
@@ -80,7 +75,7 @@ final class ServerPrograms {
         try {
             return PROVIDED.computeIfAbsent(program, INSTALLER::provide);
         } catch (MissingProgramException missing) {
-            throw new StartFailure(setting + " names no server, and " + missing.getMessage(), missing);
+            throw new StartFailure(setting + " is not set, and " + missing.getMessage(), missing);
         }
     }
 

@@ -252,8 +252,8 @@ public final class FileMarket {
                 .map(venue -> venue.holding().instrument().symbol() + " of " + date(venue.pricedAt()))
                 .toList();
         List<String> warnings = new ArrayList<>();
-        addWarning(warnings, "Positions that were settled in cash, because their instrument has ended", settled);
-        addWarning(warnings, "Open positions that count at an old price, although they may be worthless", stale);
+        addWarning(warnings, "Positions settled in cash because the instrument expired or its data ended", settled);
+        addWarning(warnings, "Open positions valued at a stale price, although they may be worthless", stale);
         return broker.finish().withWarnings(warnings);
     }
 
@@ -410,10 +410,7 @@ public final class FileMarket {
                 .map(venue -> strike.worthAt(venue.holding().price()))
                 .findFirst()
                 .or(() -> Optional.of(option.holding().price()).filter(price -> isCurrent(option, ending.time() - 1)))
-                .orElseThrow(() -> new IllegalArgumentException("the option "
-                        + option.holding().instrument().symbol() + " cannot be valued at its expiry on "
-                        + date(ending.time() - 1) + ". Add the price of that day, or prices of " + strike.underlying()
-                        + " without a split"));
+                .orElseThrow(() -> new IllegalArgumentException("the option " + option.holding().instrument().symbol() + " cannot be valued at its expiry on " + date(ending.time() - 1) + ". Add a price for that day, or prices of " + strike.underlying() + " without a split"));
     }
 
     /** Whether an instrument has had a price on the day of a time. */

@@ -515,8 +515,7 @@ final class OwnOrders extends OutputObserver implements OrderListener {
         }
         refusals.forEach((reason, count) -> warnings.add("Orders " + reason + ": " + count + "."));
         if (cut > 0) {
-            warnings.add("Orders cut by more than a tenth, because the equity was not enough: " + cut
-                    + ". See --cash and --leverage.");
+            warnings.add("Orders reduced by more than 10% because of insufficient equity: " + cut + ". See --cash and --leverage.");
         }
         return warnings;
     }

@@ -255,12 +255,11 @@ public final class TradingAccount {
         closeDay();
         List<String> warnings = new ArrayList<>();
         if (ruinedAt != Long.MAX_VALUE) {
-            warnings.add("The account was ruined on " + terms.calendar().dateOf(Instant.ofEpochMilli(ruinedAt))
-                    + ": its equity fell to 0 or less.");
+            warnings.add("The account was wiped out on " + terms.calendar().dateOf(Instant.ofEpochMilli(ruinedAt)) + ": its equity fell to 0 or less.");
         }
         warnings.addAll(aboutOrders);
         if (hasBorrowed) {
-            warnings.add("The account has borrowed money or shares, and has paid neither interest nor a fee for that.");
+            warnings.add("The account borrowed money or shares. Interest and borrow fees are not modelled.");
         }
         List<BacktestResult.Contribution> instruments = holdings.stream()
                 .filter(Holding::isPriced)

@@ -24,7 +24,7 @@ import picocli.CommandLine.ScopeType;
 /** {@code bourse bench}: runs one benchmark, or the four that cover the main paths. */
 @Command(
         name = "bourse bench",
-        description = "Runs a benchmark. Without a name, it runs pipeline, match, core and sequencer.",
+        description = "Run a benchmark (default: pipeline, match, core and sequencer).",
         showDefaultValues = true,
         scope = ScopeType.INHERIT,
         subcommands = {

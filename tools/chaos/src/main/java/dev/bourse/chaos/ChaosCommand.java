@@ -42,9 +42,9 @@ import picocli.CommandLine.Spec;
         showDefaultValues = true,
         exitCodeOnInvalidInput = 1,
         description = {
-            "Kills, pauses and disconnects processes under load, and checks the results.",
-            "With --seeds, it simulates whole clusters in one thread instead.",
-            "The exit code is 2 if a scenario is wrong, stalls or gives no verdict."
+            "Kill, pause and disconnect processes under load, and verify the results.",
+            "With --seeds, simulate whole clusters in a single thread instead.",
+            "The exit code is 2 if a scenario fails, stalls or is inconclusive."
         })
 public final class ChaosCommand implements Callable<Integer> {
     /** The options that apply to some scenarios only. */
@@ -66,61 +66,61 @@ public final class ChaosCommand implements Callable<Integer> {
             paramLabel = "NAME",
             split = ",",
             completionCandidates = Names.class,
-            description = "Runs only these scenarios: ${COMPLETION-CANDIDATES}.")
+            description = "Run only these scenarios: ${COMPLETION-CANDIDATES}.")
     private @Nullable List<String> only;
 
-    @Option(names = "--short", description = "Runs each scenario at its smallest useful size.")
+    @Option(names = "--short", description = "Run each scenario at its smallest useful size.")
     private boolean isShort;
 
     @Option(
             names = "--seconds",
             paramLabel = "N",
-            description = "Duration of the ticks. By default at least 60, or what the faults need with --short.")
+            description = "How long to send ticks (default: at least 60, or just long enough for the faults with" + " --short).")
     private @Nullable Integer seconds;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second: 100000, or 1000 with --short.")
+    @Option(names = "--rate", paramLabel = "N", description = "Ticks per second (default: 100000, or 1000 with --short).")
     private @Nullable Integer rate;
 
-    @Option(names = "--symbols", paramLabel = "N", description = "Instruments: 512, or 32 with --short.")
+    @Option(names = "--symbols", paramLabel = "N", description = "Number of instruments (default: 512, or 32 with --short).")
     private @Nullable Integer symbols;
 
     @Option(
             names = "--orders",
             paramLabel = "N",
-            description = "Orders a second, for the exchange: 5000, or 300 with --short.")
+            description = "Orders per second in exchange scenarios (default: 5000, or 300 with --short).")
     private @Nullable Integer orders;
 
     @Option(
             names = "--seed",
             paramLabel = "N",
-            description = "Seed of the ticks, the orders and the random faults. With --seeds, the first one.")
+            description = "Random seed for ticks, orders and faults. With --seeds, this is the first seed.")
     private long seed = 1;
 
-    @Option(names = "--seeds", paramLabel = "N", description = "Runs this many seeds of each simulation.")
+    @Option(names = "--seeds", paramLabel = "N", description = "Run this many seeds of each simulation.")
     private @Nullable Long seeds;
 
     @Option(
             names = "--from",
-            paramLabel = "FOLDER",
-            description = "An unpacked release from which the scenario upgrade starts.")
+            paramLabel = "DIR",
+            description = "Unpacked release that the upgrade scenario starts from.")
     private @Nullable Path from;
 
     @Option(
             names = "--freqtrade",
-            paramLabel = "FOLDER",
-            description = "An installed checkout for real-bots. Its Python is in its .venv, or else on the PATH.")
+            paramLabel = "DIR",
+            description = "Installed freqtrade checkout for the real-bots scenario. Uses the Python in its .venv," + " or else on the PATH.")
     private @Nullable Path freqtrade;
 
-    @Option(names = "--hummingbot", paramLabel = "FOLDER", description = "The same for Hummingbot.")
+    @Option(names = "--hummingbot", paramLabel = "DIR", description = "Installed Hummingbot checkout, used in the same way as --freqtrade.")
     private @Nullable Path hummingbot;
 
-    @Option(names = "--trace", description = "Prints what happens in a simulation.")
+    @Option(names = "--trace", description = "Print a trace of simulation events.")
     private boolean trace;
 
     @Option(
             names = "--folder",
-            paramLabel = "FOLDER",
-            description = "Folder in which each run keeps its logs, below the time of its start.")
+            paramLabel = "DIR",
+            description = "Log directory. Each run creates a subdirectory named after its start time.")
     private Path folder = Application.root().resolve("target/chaos");
 
     /** If set, this process runs a single scenario: the one with the name of this folder. */

@@ -46,14 +46,12 @@ import picocli.CommandLine.Spec;
 /** The program {@code bourse}, which has all commands. The script of that name builds it and starts it. */
 @Command(
         name = "bourse",
-        description = "A stock exchange with real-time analysis of markets.",
+        description = "A real-time signal service, stock exchange and sandbox for trading bots.",
         synopsisSubcommandLabel = "COMMAND",
         exitCodeOnInvalidInput = 1,
         footer = {
             "",
-            "Settings are options such as --web.port=8081, environment variables such as BOURSE_WEB_PORT, or lines of"
-                    + " a file (--config FILE). './bourse run --help' lists them. BOURSE_HEAP sets the largest heap"
-                    + " of a process, 1g by default. BOURSE_JAVA_OPTIONS adds flags for the JVM."
+            "Pass settings as options (--web.port=8081), as environment variables (BOURSE_WEB_PORT) or in a" + " file (--config FILE). See './bourse run --help' for a list. BOURSE_HEAP sets the maximum heap" + " size per process (default: 1g), and BOURSE_JAVA_OPTIONS adds JVM flags."
         })
 public final class Bourse implements Runnable {
     /** The commands under their headings in the help. */
@@ -84,13 +82,13 @@ public final class Bourse implements Runnable {
             new Section(
                     "Back up and restore",
                     List.of(BackupCommand.class, VerifyCommand.class, RestoreCommand.class, InspectCommand.class)),
-            new Section("Develop Bourse, in its source tree", Develop.COMMANDS),
+            new Section("Develop Bourse (source tree only)", Develop.COMMANDS),
             new Section("Get help", List.of(HelpCommand.class, CompletionCommand.class)));
 
     /** The removed commands of release 0.2.0, with their replacements. */
     private static final Map<String, String> REMOVED = Map.of(
-            "export", "'./bourse replay' reads the directory of a node, or its archive",
-            "journal", "'./bourse run' trades a simulated market, whose directory './bourse replay' reads");
+            "export", "Use './bourse replay' to read a node's directory or archive",
+            "journal", "Use './bourse run' to start a simulated market, and './bourse replay' to read its directory");
 
     /** The section of a command's help that lists its settings. */
     public static final String SETTINGS_SECTION = "settings";
@@ -100,7 +98,7 @@ public final class Bourse implements Runnable {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--version", versionHelp = true, description = "Shows the version.")
+    @Option(names = "--version", versionHelp = true, description = "Show the version.")
     boolean version;
 
     private Bourse() {}

@@ -17,7 +17,7 @@ import picocli.CommandLine.Spec;
         name = "completion",
         helpCommand = true,
         description = {
-            "Prints a script that completes commands, options and settings in bash and zsh.",
+            "Print a shell completion script for bash and zsh.",
             "To use it in this shell, run: source <(./bourse completion)"
         })
 final class CompletionCommand implements Runnable {

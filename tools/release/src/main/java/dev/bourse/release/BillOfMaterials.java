@@ -69,7 +69,7 @@ final class BillOfMaterials {
         List<String> unlisted =
                 jars.stream().filter(jar -> !jars().contains(jar)).toList();
         if (!unlisted.isEmpty()) {
-            throw new IOException("tools/cli has other versions of " + unlisted + ". Set one version in pom.xml");
+            throw new IOException("tools/cli has different versions of " + unlisted + ". Set one version in pom.xml");
         }
         return libraries().stream()
                 .filter(library -> isOfThePage(library) || jars.contains(jar(library)))

@@ -97,7 +97,7 @@ public final class ReleaseApplication {
     /** The portable sandbox archive plus a Java runtime, named after the processor as {@code uname -m} prints it. */
     private void packLinuxSandbox() throws IOException {
         if (!System.getProperty("os.name").equals("Linux")) {
-            tell("THE RELEASE LACKS THE LINUX SANDBOX ARCHIVE, which must be built on Linux");
+            tell("THE RELEASE IS MISSING THE LINUX SANDBOX ARCHIVE, which must be built on Linux");
             return;
         }
         String sandbox = "bourse-sandbox-" + version;
@@ -129,7 +129,7 @@ public final class ReleaseApplication {
                     "import sys, flit_core.buildapi as b; b.build_wheel(sys.argv[1]); b.build_sdist(sys.argv[1])";
             run(root.resolve("clients/python"), python, "-c", wheel, clients.toString());
         } catch (MissingProgramException missing) {
-            tell("THE RELEASE LACKS THE PYTHON CLIENT: " + missing.getMessage());
+            tell("THE RELEASE IS MISSING THE PYTHON CLIENT: " + missing.getMessage());
         }
     }
 
@@ -145,7 +145,7 @@ public final class ReleaseApplication {
         try {
             packages = image.fetchPackages(installer);
         } catch (IOException noDebian) {
-            tell("THE RELEASE LACKS THE IMAGE, which is made of Debian's packages: " + noDebian.getMessage());
+            tell("THE RELEASE IS MISSING THE IMAGE, which is built from Debian packages: " + noDebian.getMessage());
             return;
         }
         image.write(archive.resolve(name).resolve(name), version, release.resolve(name + "-image.tar"));
@@ -177,7 +177,7 @@ public final class ReleaseApplication {
     private static void run(Path folder, String... command) throws IOException {
         Program.Result result = Program.run(new ProcessBuilder(command).directory(folder.toFile()));
         if (result.code() != 0) {
-            throw new IOException(String.join(" ", command) + " has failed in " + folder + ": " + result.text());
+            throw new IOException(String.join(" ", command) + " failed in " + folder + ": " + result.text());
         }
     }
 

@@ -196,7 +196,7 @@ final class CodedColumns {
                 if (role == ColumnRole.MAKER_SIDE) {
                     yield TickFlags.SELL;
                 }
-                notes.accept("a side of 0 is unknown, and 1 is a buy. If 0 is a buy, name the column as maker-side");
+                notes.accept("a side of 0 is unknown, and 1 is a buy. If 0 is a buy, map the column to maker-side");
                 yield 0;
             }
             default -> throw unknown(row, role, "buy or sell");
@@ -216,10 +216,10 @@ final class CodedColumns {
             return 0;
         }
         if (!areLettersOfTheTape(row.bytes(), row.from(column), row.to(column))) {
-            notes.accept("conditions that are numbers or words are not applied, only the letters of the US tape");
+            notes.accept("numeric and word conditions are ignored; only US tape condition codes are applied");
             return 0;
         }
-        notes.accept("conditions are letters of the US tape, and some set no prices (--columns conditions=)");
+        notes.accept("conditions are read as US tape codes, some of which do not update prices (--columns conditions=)");
         return SaleConditions.flags(row.bytes(), row.from(column), row.to(column));
     }
 

@@ -77,8 +77,7 @@ final class DateText {
         if (order.isEmpty() && !found(date, "m", "d").equals(found(date, "d", "m"))) {
             throw new InvalidRow(
                     RecordVerdict.AMBIGUOUS,
-                    "'" + date.group() + "' can be " + found(date, "m", "d").date() + " or "
-                            + found(date, "d", "m").date() + ", choose with --date-order dmy or mdy");
+                    "'" + date.group() + "' could be " + found(date, "m", "d").date() + " or " + found(date, "d", "m").date() + ", choose with --date-order dmy or mdy");
         }
         return Optional.of(
                 order.orElse(DateOrder.DMY) == DateOrder.DMY ? found(date, "m", "d") : found(date, "d", "m"));
@@ -97,6 +96,6 @@ final class DateText {
                 : Arrays.stream(Month.values())
                         .filter(month -> month.name().startsWith(text.toUpperCase(Locale.ROOT)))
                         .findFirst()
-                        .orElseThrow(() -> new DateTimeException(text + " is no month"));
+                        .orElseThrow(() -> new DateTimeException(text + " is not a month"));
     }
 }

@@ -137,8 +137,7 @@ final class Layout {
 
     /** Why the layout is not usable. */
     String problem() {
-        return problems.getFirst() + ". The columns are " + String.join(", ", names)
-                + ". Name them as in --columns time=ts,price=p,size=q";
+        return problems.getFirst() + ". The columns are " + String.join(", ", names) + ". Map them with an option such as --columns time=ts,price=p,size=q";
     }
 
     private boolean assign(ColumnRole role, String written) {
@@ -173,7 +172,7 @@ final class Layout {
         for (String name : candidates) {
             int column = names.contains(name) ? names.indexOf(name) : plainNames.indexOf(name);
             if (take(role, column, 0) && Collections.frequency(names, names.get(column)) > 1) {
-                problems.add("several columns have the name '" + names.get(column) + "'");
+                problems.add("several columns are named '" + names.get(column) + "'");
             }
         }
     }
@@ -276,15 +275,15 @@ final class Layout {
 
     private void check(Row first, boolean guessed) {
         if (book) {
-            problems.add("the rows are levels of an order book");
+            problems.add("the rows are order book levels");
         }
         if (!has(ColumnRole.TIME)) {
-            problems.add("no column has the time");
+            problems.add("no time column was found");
         }
         if (Stream.of(ColumnRole.PRICE, ColumnRole.CLOSE, ColumnRole.BID, ColumnRole.ASK, ColumnRole.SPLIT)
                         .noneMatch(this::has)
                 && !has(ColumnRole.DIVIDEND)) {
-            problems.add("no column has the price");
+            problems.add("no price column was found");
         }
         int price = column(ColumnRole.PRICE);
         int size = column(ColumnRole.SIZE);
@@ -293,7 +292,7 @@ final class Layout {
                 && names.size() <= 4
                 && first.text(size).matches(".*\\.0*[1-9].*")
                 && isNear(roughly(first, price), roughly(first, size))) {
-            problems.add(first.text(price) + " and " + first.text(size) + " can be price and size, or bid and ask");
+            problems.add(first.text(price) + " and " + first.text(size) + " could be price and size, or bid and ask");
         }
     }
 

@@ -176,7 +176,7 @@ public final class PlainTrades {
     /** A row for the general readers, whose other cells are empty. */
     private Row rowWithOnly(Cell cell, ColumnRole role) {
         if (ByteSearch.find(cell.bytes, cell.from, cell.to, Row.SEPARATOR) < cell.to) {
-            throw new InvalidRow(RecordVerdict.MALFORMED, "the cell would count as two");
+            throw new InvalidRow(RecordVerdict.MALFORMED, "the cell contains a separator");
         }
         int before = Math.max(0, layout.column(role));
         byte[] joined = new byte[before + cell.to - cell.from];

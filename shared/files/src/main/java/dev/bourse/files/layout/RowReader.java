@@ -141,15 +141,14 @@ public final class RowReader {
         }
         if (shape.adjusted != Layout.NONE
                 && !row.text(shape.adjusted).equals(row.text(shape.layout.column(ColumnRole.CLOSE)))) {
-            notes.accept(DOUBT + "The column " + shape.names.get(shape.adjusted)
-                    + " is not used, and none has dividends, so returns lack them.");
+            notes.accept(DOUBT + "The column " + shape.names.get(shape.adjusted) + " is not used, and there is no dividend column, so returns exclude dividends.");
             shape.adjusted = Layout.NONE;
         }
         if (!shape.hasReceiveTime) {
             venueNanos = nanos;
         } else if (venueNanos > 0) {
             // The clock of a recorder can be seconds away from that of the venue.
-            notes.accept("a message without a time of the venue follows the last one that has such a time");
+            notes.accept("a message without a venue timestamp is placed after the last message that has one");
             nanos = venueNanos + 1;
         }
         for (int index = 0; index < shape.ticks.count(); index++) {
@@ -176,7 +175,7 @@ public final class RowReader {
 
     private int symbol(byte[] bytes, int from, int to) {
         if (to - from > 1 && bytes[from] == '^') {
-            notes.accept("symbols lose the ^ in front, which stands for calculated instruments");
+            notes.accept("a leading ^ is removed from symbols, because it is reserved for derived instruments");
             return symbol(bytes, from + 1, to);
         }
         if (to - from > 1
@@ -208,14 +207,14 @@ public final class RowReader {
         notes.accept(shape.times.form() + ": '" + row.text(layout.column(ColumnRole.TIME)) + "' is "
                 + Instant.EPOCH.plusNanos(nanos));
         if (!layout.has(ColumnRole.SYMBOL)) {
-            notes.accept("no column has the symbol, it is " + symbolOfFile + " (--symbol)");
+            notes.accept("no symbol column, using " + symbolOfFile + " (--symbol)");
         }
         if (layout.has(ColumnRole.CLOSE)) {
-            notes.accept("shorter bars than those of the file have no meaning, and trades are not counted");
+            notes.accept("bars shorter than the input bars are not meaningful, and trades are not counted");
         } else if (layout.has(ColumnRole.PRICE)
                 && !layout.has(ColumnRole.SIZE)
                 && !layout.has(ColumnRole.SIGNED_SIZE)) {
-            notes.accept("no column has the size, so all volumes are 0");
+            notes.accept("no size column, so all volumes are 0");
         }
     }
 }

@@ -129,7 +129,7 @@ public final class Survey {
     /** The rows of a table have one layout. Messages in JSON have one for each list of names. */
     Layout layoutOf(Row row) {
         if (layouts.size() > MAX_LAYOUTS) {
-            throw new IllegalArgumentException("the rows have more than " + MAX_LAYOUTS + " different lists of fields");
+            throw new IllegalArgumentException("the rows have more than " + MAX_LAYOUTS + " different sets of fields");
         }
         return layouts.computeIfAbsent(row.names(), names -> new Layout(file, row, hints.columns()));
     }

@@ -74,9 +74,9 @@ final class TimeText {
             if (nanos >= 0 && nanos < END) {
                 return nanos;
             }
-            throw invalid(row, RecordVerdict.TIME_RANGE, "is not from 1970 to 2199");
+            throw invalid(row, RecordVerdict.TIME_RANGE, "is not between 1970 and 2199");
         } catch (ArithmeticException overflow) {
-            throw invalid(row, RecordVerdict.TIME_RANGE, "is not from 1970 to 2199");
+            throw invalid(row, RecordVerdict.TIME_RANGE, "is not between 1970 and 2199");
         } catch (DateTimeException | NumberFormatException wrong) {
             throw invalid(row, RecordVerdict.TIME, "is not a time such as 2025-03-04T10:00:05Z or 1741082405");
         }
@@ -158,7 +158,7 @@ final class TimeText {
         readDate();
         if (at == end && hints.zone().isEmpty()) {
             written = date.toEpochDay() * DAY_SECONDS * SECOND;
-            form = "dates of the trading calendar";
+            form = "trading calendar dates";
             return Duration.between(Instant.EPOCH, hints.calendar().bounds(date).start())
                     .toNanos();
         }
@@ -182,7 +182,7 @@ final class TimeText {
             BigDecimal value = new BigDecimal(rest());
             // Spreadsheets round large numbers to six significant digits.
             if (value.precision() <= 6) {
-                throw invalid(row, RecordVerdict.TIME, "has lost its seconds");
+                throw invalid(row, RecordVerdict.TIME, "is missing its seconds");
             }
             select(value.toPlainString());
         }
@@ -191,7 +191,7 @@ final class TimeText {
             throw invalid(
                     row,
                     RecordVerdict.AMBIGUOUS,
-                    "can count from 1970 or from midnight, choose with --time-unit," + " and add --date for midnight");
+                    "could be relative to 1970 or to midnight, choose with --time-unit, and add --date for midnight");
         }
         Unit used = unit.orElse(length <= 11 ? Unit.S : length <= 14 ? Unit.MS : length <= 17 ? Unit.US : Unit.NS);
         long nanos = Math.multiplyExact(take(length), used.nanos) + fraction(used.nanos);

@@ -106,7 +106,7 @@ final class BitstampEvents {
                 }
                 if (into.size() > ShadowMarket.MAX_ORDERS) {
                     throw new IllegalArgumentException(
-                            "the lists have more than " + ShadowMarket.MAX_ORDERS + " trades. Name fewer of them");
+                            "the trade lists contain more than " + ShadowMarket.MAX_ORDERS + " trades. Specify fewer files");
                 }
             } catch (IllegalArgumentException damaged) {
                 throw NumberedLines.damage(lines.number(), damaged);

@@ -78,7 +78,7 @@ final class DbnEvents {
             throw new IOException("record " + dbn.number() + ": " + damaged.getMessage(), damaged);
         }
         if (!usable) {
-            throw new IOException("it is " + dbn + ", and has no book. Expected mbo, mbp-1, mbp-10, tbbo or status");
+            throw new IOException("it is " + dbn + ", which contains no order book. Expected mbo, mbp-1, mbp-10, tbbo or status");
         }
     }
 
@@ -124,7 +124,7 @@ final class DbnEvents {
         long price = dbn.price() == DbnReader.NO_PRICE ? 0 : dbn.price();
         OrderRecord row = new OrderRecord(dbn.action(), dbn.side(), dbn.orderId(), price, dbn.size(), dbn.flags());
         if (row.has(DbnReader.TOP_OF_BOOK)) {
-            throw new IllegalArgumentException("it is a best level and no order. Use the schema mbp-1 of this dataset");
+            throw new IllegalArgumentException("it is a top-of-book level, not an order. Use this dataset's mbp-1 schema");
         }
         if (dbn.eventTime() != trading.heldTime) {
             applyHeld(book, trading);
@@ -147,7 +147,7 @@ final class DbnEvents {
             }
         }
         if (trading.filled.size() + trading.held.size() > ShadowMarket.MAX_ORDERS) {
-            throw new IllegalArgumentException("the recording has fills, and no cancels of their orders");
+            throw new IllegalArgumentException("the recording contains fills without the matching order cancels");
         }
     }
 

@@ -84,7 +84,7 @@ final class EventSpool implements AutoCloseable {
             try {
                 file.write(unwritten.array(), 0, unwritten.position());
             } catch (IOException full) {
-                throw new UncheckedIOException("cannot write to the folder of temporary files", full);
+                throw new UncheckedIOException("cannot write to the temporary directory", full);
             }
             length += unwritten.position();
             unwritten.clear();

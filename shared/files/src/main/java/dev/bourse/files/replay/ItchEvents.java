@@ -49,7 +49,7 @@ final class ItchEvents {
         } catch (IllegalArgumentException | BoundedInput.TooLargeException damaged) {
             throw new IOException("message " + number + ": " + damaged.getMessage(), damaged);
         } catch (IOException broken) {
-            throw new IOException("message " + number + ": the file is damaged or cut off", broken);
+            throw new IOException("message " + number + ": the file is damaged or truncated", broken);
         }
     }
 
@@ -65,7 +65,7 @@ final class ItchEvents {
         char type = message.type();
         int length = ItchMessage.lengthOf(type);
         if (length == 0) {
-            throw new IllegalArgumentException("its type has the code " + (int) type + ", which ITCH 5.0 lacks");
+            throw new IllegalArgumentException("its type has the code " + (int) type + ", which ITCH 5.0 does not define");
         }
         if (!message.isValid()) {
             throw new IllegalArgumentException(

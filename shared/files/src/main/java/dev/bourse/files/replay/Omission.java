@@ -2,15 +2,15 @@ package dev.bourse.files.replay;
 
 /** The kinds of recorded data that a replay leaves out. */
 enum Omission {
-    HIDDEN_TRADE("trades with orders that the book does not show"),
-    AUCTION_TRADE("trades of auctions, or at another price than that of their order"),
-    UNKNOWN_ORDER("events of orders that the recording has not added"),
-    PASSED_ORDER("orders from the moment at which a trade has passed them, since their deletion is missing"),
-    NO_PRICE("orders and levels without a price above 0"),
-    FLEETING_ORDER("orders that came and went in one millisecond without a trade"),
-    CLOSING_DELETION("deletions of the whole book with which the file ends"),
-    CROSSED_LEVELS("states of the book whose best bid is not below the best ask"),
-    NO_SNAPSHOT("messages for which there is no snapshot of the book yet");
+    HIDDEN_TRADE("trades against hidden orders"),
+    AUCTION_TRADE("auction trades, and trades at a price other than the order's"),
+    UNKNOWN_ORDER("events for orders that were never added in the recording"),
+    PASSED_ORDER("stale orders that were traded through but never deleted"),
+    NO_PRICE("orders and levels without a positive price"),
+    FLEETING_ORDER("orders added and removed within one millisecond without trading"),
+    CLOSING_DELETION("deletions that clear the book at the end of the file"),
+    CROSSED_LEVELS("locked or crossed book states"),
+    NO_SNAPSHOT("messages before the first order book snapshot");
 
     final String words;
 

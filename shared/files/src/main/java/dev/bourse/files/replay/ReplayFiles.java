@@ -31,7 +31,7 @@ import java.util.TreeSet;
  */
 public final class ReplayFiles {
     private static final String FORMATS =
-            "ITCH 5.0, LOBSTER, DBN, the order events of Bitstamp, or the messages of Binance";
+            "ITCH 5.0, LOBSTER, DBN, Bitstamp order events or Binance messages";
 
     private final FileOptions options;
     private final SpooledRecording recording;
@@ -97,22 +97,21 @@ public final class ReplayFiles {
             });
         }
         if (options.hints().date().isPresent() && !needsDate) {
-            throw new IOException("--date is for ITCH and LOBSTER. The times of this recording have their dates");
+            throw new IOException("--date applies only to ITCH and LOBSTER. This recording's timestamps already include dates");
         }
         if (options.hints().symbol().isPresent() && !needsSymbol) {
-            throw new IOException("--symbol is for Bitstamp and LOBSTER. Choose from this recording with --symbols");
+            throw new IOException("--symbol applies only to Bitstamp and LOBSTER. Use --symbols to select from this recording");
         }
         recording.finish(market, notes);
         Set<String> missing = new TreeSet<>(symbols);
         recording.listings().forEach(listing -> missing.remove(listing.symbol()));
         if (!missing.isEmpty()) {
-            throw new IOException("--symbols: the recording has no orders of " + String.join(", ", missing)
-                    + (market.passedOver().isEmpty()
+            throw new IOException("--symbols: the recording has no orders for " + String.join(", ", missing) + (market.passedOver().isEmpty()
                             ? ""
-                            : ". Among its symbols are " + String.join(", ", market.passedOver())));
+                            : ". Its symbols include " + String.join(", ", market.passedOver())));
         }
         if (recording.listings().isEmpty()) {
-            throw new IOException(String.join(" ", recording.notes()) + " So the recording has no order to play.");
+            throw new IOException(String.join(" ", recording.notes()) + " The recording therefore has no orders to replay.");
         }
     }
 
@@ -149,53 +148,53 @@ public final class ReplayFiles {
         }
         if (BinanceEvents.begins(head)) {
             binance.read(content);
-            return "messages of Binance, by level";
+            return "Binance messages, by price level";
         }
         if (LobsterReader.begins(head)) {
             return readLobster(file);
         }
         Optional<String> messages = LobsterReader.messagesOf(file.ownName());
         if (messages.isPresent() && file.hasNeighbour(messages.get())) {
-            return "the levels of LOBSTER, which are read only together with " + messages.get();
+            return "LOBSTER levels, which are read only together with " + messages.get();
         }
         if (messages.isPresent()) {
-            throw new IOException("it has levels of LOBSTER, and " + messages.get() + " is not beside it");
+            throw new IOException("it contains LOBSTER levels, but " + messages.get() + " is not in the same directory");
         }
         throw new IOException(
-                head.isEmpty() ? "the file is empty" : "it is not a recording of an order book. Expected " + FORMATS);
+                head.isEmpty() ? "the file is empty" : "it is not an order book recording. Expected " + FORMATS);
     }
 
     private String readBitstamp(SourceFile file, InputStream content) throws IOException {
         String symbol = symbolOr(BitstampEvents.symbolOf(file.name()));
         if (!market.wants(symbol)) {
-            return "left out, since it has " + symbol;
+            return "skipped, because it contains " + symbol;
         }
         long trades = bitstamp.computeIfAbsent(symbol, _ -> new BitstampEvents(market, symbol, listedTrades))
                 .read(content);
-        return String.format(Locale.ROOT, "order events of Bitstamp, as %s, which show %,d trades", symbol, trades)
-                + (hasTradeList ? "" : ". For a score, name the list of trades too");
+        return String.format(Locale.ROOT, "Bitstamp order events, as %s, which show %,d trades", symbol, trades)
+                + (hasTradeList ? "" : ". Add the trade list to get a score");
     }
 
     private String readBitstampTrades(SourceFile file, InputStream content) throws IOException {
         String symbol = symbolOr(BitstampEvents.symbolOf(file.name()));
         if (BitstampEvents.namesPair(file.name()) && !market.wants(symbol)) {
-            return "left out, since it has " + symbol;
+            return "skipped, because it contains " + symbol;
         }
         hasTradeList = true;
         BitstampEvents.readTrades(content, listedTrades, market);
-        return "the list of trades of Bitstamp, which is not played";
+        return "Bitstamp trade list, which is not replayed";
     }
 
     private String readLobster(SourceFile file) throws IOException {
         String symbol = symbolOr(file.ownName().split("[_.]", -1)[0].toUpperCase(Locale.ROOT));
         if (!market.wants(symbol)) {
-            return "left out, since it has " + symbol;
+            return "skipped, because it contains " + symbol;
         }
         try (LobsterReader lobster = LobsterReader.open(file)) {
             new LobsterEvents(market, symbol, lobster).read(midnight(file));
             return LobsterReader.bookOf(file).isPresent()
-                    ? "messages of LOBSTER"
-                    : "messages of LOBSTER without their orderbook file, so the book lacks what they do not show";
+                    ? "LOBSTER messages"
+                    : "LOBSTER messages without their orderbook file, so the book may be incomplete";
         }
     }
 

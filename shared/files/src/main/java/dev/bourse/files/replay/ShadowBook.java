@@ -273,7 +273,7 @@ final class ShadowBook {
         proven.put(met, sizeAt(met));
         proven.keySet().forEach(quote -> beforeTrades.putIfAbsent(quote, sizeAt(quote)));
         if (beforeTrades.size() > ShadowMarket.MAX_ORDERS) {
-            throw new IllegalArgumentException("the recording has trades, and no updates of the book");
+            throw new IllegalArgumentException("the recording contains trades but no order book updates");
         }
         resize(proven);
         if (unnamed(met, size) == null) {
@@ -377,7 +377,7 @@ final class ShadowBook {
 
     private void name(Order order, long name) {
         if (named.putIfAbsent(name, order) != null) {
-            throw new IllegalArgumentException("the order " + Long.toUnsignedString(name) + " is in the book already");
+            throw new IllegalArgumentException("the order " + Long.toUnsignedString(name) + " is already in the book");
         }
         order.name = name;
     }
@@ -400,7 +400,7 @@ final class ShadowBook {
             side.levels(level.shown).put(side.rank(price), level);
         }
         if (size > Long.MAX_VALUE - level.size) {
-            throw new IllegalArgumentException("the sizes at this price are too large to add");
+            throw new IllegalArgumentException("the total size at this price overflows");
         }
         order.level = level;
         level.orders.add(order);
@@ -411,7 +411,7 @@ final class ShadowBook {
     private void subtract(Order order, long size) {
         if (size <= 0 || size > order.size) {
             throw new IllegalArgumentException(
-                    "the size must be from 1 to the " + order.size + " that the order has left, but is " + size);
+                    "the size must be from 1 to the order's remaining size of " + order.size + ", but is " + size);
         }
         order.size -= size;
         if (order.level != null) {
@@ -473,8 +473,7 @@ final class ShadowBook {
 
     private long time() {
         if (market.time() < lastTime) {
-            throw new IllegalArgumentException("an earlier file has " + symbol + " until " + ShadowMarket.text(lastTime)
-                    + ", and this one begins before that. Name the files in the order of their times");
+            throw new IllegalArgumentException("an earlier file covers " + symbol + " until " + ShadowMarket.text(lastTime) + ", and this one begins before that. List the files in chronological order");
         }
         lastTime = market.time();
         return lastTime;

@@ -77,7 +77,7 @@ final class ShadowMarket {
             book = new ShadowBook(this, books.size(), symbol, notation);
             books.put(symbol, book);
         } else if (!book.notation.equals(notation)) {
-            throw new IllegalArgumentException("an earlier file has " + symbol + " in another format");
+            throw new IllegalArgumentException("an earlier file contains " + symbol + " in a different format");
         }
         return book;
     }
@@ -102,7 +102,7 @@ final class ShadowMarket {
             throw new IllegalArgumentException("the time is not in the years 1970 to 2199");
         }
         if (micros < time - tolerance) {
-            throw new IllegalArgumentException("the time goes back from " + text(time) + " to " + text(micros));
+            throw new IllegalArgumentException("the time goes backwards from " + text(time) + " to " + text(micros));
         }
         time = Math.max(time, micros);
     }
@@ -123,7 +123,7 @@ final class ShadowMarket {
     long open() {
         if (++open > MAX_ORDERS) {
             throw new IllegalArgumentException(
-                    "more than " + MAX_ORDERS + " orders rest at once. Choose fewer instruments with --symbols");
+                    "more than " + MAX_ORDERS + " orders are resting at the same time. Choose fewer instruments with --symbols");
         }
         return ++lastId;
     }
@@ -147,7 +147,7 @@ final class ShadowMarket {
 
     List<String> notes() {
         return omissions.entrySet().stream()
-                .map(each -> String.format(Locale.ROOT, "Left out: %s (%,d).", each.getKey().words, each.getValue()))
+                .map(each -> String.format(Locale.ROOT, "Skipped: %s (%,d).", each.getKey().words, each.getValue()))
                 .toList();
     }
 }

@@ -113,7 +113,7 @@ final class CalendarFile {
 
     private static String expected(String word) {
         return switch (word) {
-            case "zone" -> "a zone such as America/New_York";
+            case "zone" -> "a time zone such as America/New_York";
             case "days" -> "weekdays such as monday-friday or monday,wednesday";
             case "day-end", "pre-open" -> "a time such as 17:00";
             case "opening-auction", "closing-auction" -> "whole minutes from 0m to 999m";
@@ -160,7 +160,7 @@ final class CalendarFile {
         for (SpecialDay day : specialDays.values()) {
             LocalTime close = day.close().orElse(null);
             if (fault.isEmpty() && close != null && !hours.canClose(close.toSecondOfDay() / 60)) {
-                fault = "the early close at " + close + " leaves no session with its closing auction";
+                fault = "the early close at " + close + " leaves no time for the session and its closing auction";
             }
         }
         if (!fault.isEmpty()) {

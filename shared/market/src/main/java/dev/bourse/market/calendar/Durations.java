@@ -14,7 +14,7 @@ public final class Durations {
     public static Duration parse(String text) {
         Matcher matcher = FORM.matcher(text);
         if (!matcher.matches()) {
-            throw new IllegalArgumentException("'" + text + "' is not a time with its unit");
+            throw new IllegalArgumentException("'" + text + "' is not a duration with a unit");
         }
         long amount = Long.parseLong(matcher.group(1));
         return switch (matcher.group(2)) {

@@ -32,7 +32,7 @@ record TradingHours(int dayEnd, int preOpen, int openingAuction, int closingAuct
         }
         int before = dayEnd - DAY;
         if (preOpen < before || preOpen > opening()) {
-            return "pre-open is not between the end of the day before and the opening auction";
+            return "pre-open is not between the end of the previous day and the opening auction";
         }
         for (Session session : sessions) {
             if (session.start() < before || session.end() <= session.start() || session.end() > dayEnd) {

@@ -117,7 +117,7 @@ public record Expression(
             if (known.stream().noneMatch(Attribute.SECTOR.matcher(sector))) {
                 throw sector.fault(
                         known.isEmpty()
-                                ? "a sector of the universe file (data.universe), which has none"
+                                ? "a sector from the universe file (data.universe), which defines none"
                                 : "one of the sectors " + String.join(", ", known));
             }
         }

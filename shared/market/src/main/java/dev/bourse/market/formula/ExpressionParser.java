@@ -259,7 +259,7 @@ final class ExpressionParser extends FormulaParser<ExpressionParser.Term> {
             return "a number such as 0.5, 2% or 5M";
         }
         if (BarInput.named(word).orElse(null) instanceof BarIndicator indicator) {
-            return "an indicator on bars of whole minutes or longer, unless state.indicators has " + indicator;
+            return "an indicator on bars of whole minutes or longer, unless state.indicators includes " + indicator;
         }
         if (word.matches(".+[-+*/].*|[-+*/].+")) {
             return "a number or a column, with spaces around + - * /";
@@ -311,7 +311,7 @@ final class ExpressionParser extends FormulaParser<ExpressionParser.Term> {
     }
 
     private Term engineClass(Token name) {
-        rejectInEngine(name, "no engine's class, because engines run in parallel and a replay would differ");
+        rejectInEngine(name, "no reference to an engine's class, because engines run in parallel and a replay would differ");
         Token engine = string();
         expect(")", ")");
         return equality(value -> {
@@ -377,7 +377,7 @@ final class ExpressionParser extends FormulaParser<ExpressionParser.Term> {
             return apply(left, condition(right), Type.CONDITION, junction(sign.equals("or") ? 1 : 0));
         }
         if (left.isCondition()) {
-            throw operator.fault("and or or after a condition");
+            throw operator.fault("'and' or 'or' after a condition");
         }
         return apply(
                 left,
@@ -398,7 +398,7 @@ final class ExpressionParser extends FormulaParser<ExpressionParser.Term> {
         for (Term operand : List.of(left, right)) {
             if (operand.type() == Type.PERCENT_LITERAL && (!hasPercentage || sign.equals("*") || sign.equals("/"))) {
                 throw operand.first()
-                        .fault("a factor such as 1.02, because % only compares with a percentage such as change");
+                        .fault("a factor such as 1.02, because % can only be compared with a percentage" + " such as change");
             }
         }
         if (COMPARISONS.contains(sign)) {
@@ -450,7 +450,7 @@ final class ExpressionParser extends FormulaParser<ExpressionParser.Term> {
 
     private static Term number(Term term) {
         if (term.isCondition()) {
-            throw term.first().fault("a number and not a condition");
+            throw term.first().fault("a number instead of a condition");
         }
         return term;
     }

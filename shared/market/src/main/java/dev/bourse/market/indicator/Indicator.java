@@ -78,7 +78,7 @@ public record Indicator(IndicatorKind kind, List<Double> parameters, boolean pre
         List<String> words = text.isEmpty() ? List.of() : List.of(text.split(",", -1));
         if (words.size() > MAX_REQUESTED) {
             throw new IllegalArgumentException(
-                    "'" + text + "' names too many indicators, the limit is " + MAX_REQUESTED);
+                    "'" + text + "' lists too many indicators, the limit is " + MAX_REQUESTED);
         }
         return words.stream().map(Indicator::parse).distinct().toList();
     }

@@ -59,11 +59,11 @@ public final class Universe {
     private void put(Instrument instrument) {
         if (byId.putIfAbsent(instrument.id(), instrument) != null) {
             throw new IllegalArgumentException(
-                    "id: '" + instrument.id() + "' is used twice, each instrument needs its own");
+                    "id: '" + instrument.id() + "' is used twice, but must be unique");
         }
         if (bySymbol.putIfAbsent(instrument.symbol(), instrument) != null) {
             throw new IllegalArgumentException(
-                    "symbol: '" + instrument.symbol() + "' is used twice, each instrument needs its own");
+                    "symbol: '" + instrument.symbol() + "' is used twice, but must be unique");
         }
     }
 }

@@ -97,7 +97,7 @@ public final class BarValues {
             in.get(text);
             String name = new String(text, StandardCharsets.US_ASCII);
             inputs.add(BarInput.named(name)
-                    .orElseThrow(() -> new IllegalArgumentException("'" + name + "' is no input from bars")));
+                    .orElseThrow(() -> new IllegalArgumentException("'" + name + "' is not a bar input")));
         }
         long[][] arrays = new long[below(in.getInt(), in.remaining() + 1)][];
         for (int index = 0; index < arrays.length; index++) {
@@ -115,7 +115,7 @@ public final class BarValues {
     private static int below(int number, int limit) {
         if (number < 0 || number >= limit) {
             throw new IllegalArgumentException(
-                    "the number of an input from bars must be from 0 to " + (limit - 1) + ", but is " + number);
+                    "the bar input number must be from 0 to " + (limit - 1) + ", but is " + number);
         }
         return number;
     }

@@ -62,7 +62,7 @@ public final class BatchCodec {
                 default -> throw new IllegalArgumentException("the batch kind must be 1, 2 or 3, but is " + kind);
             };
         } catch (BufferUnderflowException truncated) {
-            throw new IllegalArgumentException("a batch of " + size + " is cut short", truncated);
+            throw new IllegalArgumentException("a batch of " + size + " is truncated", truncated);
         }
     }
 
@@ -270,7 +270,7 @@ public final class BatchCodec {
     private static byte[] utf8(String text) {
         byte[] bytes = text.getBytes(StandardCharsets.UTF_8);
         if (bytes.length > 0xffff) {
-            throw new IllegalArgumentException("a text must have at most 65535 bytes, but has " + bytes.length);
+            throw new IllegalArgumentException("a string must have at most 65535 bytes, but has " + bytes.length);
         }
         return bytes;
     }

@@ -116,7 +116,7 @@ public final class SignalReason {
 
     private String distance(String side, String mean) {
         if (input("deviation").filter(deviation -> deviation.signum() == 0).isPresent()) {
-            return "The price had stood still at " + mean + ", and is now " + side + " it";
+            return "The price had been flat at " + mean + ", and is now " + side + " it";
         }
         return (signal.strength() >= FARTHEST ? "At least " : "") + tenths(BigDecimal.valueOf(signal.strength(), 4))
                 + " standard deviations " + side + " the recent average of " + mean;

@@ -89,7 +89,7 @@ public final class ByteSnapshot extends Snapshot {
     /** Checks that nothing is left to load. */
     public void finish() {
         if (hasMore(false)) {
-            throw new SnapshotException("the snapshot has " + bytes.remaining() + " bytes too many");
+            throw new SnapshotException("the snapshot has " + bytes.remaining() + " trailing bytes");
         }
     }
 

@@ -182,7 +182,7 @@ public abstract class Snapshot {
     public final void expect(String name, Object expected) {
         Object found = value(name, expected);
         if (!found.equals(expected)) {
-            throw new SnapshotException(name + " is " + found + ", it must be " + expected);
+            throw new SnapshotException(name + " is " + found + ", expected " + expected);
         }
     }
 
@@ -260,7 +260,7 @@ public abstract class Snapshot {
 
     private int checked(String name, long value, int min, int max) {
         if (loading && (value < min || value > max)) {
-            throw new SnapshotException(name + " is " + value + ", it must be " + min + " to " + max);
+            throw new SnapshotException(name + " is " + value + ", expected " + min + " to " + max);
         }
         return (int) value;
     }

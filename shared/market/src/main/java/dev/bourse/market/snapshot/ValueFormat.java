@@ -96,7 +96,7 @@ interface ValueFormat {
             Object stored = ofCode.transfer(snapshot, name, codes.get(value));
             Object constant = constants.get(stored);
             if (constant == null) {
-                throw new SnapshotException(name + " is " + stored + ", it must be one of " + constants.keySet());
+                throw new SnapshotException(name + " is " + stored + ", expected one of " + constants.keySet());
             }
             return constant;
         };

@@ -12,15 +12,13 @@ public final class VersionException extends IllegalArgumentException {
     private final long version;
 
     VersionException(String what, long version) {
-        super(what + " has version " + version + ", and this build of Bourse reads "
-                + (DataVersion.OLDEST == DataVersion.ofBuild()
+        super(what + " has version " + version + ", but this build of Bourse reads " + (DataVersion.OLDEST == DataVersion.ofBuild()
                         ? "version " + DataVersion.ofBuild()
-                        : "versions " + DataVersion.OLDEST + " to " + DataVersion.ofBuild())
-                + (version > DataVersion.ofBuild()
-                        ? ". A newer release wrote it, start that release"
+                        : "versions " + DataVersion.OLDEST + " to " + DataVersion.ofBuild()) + (version > DataVersion.ofBuild()
+                        ? ". A newer release wrote it. Start that release"
                         : version == DataVersion.OLDEST - 1
                                 ? ". " + DataVersion.HOW_TO_UPGRADE
-                                : ". An older build wrote it, upgrade one release at a time"));
+                                : ". An older build wrote it. Upgrade one release at a time"));
         this.version = version;
     }
 

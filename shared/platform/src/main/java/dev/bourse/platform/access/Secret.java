@@ -24,7 +24,7 @@ public final class Secret {
     /** Creates a secret from 32 or more random bytes. */
     public static Secret of(byte[] bytes) {
         if (bytes.length < 32) {
-            throw new IllegalArgumentException("a secret has 32 bytes or more, not " + bytes.length);
+            throw new IllegalArgumentException("a secret must be at least 32 bytes long, but has " + bytes.length);
         }
         return new Secret(bytes);
     }

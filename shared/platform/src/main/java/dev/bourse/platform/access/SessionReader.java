@@ -92,7 +92,7 @@ public final class SessionReader {
                 gatewayKey,
                 EndedSessions.read(signedList, trusted(gatewayKey))
                         .orElseThrow(
-                                () -> new IllegalArgumentException("the list of ended sessions has a wrong signature")),
+                                () -> new IllegalArgumentException("the list of ended sessions has an invalid signature")),
                 nowMillis);
     }
 
@@ -101,8 +101,7 @@ public final class SessionReader {
         VerifyingKey known = trusted(gatewayKey);
         long ageMillis = age.applyAsLong(list.timeMillis(), nowMillis);
         if (Math.abs(ageMillis) > MAX_CLOCK_DIFFERENCE.toMillis()) {
-            throw new IllegalArgumentException("the list of ended sessions is " + ageMillis
-                    + " ms old: the clocks differ, or an old list was sent again");
+            throw new IllegalArgumentException("the list of ended sessions is " + ageMillis + " ms old: the clocks differ, or an old list was replayed");
         }
         if (nowMillis < receivedMillis) {
             // The clock was set back, so the next lists are older than the last one.
@@ -156,7 +155,7 @@ public final class SessionReader {
         }
         VerifyingKey known = key;
         if (known == null) {
-            return new Unknown("sessions cannot be checked, because the gateway has not answered: " + fault);
+            return new Unknown("sessions cannot be checked, because the gateway has not responded: " + fault);
         }
         AccessToken token = verified.get(text);
         if (token == null) {
@@ -171,8 +170,7 @@ public final class SessionReader {
             return new Unauthenticated();
         }
         if (!isCurrent(nowMillis)) {
-            return new Unknown("sessions cannot be checked, because the gateway has not answered for "
-                    + MAX_AGE.toSeconds() + " s: " + fault);
+            return new Unknown("sessions cannot be checked, because the gateway has not responded for " + MAX_AGE.toSeconds() + " s: " + fault);
         }
         return token.issuer().equals(issuer) && !ended.containsKey(token.session())
                 ? new Live(token)

@@ -34,7 +34,7 @@ public record VerifyingKey(String text, PublicKey key) {
     public static VerifyingKey ofText(String text) {
         byte[] bytes = Base64.getUrlDecoder().decode(text);
         if (bytes.length != BYTES) {
-            throw new IllegalArgumentException("a public key has " + BYTES + " bytes, not " + bytes.length);
+            throw new IllegalArgumentException("a public key must have " + BYTES + " bytes, not " + bytes.length);
         }
         byte[] encoded = Arrays.copyOf(PREFIX, PREFIX.length + BYTES);
         System.arraycopy(bytes, 0, encoded, PREFIX.length, BYTES);

@@ -170,7 +170,7 @@ public final class BatchSender<B extends Batch> {
         if ("attach".equals(body.getString("type"))) {
             if (sequence + 1 < window.firstHeld() && rewinds.test(sequence)) {
                 attached = false;
-                message.fail(RETRY, stage.address(partition) + ": a new sender repeats the batches after " + sequence);
+                message.fail(RETRY, stage.address(partition) + ": a new sender resends the batches after " + sequence);
                 return;
             }
             attached = true;

@@ -39,10 +39,10 @@ public final class RedisCache implements Shareable {
         this.options = options;
         this.clock = node.clock();
         this.link = RedisLink.open(node.vertx(), address, TIMEOUT, connection -> Future.succeededFuture());
-        this.writes = node.telemetry().counter("cache.writes", "Values of instruments written to Redis");
-        this.failures = node.telemetry().counter("cache.failures", "Failed writes to Redis, which are repeated");
+        this.writes = node.telemetry().counter("cache.writes", "Instrument values written to Redis");
+        this.failures = node.telemetry().counter("cache.failures", "Failed writes to Redis, which are retried");
         this.fenced = node.telemetry()
-                .counter("cache.fenced", "Partitions that a later owner writes to Redis, so that this process stopped");
+                .counter("cache.fenced", "Partitions that this process stopped writing to Redis because a new owner took over");
         this.flush = node.telemetry().hop("cache.flush");
         node.telemetry().gauge("cache.waiting", "Instruments whose changes are not in Redis yet", this::waiting);
         node.telemetry().health().ready("cache", this::status);
@@ -120,8 +120,8 @@ public final class RedisCache implements Shareable {
     private Health.Status status() {
         return Health.Status.up(
                 link.isConnected()
-                        ? "connected to Redis, " + waiting() + " instruments wait"
-                        : "Redis is unavailable, " + waiting() + " instruments wait");
+                        ? "connected to Redis, " + waiting() + " instruments pending"
+                        : "Redis is unavailable, " + waiting() + " instruments pending");
     }
 
     private static LocalMap<String, RedisCache> caches(Vertx vertx) {

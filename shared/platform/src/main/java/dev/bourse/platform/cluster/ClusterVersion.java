@@ -76,7 +76,7 @@ final class ClusterVersion implements MembershipListener {
             folder.ifPresent(path -> mark(path, common));
             DataVersion.setOfCluster(common);
             if (version > 0) {
-                LOG.info("all members know version {}, which is written from now on", common);
+                LOG.info("all members support version {}, which is written from now on", common);
             }
             version = common;
         }
@@ -87,7 +87,7 @@ final class ClusterVersion implements MembershipListener {
             VersionFile.raise(PrivateFiles.folder(folder), version);
         } catch (IOException | UncheckedIOException unwritable) {
             // A warning is enough: the logs report a full or missing disk, and each log record has its own version.
-            LOG.warn("cannot note version {} in {}: {}", version, folder, unwritable.toString());
+            LOG.warn("cannot record version {} in {}: {}", version, folder, unwritable.toString());
         }
     }
 

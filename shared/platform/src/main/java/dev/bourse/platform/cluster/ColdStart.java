@@ -130,7 +130,7 @@ final class ColdStart {
             if (loaded != reported) {
                 reported = loaded;
                 LOG.info(
-                        "the new cluster has loaded {} of the {} folders that it waits for (log.folders)",
+                        "the new cluster has loaded {} of the {} directories that it requires (log.folders)",
                         loaded,
                         folders);
             }
@@ -141,8 +141,7 @@ final class ColdStart {
             return loaded >= folders;
         } catch (IOException | IllegalArgumentException unreadable) {
             throw new StartFailure(
-                    "log.folder: cannot continue from '" + folder + "': " + unreadable
-                            + ", repair the folder, or name an empty one to begin again",
+                    "log.folder: cannot resume from '" + folder + "': " + unreadable + ", repair the directory, or specify an empty one to start over",
                     unreadable);
         } finally {
             // A repeated attempt may hold the lock twice.

@@ -143,7 +143,7 @@ public final class ConditionChecks {
         JsonObject classes = engines.result();
         Optional<String> engine = condition.engine();
         if (engine.isPresent() && !classes.containsKey(engine.get())) {
-            missing(result, "engine", "No engine has the id '" + engine.get() + "'", classes.fieldNames());
+            missing(result, "engine", "No engine has the ID '" + engine.get() + "'", classes.fieldNames());
             return;
         }
         Set<String> named = engine.isPresent() ? Set.of(engine.get()) : classes.fieldNames();

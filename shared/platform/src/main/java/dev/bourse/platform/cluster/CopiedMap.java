@@ -45,7 +45,7 @@ final class CopiedMap {
             if (event.getState() == LifecycleEvent.LifecycleState.MERGED) {
                 copy.mirror
                         .reload()
-                        .onFailure(failure -> LOG.error("cannot copy {} after a merge of the cluster", name, failure));
+                        .onFailure(failure -> LOG.error("cannot copy {} after a cluster merge", name, failure));
             }
         });
         return copy.mirror

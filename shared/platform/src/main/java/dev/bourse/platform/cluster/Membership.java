@@ -195,7 +195,7 @@ public final class Membership {
                         },
                         false)
                 .timeout(ANNOUNCE_SECONDS, TimeUnit.SECONDS)
-                .onFailure(failure -> LOG.warn("cannot announce that this process leaves the cluster", failure))
+                .onFailure(failure -> LOG.warn("cannot announce that this process is leaving the cluster", failure))
                 .transform(announced -> ownership.leave());
     }
 
@@ -226,7 +226,7 @@ public final class Membership {
             }
         });
         while (cluster.getMembers().stream().allMatch(Member::isLiteMember)) {
-            LOG.info("waiting for a member of the cluster that stores data");
+            LOG.info("waiting for a cluster member that stores data");
             joined.acquireUninterruptibly();
         }
         cluster.removeMembershipListener(listener);
@@ -293,15 +293,15 @@ public final class Membership {
                 clock);
         telemetry.gauge(
                 "cluster.members",
-                "Members that this process sees",
+                "Cluster members visible to this process",
                 () -> hazelcast.getCluster().getMembers().size());
         telemetry.gauge(
                 "partitions",
-                "Partitions of the instruments",
+                "Number of instrument partitions",
                 () -> options.partitions().count());
         telemetry.gauge(
                 "instruments",
-                "Instruments that this process knows",
+                "Instruments known to this process",
                 () -> instruments.universe().size());
         telemetry.health().ready("cluster", quorum::status);
         ClusterRegistry registry = new ClusterRegistry(node, ownership, quorum, identity.node());

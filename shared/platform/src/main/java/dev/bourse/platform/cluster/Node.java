@@ -41,7 +41,7 @@ public record Node(
 
     /** The Hazelcast member, for what works only in a cluster. */
     public HazelcastInstance hazelcast() {
-        return member.orElseThrow(() -> new IllegalStateException(name + " is no member of a cluster"));
+        return member.orElseThrow(() -> new IllegalStateException(name + " is not a member of a cluster"));
     }
 
     /** A map of the cluster. Without a cluster, it is a new map in memory. */

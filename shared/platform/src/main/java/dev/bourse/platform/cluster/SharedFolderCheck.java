@@ -44,9 +44,7 @@ final class SharedFolderCheck {
                 .orElse(own);
         boolean mustShare = "0".equals(own.getAttribute(COUNT)) || "0".equals(oldest.getAttribute(COUNT));
         if (id != null && mustShare && !id.equals(oldest.getAttribute(ID))) {
-            throw new StartFailure("log.folder: " + describe(own) + " is not the same folder as " + describe(oldest)
-                    + ". Give all members one shared folder, or set log.folders on all of them to the number of"
-                    + " members that have a folder");
+            throw new StartFailure("log.folder: " + describe(own) + " is not the same directory as " + describe(oldest) + ". Give all members one shared directory, or set log.folders on all of them to the" + " number of members that have a directory");
         }
     }
 
@@ -64,7 +62,7 @@ final class SharedFolderCheck {
             return Files.getAttribute(file, "unix:ino") + "@" + Files.getLastModifiedTime(file);
         } catch (IOException unwritable) {
             throw new StartFailure(
-                    "log.folder: must be a writable folder, but is '" + folder + "': " + unwritable, unwritable);
+                    "log.folder: must be a writable directory, but is '" + folder + "': " + unwritable, unwritable);
         }
     }
 }

@@ -21,7 +21,7 @@ public record CalendarOptions(TradingCalendar calendar) {
         Optional<MarketFile> market =
                 MarketFile.from(settings).filter(file -> file.sections().containsKey(KEY));
         if (market.isPresent() && settings.text(KEY).isPresent()) {
-            settings.fault(KEY, "is not allowed, because the market file has the calendar. Give it once");
+            settings.fault(KEY, "is not allowed, because the market file already defines the calendar");
         }
         String text = settings.text(KEY, TradingCalendar.CONTINUOUS);
         return new CalendarOptions(market.map(file -> of(file, settings))
@@ -34,7 +34,7 @@ public record CalendarOptions(TradingCalendar calendar) {
         if (entry.value() instanceof String text) {
             return of(text, Path.of(file.name()), faults);
         }
-        faults.accept("calendar must be text: the name of a calendar, a file, or | and the lines of a file");
+        faults.accept("calendar must be a string: a calendar name, a file path, or | followed by an inline calendar");
         return TradingCalendar.of(TradingCalendar.CONTINUOUS);
     }
 

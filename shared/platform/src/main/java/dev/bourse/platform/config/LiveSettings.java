@@ -171,7 +171,7 @@ public final class LiveSettings {
             } catch (RuntimeException failure) {
                 // No field, so that commands without a log need not start the logging.
                 LoggerFactory.getLogger(LiveSettings.class)
-                        .error("cannot apply a change of the configuration", failure);
+                        .error("cannot apply a configuration change", failure);
             }
         }
     }

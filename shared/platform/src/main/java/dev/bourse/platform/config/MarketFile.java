@@ -74,7 +74,7 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
         try {
             return parse(file.toString(), Files.readString(file), faults);
         } catch (IOException unreadable) {
-            faults.accept(file + " cannot be read as text in UTF-8");
+            faults.accept(file + " cannot be read as UTF-8 text");
             return Optional.empty();
         }
     }
@@ -111,9 +111,9 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
             return Optional.of(file);
         } catch (MarkedYAMLException invalid) {
             faults.accept(
-                    file.at(invalid.getProblemMark().getLine() + 1) + "this is not YAML: " + invalid.getProblem());
+                    file.at(invalid.getProblemMark().getLine() + 1) + "invalid YAML: " + invalid.getProblem());
         } catch (YAMLException invalid) {
-            faults.accept(file.at(1) + "this is not YAML: " + invalid.getMessage());
+            faults.accept(file.at(1) + "invalid YAML: " + invalid.getMessage());
         }
         return Optional.empty();
     }
@@ -121,7 +121,7 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
     /** Aliases of aliases multiply, so a few lines can stand for more values than any memory holds. */
     private static void requireBounded(Node node, int depth, int[] allowed) {
         if (--allowed[0] < 0) {
-            throw new YAMLException("it has too many values through aliases of aliases");
+            throw new YAMLException("nested aliases expand to too many values");
         }
         if (depth < MAX_DEPTH && node instanceof SequenceNode list) {
             list.getValue().forEach(item -> requireBounded(item, depth + 1, allowed));
@@ -158,12 +158,12 @@ public record MarketFile(String name, String sha256, Map<String, Entry> sections
             Entry entry = entry(line(field.getKeyNode()), field.getValueNode(), depth, faults);
             List<Entry> sources = entry.items().orElse(List.of(entry));
             if (!(field.getKeyNode() instanceof ScalarNode key)) {
-                faults.accept(at(entry.line()) + "the name of a field must be a text");
+                faults.accept(at(entry.line()) + "the name of a field must be a string");
             } else if (key.getTag().equals(Tag.MERGE)
                     && sources.stream().allMatch(source -> source.fields().isPresent())) {
                 sources.forEach(source -> source.fields().orElseThrow().forEach(merged::putIfAbsent));
             } else if (own.putIfAbsent(key.getValue(), entry) != null) {
-                faults.accept(at(entry.line()) + key.getValue() + " is given twice, give it once");
+                faults.accept(at(entry.line()) + key.getValue() + " is given twice");
             }
         }
         merged.forEach(own::putIfAbsent);

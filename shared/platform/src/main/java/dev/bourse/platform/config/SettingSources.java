@@ -265,7 +265,7 @@ public final class SettingSources {
                 value = given.get(++i);
             }
             if (arguments.put(key, value) != null) {
-                faults.add("--" + key + " is given twice, give it once");
+                faults.add("--" + key + " is given twice");
             }
         }
     }
@@ -276,7 +276,7 @@ public final class SettingSources {
             @Override
             public synchronized Object put(Object key, Object value) {
                 if (containsKey(key)) {
-                    faults.add(key + " is given twice in " + name + ", give it once");
+                    faults.add(key + " is given twice in " + name);
                 }
                 return super.put(key, value);
             }
@@ -285,9 +285,9 @@ public final class SettingSources {
             properties.load(reader);
             properties.forEach((key, value) -> file.put((String) key, ((String) value).strip()));
         } catch (MalformedInputException | IllegalArgumentException notProperties) {
-            faults.add("--config " + name + ": is not a properties file in UTF-8 (" + notProperties.getMessage() + ")");
+            faults.add("--config " + name + ": is not a UTF-8 properties file (" + notProperties.getMessage() + ")");
         } catch (IOException unreadable) {
-            faults.add("--config " + name + ": cannot be read, give a properties file that exists");
+            faults.add("--config " + name + ": cannot be read, specify an existing properties file");
         }
     }
 }

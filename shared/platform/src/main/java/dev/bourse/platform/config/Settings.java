@@ -22,7 +22,7 @@ import java.util.stream.Collectors;
  * declares the key. Given keys that were not declared are faults too, see {@link #faults()}. Used by one thread.
  */
 public final class Settings {
-    private static final String READABLE = "a file that exists and can be read";
+    private static final String READABLE = "a readable file";
 
     private final SettingSources sources;
     private final LiveSettings live;
@@ -81,12 +81,12 @@ public final class Settings {
 
     /** A text. */
     public String text(String key, String fallback) {
-        return read(key, fallback, false, Function.identity(), "any text");
+        return read(key, fallback, false, Function.identity(), "any string");
     }
 
     /** A text without a default. */
     public Optional<String> text(String key) {
-        return optional(key, false, "any text");
+        return optional(key, false, "any string");
     }
 
     /** A whole number from {@code min} to {@code max}. */
@@ -126,8 +126,7 @@ public final class Settings {
                 false,
                 Durations::format,
                 text -> within(Durations.parse(text), min, max),
-                "a time from " + Durations.format(min) + " to " + Durations.format(max)
-                        + " with its unit (ms, s, m, h, d)");
+                "a duration from " + Durations.format(min) + " to " + Durations.format(max) + " with a unit (ms, s, m, h, d)");
     }
 
     /** As {@link #duration(String, Duration, Duration, Duration)}, with times as they are written in the settings. */
@@ -198,7 +197,7 @@ public final class Settings {
                         .map(String::strip)
                         .filter(part -> !part.isEmpty())
                         .toList(),
-                "texts with commas between them");
+                "a comma-separated list");
     }
 
     /** A secret, which is never printed. It has no default. */

@@ -14,7 +14,7 @@ public final class SharedSettings {
     /** An entry of {@code data.feed} that is the name of a feed, with or without markets, and therefore no path. */
     public static final Pattern FEED = Pattern.compile("[a-z][a-z0-9-]*(:.*)?");
 
-    private static final String LOCALLY = "give it as an option, in the environment or in a file";
+    private static final String LOCALLY = "set it as an option, in the environment or in a file";
 
     private SharedSettings() {}
 
@@ -25,13 +25,13 @@ public final class SharedSettings {
                     + ". See docs/reference/settings.md for the shared settings");
         }
         if (key.equals("data.feed") && !namesFeeds(value)) {
-            return Optional.of(key + " can only be set to names of feeds remotely. To name a file, " + LOCALLY);
+            return Optional.of(key + " can only be set to feed names remotely. To use a file, " + LOCALLY);
         }
         // log.levels is exempt, because a logger's name and level can look like a password parameter.
         boolean secret = !key.equals("log.levels") && !SecretMask.text(value).equals(value);
         return secret
                 ? Optional.of(
-                        key + " has a secret, give it in the environment or in a file that only its user can read")
+                        key + " contains a secret, set it in the environment or in a file that only its" + " owner can read")
                 : Optional.empty();
     }
 

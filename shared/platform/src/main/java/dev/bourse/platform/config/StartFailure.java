@@ -30,8 +30,7 @@ public final class StartFailure extends RuntimeException {
                     cause);
         }
         return new StartFailure(
-                "port " + port + " on " + host + " is taken, end what listens there or choose another with --" + setting
-                        + "=PORT",
+                "port " + port + " on " + host + " is in use, stop the process that is using it or choose another port with --" + setting + "=PORT",
                 cause);
     }
 }

@@ -55,7 +55,7 @@ public record CheckedText(String name, List<String> lines) {
         String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
         String content = text.substring(0, Math.max(0, text.lastIndexOf(CHECKSUM)));
         if (!text.equals(content + checksum(content))) {
-            throw new IOException(file + " is damaged: its checksum is wrong");
+            throw new IOException(file + " is damaged: checksum mismatch");
         }
         List<String> lines = List.of(content.split("\n"));
         if (!lines.getFirst().matches(kind + " \\d{1,9}")) {

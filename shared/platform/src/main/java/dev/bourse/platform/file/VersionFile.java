@@ -33,7 +33,7 @@ public final class VersionFile {
             return DataVersion.require(
                     file.toString(), CheckedText.read(file, KIND).number("version"));
         } catch (VersionException refused) {
-            throw new StartFailure(refused.getMessage() + ". Nothing in the folder was changed", refused);
+            throw new StartFailure(refused.getMessage() + ". Nothing in the directory was changed", refused);
         } catch (IOException missingOrDamaged) {
             return 0;
         }

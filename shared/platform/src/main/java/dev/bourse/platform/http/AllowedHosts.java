@@ -47,7 +47,7 @@ public record AllowedHosts(List<String> names) {
     void check(HttpServerRequest request, String listening) {
         HostAndPort authority = request.authority();
         if (authority == null || request.headers().getAll(HttpHeaders.HOST).size() > 1) {
-            throw Problem.of(ErrorCode.WRONG_HOST, "A request needs exactly one header Host")
+            throw Problem.of(ErrorCode.WRONG_HOST, "A request must have exactly one Host header")
                     .field("Host");
         }
         String host = authority.host().toLowerCase(Locale.ROOT);

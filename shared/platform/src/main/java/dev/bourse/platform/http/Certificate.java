@@ -56,8 +56,8 @@ public final class Certificate {
         this.vertx = vertx;
         this.certificate = certificate;
         this.key = key;
-        renewals = telemetry.counter("certificate.renewals", "certificates replaced without a restart");
-        telemetry.gauge("certificate.broken", "1 if the files of the certificate are invalid", () -> broken ? 1 : 0);
+        renewals = telemetry.counter("certificate.renewals", "Certificates reloaded without a restart");
+        telemetry.gauge("certificate.broken", "1 if the certificate files are invalid", () -> broken ? 1 : 0);
     }
 
     /** Reads the files at the start. Fails with a {@link StartFailure} if they are invalid. */
@@ -139,7 +139,7 @@ public final class Certificate {
                 (X509KeyManager) options.getKeyManagerFactory(vertx).getKeyManagers()[0];
         String[] names = keys.getServerAliases(type, null);
         if (names == null || !matches(first, keys.getPrivateKey(names[0]), type)) {
-            throw new GeneralSecurityException("the key does not belong to the certificate");
+            throw new GeneralSecurityException("the key does not match the certificate");
         }
         return options;
     }

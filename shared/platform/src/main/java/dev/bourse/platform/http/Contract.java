@@ -214,12 +214,12 @@ public final class Contract {
         Schema schema = operation.body();
         if (schema == null) {
             if (body != null) {
-                throw Problem.of(ErrorCode.UNEXPECTED_BODY, id + " takes no body");
+                throw Problem.of(ErrorCode.UNEXPECTED_BODY, id + " does not accept a body");
             }
         } else if (body != null) {
             throwIfPresent(schema.fault("", schema.convert(body)));
         } else if (operation.bodyRequired()) {
-            throw Problem.of(ErrorCode.MISSING_BODY, id + " needs a body");
+            throw Problem.of(ErrorCode.MISSING_BODY, id + " requires a body");
         }
     }
 
@@ -251,7 +251,7 @@ public final class Contract {
         }
         for (String name : operation.required()) {
             if (!parameters.containsKey(name)) {
-                throw Problem.of(ErrorCode.MISSING_PARAMETER, operation.id() + " needs the parameter " + name)
+                throw Problem.of(ErrorCode.MISSING_PARAMETER, operation.id() + " requires the parameter " + name)
                         .field(name)
                         .allowed(known);
             }

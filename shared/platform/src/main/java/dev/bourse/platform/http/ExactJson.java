@@ -87,7 +87,7 @@ public final class ExactJson {
         List<@Nullable Object> items = new ArrayList<>();
         while (parser.nextToken() != JsonToken.END_ARRAY) {
             if (parser.currentToken() == null) {
-                throw malformed("a list is not closed");
+                throw malformed("an array is not closed");
             }
             items.add(value(parser));
         }

@@ -156,7 +156,7 @@ public final class HttpListener {
                         failure instanceof BindException
                                 ? StartFailure.cannotListen(portSetting, options.getHost(), options.getPort(), failure)
                                 : new StartFailure(
-                                        "%s %s cannot be used: %s. Set an address of this machine"
+                                        "%s %s cannot be used: %s. Use one of this machine's addresses"
                                                 .formatted(hostSetting, options.getHost(), failure.getMessage()),
                                         failure)));
     }

@@ -73,8 +73,7 @@ public interface ReadLog {
                                 ? failure
                                 : Problem.of(
                                                 ErrorCode.AUDIT_UNAVAILABLE,
-                                                "The call cannot be recorded in the audit log, because the gateway"
-                                                        + " does not answer")
+                                                "The request cannot be recorded in the audit log, because" + " the gateway is not responding")
                                         .retryAfter(1)));
     }
 
@@ -91,7 +90,7 @@ public interface ReadLog {
         }
         String wait = response.getHeader(HttpHeaders.RETRY_AFTER);
         return Future.failedFuture(Problem.of(
-                        code, "The gateway does not record the call in the audit log. " + refusal.getString("detail"))
+                        code, "The gateway did not record the request in the audit log. " + refusal.getString("detail"))
                 .retryAfter(wait == null ? 0 : Long.parseLong(wait)));
     }
 }

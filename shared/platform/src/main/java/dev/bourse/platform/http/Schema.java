@@ -308,8 +308,8 @@ public final class Schema {
             String max = maxLength == Integer.MAX_VALUE ? " or more" : " to " + maxLength;
             return invalid(field, length + " characters long", minLength + max + " characters");
         }
-        String matching = description == null ? "a text that matches " + pattern : description;
-        String form = pattern == null ? "a text without U+0000" : matching;
+        String matching = description == null ? "a string that matches " + pattern : description;
+        String form = pattern == null ? "a string without U+0000" : matching;
         return invalid(field, shown(field, text), allowed != null ? "one of " + allowed : form);
     }
 

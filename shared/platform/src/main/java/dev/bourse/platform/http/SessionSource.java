@@ -117,7 +117,7 @@ public interface SessionSource {
                     .compose(response -> response.statusCode() == 200
                             ? response.body()
                             : Future.failedFuture(
-                                    gateway.get().text() + PATH + " answered with status " + response.statusCode()))
+                                    gateway.get().text() + PATH + " responded with status " + response.statusCode()))
                     .map(body -> new SignedStatement(
                             body.toJsonObject().getString("key", ""),
                             body.toJsonObject().getString("statement", "")));

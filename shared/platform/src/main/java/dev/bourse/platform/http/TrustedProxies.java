@@ -77,8 +77,7 @@ public final class TrustedProxies {
                 || request.headers().contains("X-Real-IP");
         if (isForwarded && warned.compareAndSet(false, true)) {
             LOG.warn(
-                    "requests from {} name other clients in their headers, but it is not a trusted proxy. All clients"
-                            + " behind it share one limit. If it is your proxy, set {}={}",
+                    "requests from {} carry forwarding headers, but that address is not a trusted proxy." + " All clients behind it share one rate limit. If it is your proxy, set {}={}",
                     address,
                     SETTING,
                     address);

@@ -126,8 +126,7 @@ public final class Application {
     /** Explains all settings of a process with these groups. */
     public static String help(Group... groups) {
         StringBuilder help = new StringBuilder(
-                "Set these as --key=value, as BOURSE_KEY=value in the environment, in a file (--config FILE), or"
-                        + " the shared ones for all processes with './bourse config set'.\n");
+                "Set these as --key=value, as BOURSE_KEY=value in the environment, or in a file (--config" + " FILE). Shared settings can also be set for all processes with './bourse config set'.\n");
         for (Setting setting : settings(List.of(), Map.of(), groups).declared()) {
             help.append("\n--" + setting.key() + "=" + setting.fallback() + "\n");
             help.append(setting.meaning().isEmpty() ? "" : "    " + setting.meaning() + "\n");
@@ -251,7 +250,7 @@ public final class Application {
         } catch (InterruptedException | ExecutionException | RuntimeException failure) {
             unwatch.run();
             // A signal takes the servers away from the start, which is no fault.
-            err.println("bourse: " + (ending ? "stopped during the start" : userMessage(failure, log)));
+            err.println("bourse: " + (ending ? "stopped during startup" : userMessage(failure, log)));
             stop(process, false, log);
             return 1;
         }
@@ -265,7 +264,7 @@ public final class Application {
         String management = process.managementAddress().orElse("-");
         log.info("up after {} ms, management at http://{}", millis, management);
         if (!options.logging().console()) {
-            out.println("Bourse is up after " + millis + " ms. Press Ctrl-C to end it.");
+            out.println("Bourse is up after " + millis + " ms. Press Ctrl-C to stop.");
         }
         for (Group group : groups) {
             group.announcement().ifPresent(out::println);
@@ -312,8 +311,8 @@ public final class Application {
     }
 
     private void cannotGoOn(String why, Logger log) {
-        log.error("this process cannot go on: {}", why);
-        err.println("bourse: this process cannot go on: " + why);
+        log.error("fatal error: {}", why);
+        err.println("bourse: fatal error: " + why);
         System.exit(CANNOT_GO_ON);
     }
 
@@ -328,7 +327,7 @@ public final class Application {
             return String.valueOf(cause.getMessage());
         }
         log.error("cannot start the process", cause);
-        return "cannot start: " + String.valueOf(cause).lines().findFirst().orElse("") + ", the log has the details";
+        return "cannot start: " + String.valueOf(cause).lines().findFirst().orElse("") + ", see the log for details";
     }
 
     /** Stops this process if the supervisor requests it or has ended. */

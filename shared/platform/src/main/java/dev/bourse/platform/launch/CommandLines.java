@@ -51,7 +51,7 @@ public final class CommandLines {
         if (command.findOption("--help") == null) {
             command.addOption(OptionSpec.builder("-h", "--help")
                     .usageHelp(true)
-                    .description("Shows this text.")
+                    .description("Show this help.")
                     .build());
         }
         command.usageMessage()
@@ -68,8 +68,7 @@ public final class CommandLines {
     public static ParameterException missingSubcommand(CommandSpec command) {
         return new ParameterException(
                 command.commandLine(),
-                command.name() + " needs one of these after it: "
-                        + String.join(", ", command.subcommands().keySet()));
+                command.name() + " requires a subcommand: " + String.join(", ", command.subcommands().keySet()));
     }
 
     private static int refuse(ParameterException fault, String[] arguments) {
@@ -92,13 +91,12 @@ public final class CommandLines {
                     : "'" + given + "' is not " + kind + ", "
                             + Spelling.nearest(given, known)
                                     .map(nearest -> "did you mean " + nearest + "?")
-                                    .orElse(help + " lists them");
+                                    .orElse("see " + help);
         }
         if (fault instanceof MissingParameterException missing) {
             ArgSpec first = missing.getMissing().getFirst();
             boolean lacksValue = first instanceof OptionSpec && !first.required();
-            return (lacksValue ? name(first) : command.name()) + " needs "
-                    + (lacksValue ? first.paramLabel() : name(first)) + " after it, " + help + " shows how";
+            return (lacksValue ? name(first) : command.name()) + " requires " + (lacksValue ? first.paramLabel() : name(first)) + ", see " + help;
         }
         ArgSpec argument = fault.getArgSpec();
         if (argument != null && fault.getValue() != null && argument.auxiliaryTypes()[0].isEnum()) {

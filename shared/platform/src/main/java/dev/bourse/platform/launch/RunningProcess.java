@@ -156,7 +156,7 @@ final class RunningProcess {
                         "member",
                         () -> node.hazelcast().getLifecycleService().isRunning()
                                 ? up("member of " + node.hazelcast().getConfig().getClusterName())
-                                : down("the cluster member has ended"));
+                                : down("the cluster member has shut down"));
     }
 
     private void watchLatency(Node node) {
@@ -165,7 +165,7 @@ final class RunningProcess {
         settings.follow(LatencyThresholds::from, latency::change);
         telemetry.gauge(
                 "clock.seconds",
-                "Time of day of this process, in seconds since 1970",
+                "Wall clock time of this process, in seconds since 1970",
                 () -> node.clock().micros() / 1e6);
         latency.tick(node.clock());
         node.vertx()

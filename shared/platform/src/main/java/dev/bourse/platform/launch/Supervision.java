@@ -26,7 +26,7 @@ final class Supervision {
     static Supervision of(InputStream in, Runnable end) {
         Supervision supervision = new Supervision();
         Thread.ofPlatform().name("supervision").daemon().start(() -> {
-            LOG.info("ending, since {}", supervision.reason(in));
+            LOG.info("exiting, because {}", supervision.reason(in));
             supervision.ended.complete(null);
             end.run();
         });
@@ -42,10 +42,10 @@ final class Supervision {
         try (BufferedReader lines = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 if (line.strip().equals(END)) {
-                    return "the supervisor says so";
+                    return "the supervisor requested it";
                 }
             }
-            return "the supervisor has ended";
+            return "the supervisor has exited";
         } catch (IOException cut) {
             return "the supervisor cannot be reached: " + cut.getMessage();
         }

@@ -44,9 +44,9 @@ final class Watchdog {
      * their threads.
      */
     static void onDeath(Health health, String thread, Throwable failure) {
-        LoggerFactory.getLogger(Watchdog.class).error("the thread {} has ended", thread, failure);
+        LoggerFactory.getLogger(Watchdog.class).error("the thread {} terminated", thread, failure);
         if (failure instanceof Error) {
-            health.live("threads", () -> Health.Status.down(thread + " has ended with " + failure));
+            health.live("threads", () -> Health.Status.down(thread + " terminated with " + failure));
         }
     }
 

@@ -50,7 +50,7 @@ final class InstrumentAdmin {
             throw problem(ErrorCode.INVALID_FIELD, wrong);
         }
         return registry.add(draft)
-                .onSuccess(added -> LOG.info("added instrument {} with id {}", added.symbol(), added.id()))
+                .onSuccess(added -> LOG.info("added instrument {} with ID {}", added.symbol(), added.id()))
                 .map(added -> Reply.created(InstrumentDocument.of(added)))
                 .recover(failure -> Future.failedFuture(
                         failure instanceof IllegalArgumentException
@@ -60,7 +60,7 @@ final class InstrumentAdmin {
 
     private Future<Reply> remove(ApiRequest request) {
         return registry.remove(request.required("symbol"))
-                .onSuccess(removed -> LOG.info("removed instrument {} with id {}", removed.symbol(), removed.id()))
+                .onSuccess(removed -> LOG.info("removed instrument {} with ID {}", removed.symbol(), removed.id()))
                 .map(removed -> Reply.NOTHING)
                 .recover(failure -> Future.failedFuture(
                         failure instanceof NoSuchElementException

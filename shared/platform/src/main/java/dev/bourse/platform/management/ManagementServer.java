@@ -90,12 +90,12 @@ public final class ManagementServer {
     private void authorise(HttpServerRequest request) {
         Optional<String> token = options.token();
         if (token.isEmpty()) {
-            throw Problem.of(ErrorCode.NOT_ALLOWED, "Changes need the setting management.token, which is not set");
+            throw Problem.of(ErrorCode.NOT_ALLOWED, "Changes require the management.token setting, which is not set");
         }
         byte[] given =
                 String.valueOf(request.getHeader(HttpHeaders.AUTHORIZATION)).getBytes(StandardCharsets.UTF_8);
         if (!MessageDigest.isEqual(given, ("Bearer " + token.get()).getBytes(StandardCharsets.UTF_8))) {
-            throw Problem.of(ErrorCode.NOT_AUTHENTICATED, "Changes need the token of the setting management.token")
+            throw Problem.of(ErrorCode.NOT_AUTHENTICATED, "Changes require the bearer token set in management.token")
                     .field("Authorization");
         }
     }

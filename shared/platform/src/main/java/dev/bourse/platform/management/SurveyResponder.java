@@ -64,7 +64,7 @@ public final class SurveyResponder {
                     query -> answer(query)
                             .compose(answer -> answer.publish(answers, SurveyMessage.ANSWERS + answer.client()))
                             .onFailure(failure ->
-                                    LOG.warn("cannot answer a query of the console: {}", failure.toString())));
+                                    LOG.warn("cannot respond to a console query: {}", failure.toString())));
             links = List.of(queries, answers);
         });
     }
@@ -117,8 +117,8 @@ public final class SurveyResponder {
                                 .filter(breach -> process.equals(self.name())
                                         && breach.late().time() == time)
                                 .toList());
-            case SurveyQuery.FixSessions sessions -> throw new IllegalStateException("FIX answers " + sessions);
-            case SurveyQuery.DeployScan scan -> throw new IllegalStateException("classification answers " + scan);
+            case SurveyQuery.FixSessions sessions -> throw new IllegalStateException("FIX handles " + sessions);
+            case SurveyQuery.DeployScan scan -> throw new IllegalStateException("classification handles " + scan);
             case SurveyQuery.Kill(String run) -> new SurveyQuery.Kill.Answer(kill(run));
         };
     }
@@ -133,7 +133,7 @@ public final class SurveyResponder {
     private boolean kill(String run) {
         boolean ends = self.killable() && self.run().equals(run);
         if (ends) {
-            LOG.warn("an operator kills this process, which node.killable allows");
+            LOG.warn("an operator is killing this process, as allowed by node.killable");
             vertx.setTimer(KILL_DELAY_MILLIS, due -> kill.run());
         }
         return ends;

@@ -41,7 +41,7 @@ public final class CLibrary {
             MemorySegment errno = arena.allocate(Linker.Option.captureStateLayout());
             int result = invoke(FUNCTIONS.computeIfAbsent(function, CLibrary::link), errno, with);
             if (result < 0) {
-                throw new IOException(name + " fails with errno " + errno.get(JAVA_INT, 0));
+                throw new IOException(name + " failed with errno " + errno.get(JAVA_INT, 0));
             }
             return result;
         }
@@ -51,7 +51,7 @@ public final class CLibrary {
         try {
             return (int) function.invokeExact(errno, with[0], with[1], with[2], with[3], with[4], with[5]);
         } catch (Throwable impossible) {
-            throw new IllegalStateException("a function in C throws nothing", impossible);
+            throw new IllegalStateException("a C function cannot throw", impossible);
         }
     }
 

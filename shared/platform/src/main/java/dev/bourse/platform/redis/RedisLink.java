@@ -122,7 +122,7 @@ public final class RedisLink {
 
     private static String reason(@Nullable Throwable failure) {
         return failure == null
-                ? "it does not answer"
+                ? "it is not responding"
                 : Objects.requireNonNullElse(failure.getMessage(), failure.toString())
                         .replace("\n", " ");
     }
@@ -221,7 +221,7 @@ public final class RedisLink {
         failedAttempts.incrementAndGet();
         if (!reported) {
             reported = true;
-            LOG.warn("cannot connect to Redis at {}, trying again: {}", address, reason(failure));
+            LOG.warn("cannot connect to Redis at {}, retrying: {}", address, reason(failure));
         }
         vertx.setTimer(pauses.nextMillis(), due -> connect());
     }

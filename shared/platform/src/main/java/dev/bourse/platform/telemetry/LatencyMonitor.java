@@ -85,7 +85,7 @@ public final class LatencyMonitor {
             this.hop = hop;
             histogram = summaries.hop(hop.wireName());
             late = telemetry.counter(
-                    "hop.late", "Messages that took longer than the threshold of their hop", "hop", hop.wireName());
+                    "hop.late", "Messages that exceeded their hop's latency threshold", "hop", hop.wireName());
             thresholdNanos = thresholds.nanos(hop);
         }
 

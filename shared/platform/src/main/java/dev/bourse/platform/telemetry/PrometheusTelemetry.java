@@ -160,17 +160,17 @@ public final class PrometheusTelemetry implements Telemetry, AutoCloseable {
             for (Stage stage : Stage.values()) {
                 String[] tags = {"stage", stage.wireName()};
                 duplicates.put(
-                        stage, telemetry.counter("batches.duplicate", "Repeated batches, which were dropped", tags));
+                        stage, telemetry.counter("batches.duplicate", "Duplicate batches dropped", tags));
                 stale.put(
                         stage,
-                        telemetry.counter("batches.stale", "Batches of an earlier owner, which were dropped", tags));
+                        telemetry.counter("batches.stale", "Batches dropped because they came from a previous owner", tags));
                 gaps.put(
                         stage,
-                        telemetry.counter("batches.gaps", "Batches that arrived before their predecessors", tags));
+                        telemetry.counter("batches.gaps", "Batches that arrived out of order", tags));
                 lost.put(
                         stage,
-                        telemetry.counter("batches.lost", "Batches lost, because no sender has them any more", tags));
-                absent.put(stage, telemetry.counter("sender.absent", "Requests of receivers without an answer", tags));
+                        telemetry.counter("batches.lost", "Batches lost because no sender still retains them", tags));
+                absent.put(stage, telemetry.counter("sender.absent", "Receiver requests that got no response", tags));
                 withheld.put(
                         stage,
                         telemetry.counter(
@@ -178,11 +178,11 @@ public final class PrometheusTelemetry implements Telemetry, AutoCloseable {
                 conflated.put(
                         stage,
                         telemetry.counter(
-                                "observers.made.up", "Conflated batches in place of missed or very large ones", tags));
+                                "observers.made.up", "Conflated batches sent instead of missed or oversized batches", tags));
                 removed.put(
                         stage,
                         telemetry.counter(
-                                "observers.forgotten", "Observers removed after 10 seconds without an answer", tags));
+                                "observers.forgotten", "Observers removed after 10 seconds without a response", tags));
                 LongAdder inFlight = new LongAdder();
                 rows.put(stage, inFlight);
                 telemetry.gauge("observers.rows", "Rows in flight to observers", inFlight::sum, tags);

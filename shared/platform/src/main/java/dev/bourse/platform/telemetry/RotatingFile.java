@@ -111,7 +111,7 @@ final class RotatingFile extends RollingFileAppender<Line> {
         }
         try {
             if (bytes >= 2 * maxBytes) {
-                throw new IOException("the file has twice its size, because it cannot be renamed");
+                throw new IOException("the file has reached twice its size limit, because it cannot be renamed");
             }
             pending.writeTo(getOutputStream());
             bytes += pending.size();
@@ -146,7 +146,7 @@ final class RotatingFile extends RollingFileAppender<Line> {
 
     private FixedWindowRollingPolicy window() throws IOException {
         if (path.toString().contains("%")) {
-            throw new IOException(path + " contains %, which Logback would replace in the names of full files");
+            throw new IOException(path + " contains %, which Logback would replace in the names of rotated files");
         }
         FixedWindowRollingPolicy window = new FixedWindowRollingPolicy() {
             @Override

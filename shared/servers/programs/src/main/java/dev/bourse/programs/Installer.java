@@ -114,7 +114,7 @@ public final class Installer {
      * @throws IOException if the machine has no apt, or with apt's message
      */
     public List<String> unpackDebian(List<String> packages, Path root) throws IOException {
-        DebianPackages source = debian.orElseThrow(() -> new IOException("this machine has no apt-get"));
+        DebianPackages source = debian.orElseThrow(() -> new IOException("apt-get is not available"));
         return locked(() -> source.unpackAll(packages, root));
     }
 
@@ -155,7 +155,7 @@ public final class Installer {
             Path executable = installedIn(folder, program)
                     .filter(program.check())
                     .findFirst()
-                    .orElseThrow(() -> new IOException("its packages have no " + program.title() + " that runs here"));
+                    .orElseThrow(() -> new IOException("its packages contain no " + program.title() + " that runs here"));
             Files.write(folder.resolve(COMPLETE), packages);
             return Optional.of(executable);
         } catch (IOException failed) {
@@ -215,7 +215,7 @@ public final class Installer {
         String tried =
                 failures.isEmpty() ? "" : ", and it could not be installed (" + String.join("; ", failures) + ")";
         return new MissingProgramException(
-                "this machine has no " + program.title() + tried + ". Install it with: " + command(program));
+                program.title() + " was not found" + tried + ". Install it with: " + command(program));
     }
 
     private String command(ExternalProgram program) {
@@ -226,7 +226,7 @@ public final class Installer {
             return "brew install " + String.join(" ", program.homebrew());
         }
         return program.conda().isEmpty()
-                ? "the package manager of this system, whose package on Debian is " + debianNames(program)
+                ? "your system's package manager (the Debian package is " + debianNames(program) + ")"
                 : "conda install --channel conda-forge "
                         + String.join(
                                 " ",

@@ -28,7 +28,7 @@ import picocli.CommandLine.Parameters;
  * Writes one day of trades in 50 symbols as each kind of file, and analyses it in a new process with a small heap. Then
  * it computes only the one-minute bars, alternating with DuckDB, and checks that both have the same bars.
  */
-@Command(name = "analyse", description = "Speed and memory of analyse for each kind of file.")
+@Command(name = "analyse", description = "Measure the speed and memory use of analyse for each file type.")
 public final class AnalyseBench implements Callable<Integer> {
     private static final String HEAP = "256m";
 
@@ -79,13 +79,13 @@ public final class AnalyseBench implements Callable<Integer> {
         }
     }
 
-    @Parameters(index = "0", arity = "0..1", paramLabel = "ROWS", description = "Trades in each file.")
+    @Parameters(index = "0", arity = "0..1", paramLabel = "ROWS", description = "Number of trades per file.")
     private long rows = 10_000_000;
 
-    @Parameters(index = "1..*", arity = "0..*", paramLabel = "FILE", description = "Kinds of files.")
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "FILE", description = "File types to measure.")
     private List<FileKind> kinds = List.of(FileKind.values());
 
-    @Option(names = "--runs", paramLabel = "N", description = "Runs of bars alone and of DuckDB, whose median counts.")
+    @Option(names = "--runs", paramLabel = "N", description = "Number of bars-only and DuckDB runs. The median is reported.")
     private int runs = 3;
 
     /** Processor time and peak resident memory of the whole process, with its rate and the output that it wrote. */

@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
  * Sends messages of 1, 2, 4 and 10 KB to a second process. The event bus has no back-pressure, so both transports send
  * bursts, and wait for the receiver's count when too many are in flight.
  */
-@Command(name = "bus", description = "Messages between two processes on the event bus, against JeroMQ.")
+@Command(name = "bus", description = "Compare event bus messaging between two processes with JeroMQ.")
 public final class BusBench implements Runnable {
     private static final List<Integer> KILOBYTES = List.of(1, 2, 4, 10);
     private static final int BURST = 256;
@@ -36,7 +36,7 @@ public final class BusBench implements Runnable {
     @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
     private int seconds = 2;
 
-    @Option(names = "--runs", paramLabel = "N", description = "Interleaved runs, after one for the warm-up.")
+    @Option(names = "--runs", paramLabel = "N", description = "Number of interleaved runs, after one warm-up run.")
     private int runs = 3;
 
     /** @param nextCount waits for the response to the oldest {@code requestCount} */

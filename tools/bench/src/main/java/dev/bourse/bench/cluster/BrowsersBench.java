@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
  */
 @Command(
         name = "browsers",
-        description = "Browsers with different views on one web process, beside Vert.x's own bridge.")
+        description = "Compare one web process with the Vert.x event bus bridge, serving browsers with different views.")
 public final class BrowsersBench implements Callable<Integer> {
     private static final int INSTRUMENTS = 5_000;
     private static final int ROWS = 40;
@@ -29,13 +29,13 @@ public final class BrowsersBench implements Callable<Integer> {
     @Option(names = "--browsers", paramLabel = "N", description = "Browsers.")
     private int browsers = 5_000;
 
-    @Option(names = "--charts", paramLabel = "N", description = "Different charts.")
+    @Option(names = "--charts", paramLabel = "N", description = "Number of distinct charts.")
     private int charts = 100;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second.")
+    @Option(names = "--rate", paramLabel = "N", description = "Ticks per second.")
     private int rate = 10_000;
 
-    @Option(names = "--warm-up", paramLabel = "N", description = "Seconds before the measurement.")
+    @Option(names = "--warm-up", paramLabel = "N", description = "Warm-up time in seconds.")
     private int warmUp = 90;
 
     @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")

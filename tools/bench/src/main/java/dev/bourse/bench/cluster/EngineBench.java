@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
  * Replaces an engine with a payload of 300 MB while ticks flow. The first version runs before the first tick, so both
  * versions together must evaluate as many states as there are ticks. Otherwise, the benchmark fails.
  */
-@Command(name = "engines", description = "The change of an engine with a large payload while ticks flow.")
+@Command(name = "engines", description = "Measure a hot swap of an engine with a large payload under load.")
 public final class EngineBench implements Callable<Integer> {
     private static final int INSTRUMENTS = 5_000;
     private static final int PARTITIONS = 64;
@@ -32,10 +32,10 @@ public final class EngineBench implements Callable<Integer> {
     private static final int MAX_SAMPLES = 300;
     private static final long END_SECONDS = 20;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Ticks a second.")
+    @Option(names = "--rate", paramLabel = "N", description = "Ticks per second.")
     private long rate = 50_000;
 
-    @Option(names = "--megabytes", paramLabel = "N", description = "Size of the payload.")
+    @Option(names = "--megabytes", paramLabel = "N", description = "Payload size.")
     private long megabytes = 300;
 
     @Override

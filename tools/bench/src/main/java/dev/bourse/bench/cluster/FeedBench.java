@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
  * Imports daily bars, starts a signal service with its default settings, and posts one request of minute bars for each
  * minute of a trading day. A minute is timed from its request until classification has evaluated all of its states.
  */
-@Command(name = "feed", description = "A trading day of minute bars over HTTP, after a warm start.")
+@Command(name = "feed", description = "Measure ingesting a trading day of minute bars over HTTP, after a warm start.")
 public final class FeedBench implements Callable<Integer> {
     private static final Instant OPEN = Instant.parse("2025-06-02T13:30:00Z");
     private static final String CALENDAR = "--calendar=" + TradingCalendar.US_EQUITIES;
@@ -44,19 +44,19 @@ public final class FeedBench implements Callable<Integer> {
     private static final int POLL_MILLIS = 25;
     private static final int CLASSIFIED_SEED_BARS = 64;
 
-    @Option(names = "--symbols", paramLabel = "N", description = "Symbols, up to about 7,000 in one request.")
+    @Option(names = "--symbols", paramLabel = "N", description = "Number of symbols, up to about 7,000 per request.")
     private int symbols = 5_000;
 
-    @Option(names = "--days", paramLabel = "N", description = "Daily bars of each symbol in the history.")
+    @Option(names = "--days", paramLabel = "N", description = "Number of historical daily bars per symbol.")
     private int days = 252;
 
     @Option(names = "--minutes", paramLabel = "N", description = "Minutes to send.")
     private int minutes = 390;
 
-    @Option(names = "--pause", paramLabel = "MILLIS", description = "Idle time between two minutes.")
+    @Option(names = "--pause", paramLabel = "MILLIS", description = "Idle time after each minute's bars.")
     private int pause = 500;
 
-    @Option(names = "--heap", paramLabel = "SIZE", description = "Heap of the service.")
+    @Option(names = "--heap", paramLabel = "SIZE", description = "Heap size of the service.")
     private String heap = "1g";
 
     private final SplittableRandom random = new SplittableRandom(1);

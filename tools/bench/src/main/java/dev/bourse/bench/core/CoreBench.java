@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "core",
         subcommands = CoreRestartBench.class,
-        description = "The core with accounts and risk rules, beside exchange-core and a core that does nothing.")
+        description = "Compare the core, including accounts and risk checks, with exchange-core and a no-op baseline.")
 public final class CoreBench implements Callable<Integer> {
     private static final int INSTRUMENTS = 100;
 
@@ -26,35 +26,35 @@ public final class CoreBench implements Callable<Integer> {
         SPEED
     }
 
-    @Parameters(arity = "0..1", paramLabel = "speed", description = "The same as no word.")
+    @Parameters(arity = "0..1", paramLabel = "speed", description = "Optional. This is the default mode.")
     @Nullable
     Measurement measurement;
 
-    @Option(names = "--runs", paramLabel = "N", description = "Measured runs.")
+    @Option(names = "--runs", paramLabel = "N", description = "Number of measured runs.")
     private int runs = 7;
 
-    @Option(names = "--warmup", paramLabel = "N", description = "Runs before them.")
+    @Option(names = "--warmup", paramLabel = "N", description = "Number of warm-up runs.")
     private int warmUps = 3;
 
-    @Option(names = "--commands", paramLabel = "N", description = "Commands in a run.")
+    @Option(names = "--commands", paramLabel = "N", description = "Number of commands per run.")
     private int commands = 3_000_000;
 
     @Option(names = "--accounts", paramLabel = "N", description = "Accounts.")
     private int accounts = 100_000;
 
-    @Option(names = "--open", paramLabel = "N", description = "Open orders.")
+    @Option(names = "--open", paramLabel = "N", description = "Number of open orders.")
     private int open = 100_000;
 
-    @Option(names = "--uniform", description = "All accounts are equally active.")
+    @Option(names = "--uniform", description = "Spread activity evenly across accounts.")
     private boolean uniform;
 
-    @Option(names = "--moves", description = "Most commands change a price, as in the benchmarks of exchange-core.")
+    @Option(names = "--moves", description = "Send mostly price changes, as the exchange-core benchmarks do.")
     private boolean moves;
 
-    @Option(names = "--batches", paramLabel = "N", split = ",", description = "Commands that are applied together.")
+    @Option(names = "--batches", paramLabel = "N", split = ",", description = "Number of commands per batch.")
     private List<Integer> batches = List.of(1, 16, 32, 64);
 
-    @Option(names = "--without-pipeline", description = "Leaves exchange-core out.")
+    @Option(names = "--without-pipeline", description = "Skip exchange-core.")
     private boolean withoutPipeline;
 
     @Override

@@ -21,7 +21,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Measures the parts of a restart: replay of a journal, snapshot, restore, and hash of the state. */
-@Command(name = "restart", description = "Replay of a journal, and snapshots.")
+@Command(name = "restart", description = "Measure journal replay and snapshots.")
 final class CoreRestartBench implements Callable<Integer> {
     /**
      * Commands are generated and replayed in batches of this size, because the whole journal would not fit into memory.

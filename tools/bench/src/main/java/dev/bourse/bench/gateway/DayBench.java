@@ -32,7 +32,7 @@ import picocli.CommandLine.Option;
  * Puts a whole {@code bourse run} under the load of an exchange with a billion orders a day: the rush at the open, then
  * the average rate. Orders that a phase cannot send in time are dropped, so the achieved rate can be lower.
  */
-@Command(name = "day", description = "The open and the day of 100 stocks, with market data, reports and history.")
+@Command(name = "day", description = "Measure the open and intraday trading in 100 stocks, with market data, reports and history.")
 public final class DayBench implements Callable<Integer> {
     static final int STOCKS = 100;
     static final int MEMBERS = 16;
@@ -51,22 +51,22 @@ public final class DayBench implements Callable<Integer> {
             "history", "bourse_reader_output{model=\"history\"}",
             "market data", "bourse_reader_output{model=\"marketdata\"}");
 
-    @Option(names = "--open-rate", paramLabel = "N", description = "Orders and cancels a second at the open.")
+    @Option(names = "--open-rate", paramLabel = "N", description = "Orders and cancels per second at the open.")
     private int openRate = OPEN_RATE;
 
     @Option(names = "--open-seconds", paramLabel = "N", description = "Duration of the open.")
     private int openSeconds = 10;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Orders and cancels a second after it.")
+    @Option(names = "--rate", paramLabel = "N", description = "Orders and cancels per second after the open.")
     private int rate = DAY_RATE;
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Duration of that.")
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of trading after the open.")
     private int seconds = 60;
 
-    @Option(names = "--warm-up", paramLabel = "N", description = "Seconds at a quarter of that rate before the open.")
+    @Option(names = "--warm-up", paramLabel = "N", description = "Warm-up time in seconds before the open, at a quarter of --rate.")
     private int warmUpSeconds = 30;
 
-    @Option(names = "--plot", paramLabel = "FILE", description = "The plot of percentiles, as SVG.")
+    @Option(names = "--plot", paramLabel = "FILE", description = "SVG file for the percentile plot.")
     private Path plot = Path.of("target", "day.svg");
 
     private final MemberConnection.Market market = new MemberConnection.Market(STOCKS);

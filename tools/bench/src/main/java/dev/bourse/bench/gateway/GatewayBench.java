@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
  * cost every gateway repeats. Finally the query model is stalled, which leaves the CPU to the critical path, as if the
  * model ran on another machine.
  */
-@Command(name = "gateway", description = "The critical path: members, the binary gateway and one journaled node.")
+@Command(name = "gateway", description = "Measure the critical path: members, the binary gateway and one journaled node.")
 public final class GatewayBench implements Callable<Integer> {
     private static final int LOW_RATE = 2_000;
     /** High enough to measure a gateway's CPU time, and low enough for two gateways on two cores. */
@@ -40,19 +40,19 @@ public final class GatewayBench implements Callable<Integer> {
     @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
     private int seconds = 4;
 
-    @Option(names = "--warm-up", paramLabel = "N", description = "Seconds for which each gateway is saturated first.")
+    @Option(names = "--warm-up", paramLabel = "N", description = "Warm-up time in seconds per gateway, at full load.")
     private int warmUpSeconds = 40;
 
-    @Option(names = "--runs", paramLabel = "N", description = "Interleaved runs.")
+    @Option(names = "--runs", paramLabel = "N", description = "Number of interleaved runs.")
     private int runs = 3;
 
-    @Option(names = "--forced", description = "Fsyncs the journal, as in production, and a file in the null server.")
+    @Option(names = "--forced", description = "Fsync the journal, as in production. The null server fsyncs a file too.")
     private boolean forced;
 
-    @Option(names = "--only", paramLabel = "PART", split = ",", description = "Of path, curve, scaling and isolated.")
+    @Option(names = "--only", paramLabel = "PART", split = ",", description = "Parts to measure: path, curve, scaling, isolated.")
     private List<Part> parts = List.of(Part.values());
 
-    @Option(names = "--plot", paramLabel = "FILE", description = "The plot of latency over throughput, as SVG.")
+    @Option(names = "--plot", paramLabel = "FILE", description = "SVG file for the plot of latency against throughput.")
     private Path plot = Path.of("target", "gateway.svg");
 
     private final MemberConnection.Market market = new MemberConnection.Market(DayBench.STOCKS);

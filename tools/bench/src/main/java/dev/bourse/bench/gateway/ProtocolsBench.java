@@ -26,7 +26,7 @@ import picocli.CommandLine.Option;
  * Measures the time from an order to its execution for all four protocols, beside a server that answers at once. Each
  * order buys from a large resting order. The protocols take turns, so that other load affects all of them.
  */
-@Command(name = "protocols", description = "From order to execution by binary messages, WebSocket, REST and FIX.")
+@Command(name = "protocols", description = "Measure order-to-execution latency over the binary protocol, WebSocket, REST and FIX.")
 public final class ProtocolsBench implements Callable<Integer> {
     static final int SYMBOLS = 10;
 
@@ -34,34 +34,34 @@ public final class ProtocolsBench implements Callable<Integer> {
     private static final double TURN_SECONDS = 2;
     private static final String ROW = "%-10s %8s %8s %8s %7s   %11s %8s %8s %7s%n";
 
-    @Option(names = "--rate", paramLabel = "N", description = "Orders a second.")
+    @Option(names = "--rate", paramLabel = "N", description = "Orders per second.")
     private int rate = 2_000;
 
     @Option(names = "--seconds", paramLabel = "N", description = "Duration of each measurement.")
     private int seconds = 10;
 
-    @Option(names = "--warm-up", paramLabel = "N", description = "Seconds before the measurements.")
+    @Option(names = "--warm-up", paramLabel = "N", description = "Warm-up time in seconds.")
     private int warmUpSeconds = 10;
 
-    @Option(names = "--connections", paramLabel = "N", description = "Connections of each protocol.")
+    @Option(names = "--connections", paramLabel = "N", description = "Number of connections per protocol.")
     private int connections = 16;
 
-    @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
+    @Option(names = "--port", paramLabel = "PORT", description = "Base port for the exchange.")
     private int exchangePort = 19_800;
 
-    @Option(names = "--only", paramLabel = "PROTOCOL", split = ",", description = "The protocols.")
+    @Option(names = "--only", paramLabel = "PROTOCOL", split = ",", description = "Protocols to measure.")
     private List<OrderProtocol> protocols = List.of(OrderProtocol.values());
 
-    @Option(names = "--forced", description = "Forces the journal to the disk, and a file in the null server.")
+    @Option(names = "--forced", description = "Fsync the journal, as in production. The null server fsyncs a file too.")
     private boolean forced;
 
-    @Option(names = "--g1", description = "Uses the collector of 'run' instead of that of 'start gateway'.")
+    @Option(names = "--g1", description = "Use G1, as 'run' does, instead of the garbage collector that 'start gateway' uses.")
     private boolean g1;
 
-    @Option(names = "--slow-reader", description = "Adds a reader of the outputs that falls ever further behind.")
+    @Option(names = "--slow-reader", description = "Add an output reader that cannot keep up.")
     private boolean slowReader;
 
-    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "A setting of the gateway or the node.")
+    @Option(names = "--set", paramLabel = "KEY=VALUE", description = "Override a gateway or node setting.")
     private List<String> settings = List.of();
 
     private enum OrderProtocol {

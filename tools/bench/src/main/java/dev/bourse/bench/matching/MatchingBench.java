@@ -15,24 +15,24 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Compares the order book with that of exchange-core, in turns in one JVM, with a dense and a sparse stream. */
-@Command(name = "match", description = "The order book, beside that of exchange-core and one that does nothing.")
+@Command(name = "match", description = "Compare the order book with exchange-core and a no-op baseline.")
 public final class MatchingBench implements Callable<Integer> {
     private static final int PREFILL = 1_000;
 
-    @Option(names = "--runs", paramLabel = "N", description = "Measured runs.")
+    @Option(names = "--runs", paramLabel = "N", description = "Number of measured runs.")
     private int runs = 15;
 
-    @Option(names = "--warmup", paramLabel = "N", description = "Runs before them.")
+    @Option(names = "--warmup", paramLabel = "N", description = "Number of warm-up runs.")
     private int warmUps = 6;
 
-    @Option(names = "--stream", paramLabel = "FILE", description = "The recorded commands of the dense stream.")
+    @Option(names = "--stream", paramLabel = "FILE", description = "File of recorded commands for the dense stream.")
     private Path dense =
             Path.of(System.getenv().getOrDefault("BOURSE_DATA", "../shared/data"), "match", "stream.csv.gz");
 
-    @Option(names = "--dense-only", description = "Leaves out the sparse stream.")
+    @Option(names = "--dense-only", description = "Skip the sparse stream.")
     private boolean denseOnly;
 
-    @Option(names = "--scattered", description = "Adds a stream in which nearly every order is alone at its price.")
+    @Option(names = "--scattered", description = "Add a stream in which almost every order has a different price.")
     private boolean scattered;
 
     private final com.sun.management.ThreadMXBean threads =

@@ -10,12 +10,12 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Runs {@code webroot/tools/bench.ts}, which starts its own Bourse and prints the figures. */
-@Command(name = "page", description = "First paint, work per frame and memory of the page in Chromium.")
+@Command(name = "page", description = "Measure the web UI's first paint, work per frame and memory use in Chromium.")
 public final class PageBench implements Callable<Integer> {
-    @Option(names = "--seconds", description = "Measures each layout for so long.")
+    @Option(names = "--seconds", description = "How long to measure each layout.")
     int seconds = 20;
 
-    @Option(names = "--minutes", description = "Watches the memory for so long.")
+    @Option(names = "--minutes", description = "How long to monitor memory use.")
     int minutes = 1;
 
     @Override

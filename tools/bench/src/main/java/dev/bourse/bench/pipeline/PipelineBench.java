@@ -15,7 +15,7 @@ import picocli.CommandLine.Parameters;
  * with state, and all three groups. Then it measures all groups for a minute, and the latency from the time at which a
  * tick was due to its signal. At last it compares the state group with Hazelcast Jet.
  */
-@Command(name = "pipeline", description = "From feed to signal in one process.")
+@Command(name = "pipeline", description = "Measure the pipeline from feed to signal in one process.")
 public final class PipelineBench implements Runnable {
     private static final int INSTRUMENTS = 5_000;
     private static final double SLICE_SECONDS = 5;
@@ -25,27 +25,27 @@ public final class PipelineBench implements Runnable {
     @Parameters(index = "0", arity = "0..1", paramLabel = "SECONDS", description = "Duration of each measurement.")
     private double seconds = 5;
 
-    @Parameters(index = "1", arity = "0..1", paramLabel = "BATCH", description = "Ticks in a batch.")
+    @Parameters(index = "1", arity = "0..1", paramLabel = "BATCH", description = "Number of ticks per batch.")
     private int batch = 256;
 
     @Parameters(
             index = "2",
             arity = "0..1",
             paramLabel = "RATE",
-            description = "Ticks a second while the latency is measured.")
+            description = "Ticks per second while the latency is measured.")
     private double latencyRate = 500_000;
 
     @Parameters(
             index = "3",
             arity = "0..1",
             paramLabel = "SUSTAINED",
-            description = "Seconds of the long measurement, 0 for none.")
+            description = "Duration of the sustained run in seconds, or 0 to skip it.")
     private double sustained = 60;
 
     @Option(names = "--only", split = ",", paramLabel = "PART", description = "Parts to measure: stages, latency, jet.")
     private List<Part> parts = List.of(Part.values());
 
-    @Option(names = "--rounds", paramLabel = "N", description = "Ticks of each instrument in a run against Jet.")
+    @Option(names = "--rounds", paramLabel = "N", description = "Number of ticks per instrument in the comparison with Jet.")
     private int rounds = 600;
 
     private enum Part {

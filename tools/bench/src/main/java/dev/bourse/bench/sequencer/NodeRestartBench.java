@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
  *
  * <p>With {@code --open}, the journal follows a snapshot, which is taken under load to measure the trading pause.
  */
-@Command(name = "restart", description = "The start of a node with a long journal.")
+@Command(name = "restart", description = "Measure node startup with a long journal.")
 final class NodeRestartBench implements Callable<Integer> {
     private static final int INSTRUMENTS = 100;
     private static final int ACCOUNTS = 1_000;
@@ -38,13 +38,13 @@ final class NodeRestartBench implements Callable<Integer> {
             description = "First take a snapshot of this many open orders under load.")
     private int open;
 
-    @Option(names = "--rate", paramLabel = "N", description = "Orders a second during the snapshot.")
+    @Option(names = "--rate", paramLabel = "N", description = "Orders per second during the snapshot.")
     private long rate = 2_000;
 
-    @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
+    @Option(names = "--port", paramLabel = "PORT", description = "Base port for the exchange.")
     private int port = 19_700;
 
-    @Option(names = "--sync", paramLabel = "LEVEL", description = "The setting exchange.sync-level.")
+    @Option(names = "--sync", paramLabel = "LEVEL", description = "Value of exchange.sync-level.")
     private int syncLevel;
 
     private long snapshotCommand;

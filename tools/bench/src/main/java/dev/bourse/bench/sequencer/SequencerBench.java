@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "sequencer",
         subcommands = NodeRestartBench.class,
-        description = "Orders through one node or three, beside a service that does nothing.")
+        description = "Compare order processing on one or three nodes with a no-op service.")
 public final class SequencerBench implements Callable<Integer> {
     private static final int WARM_UP_SECONDS = 5;
     private static final int IDLE_SECONDS = 5;
@@ -42,29 +42,29 @@ public final class SequencerBench implements Callable<Integer> {
         EXCHANGE
     }
 
-    @Option(names = "--seconds", paramLabel = "N", description = "Duration of a measurement at a rate.")
+    @Option(names = "--seconds", paramLabel = "N", description = "Duration of each fixed-rate measurement.")
     private int seconds = 20;
 
     @Option(names = "--full", paramLabel = "N", description = "Seconds at full speed.")
     private int fullSeconds = 10;
 
-    @Option(names = "--rates", paramLabel = "N", split = ",", description = "Orders a second.")
+    @Option(names = "--rates", paramLabel = "N", split = ",", description = "Orders per second.")
     private List<Long> rates = List.of(43_000L, 215_000L);
 
-    @Option(names = "--nodes", paramLabel = "1|3", split = ",", description = "Sizes of the cluster.")
+    @Option(names = "--nodes", paramLabel = "1|3", split = ",", description = "Cluster sizes to measure.")
     private List<Integer> sizes = List.of(1, 3);
 
-    @Option(names = "--only", paramLabel = "SERVICE", split = ",", description = "The services.")
+    @Option(names = "--only", paramLabel = "SERVICE", split = ",", description = "Services to measure.")
     private List<Service> services = List.of(Service.values());
 
-    @Option(names = "--port", paramLabel = "PORT", description = "First port of the exchange.")
+    @Option(names = "--port", paramLabel = "PORT", description = "Base port for the exchange.")
     private int port = 19_700;
 
     @Option(
             names = "--sync",
             paramLabel = "LEVEL",
             split = ",",
-            description = "Values of exchange.sync-level, in turn.")
+            description = "Values of exchange.sync-level to measure.")
     private List<Integer> syncLevels = List.of(0);
 
     private int syncLevel;

@@ -8,14 +8,14 @@ import picocli.CommandLine.Option;
 /** {@code bourse bench simulate}: what a simulation costs beyond the work that it cannot avoid. */
 @Command(
         name = "simulate",
-        description = "A simulated market beside the bare core, and a strategy beside an empty socket.")
+        description = "Compare a simulated market with the bare core, and a strategy with a no-op socket.")
 public final class SimulateBench implements Callable<Integer> {
     private static final int MAX_MINUTES = 240;
 
-    @Option(names = "--minutes", paramLabel = "N", description = "Minutes of the default market, from its opening.")
+    @Option(names = "--minutes", paramLabel = "N", description = "Minutes of the default market to simulate, starting at the open.")
     private int minutes = 60;
 
-    @Option(names = "--runs", paramLabel = "N", description = "Runs of each contender, whose median counts.")
+    @Option(names = "--runs", paramLabel = "N", description = "Number of runs per variant. The median is reported.")
     private int runs = 5;
 
     @Override

@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
  * Runs the default market through many short days, so that snapshots, the end of the day and retention happen again and
  * again. What still grows in the last third would fill the machine sooner or later.
  */
-@Command(name = "weeks", description = "Memory, disk, threads and open files of the default market over many days.")
+@Command(name = "weeks", description = "Track the default market's memory, disk, threads and open files over many trading days.")
 public final class WeeksBench implements Callable<Integer> {
     private static final int SAMPLES = 180;
     private static final double MEGABYTE = 1 << 20;
@@ -52,10 +52,10 @@ public final class WeeksBench implements Callable<Integer> {
     @Option(names = "--day", paramLabel = "SECONDS", description = "Length of a day.")
     private int daySeconds = 60;
 
-    @Option(names = "--plot", paramLabel = "FILE", description = "The plot, as SVG.")
+    @Option(names = "--plot", paramLabel = "FILE", description = "SVG file for the plot.")
     private Path plot = Path.of("target", "weeks.svg");
 
-    @Option(names = "--folder", paramLabel = "FOLDER", description = "Keeps the market and its log in this folder.")
+    @Option(names = "--folder", paramLabel = "DIR", description = "Keep the market and its log in this directory.")
     private @Nullable Path kept;
 
     private final TrendPlot trends = new TrendPlot();

@@ -27,9 +27,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "analyse",
         description = {
-            "Writes bars, states, signals and their scorecard for files of trades, quotes or bars.",
-            "Rows that cannot be used go to rejects.csv. The exit code is 1 for an invalid file or setting, 2 for an"
-                    + " invalid command line, and 3 if rows were dropped or an engine failed."
+            "Compute bars, states, signals and a scorecard from trade, quote or bar files.",
+            "Invalid rows are written to rejects.csv. The exit code is 1 for an invalid file or setting, 2" + " for an invalid command line, and 3 if rows were dropped or an engine failed."
         })
 public final class AnalyseCommand implements Callable<Integer> {
 
@@ -42,13 +41,13 @@ public final class AnalyseCommand implements Callable<Integer> {
     @Mixin
     private final AnalysisOptions options = new AnalysisOptions();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Folder of the output files (default: result).")
+    @Option(names = "--out", paramLabel = "DIR", description = "Output directory (default: result).")
     private Path directory = Path.of("result");
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
-            description = "Format of the output files: csv, parquet or arrow (default: csv).")
+            description = "Output format: csv, parquet or arrow (default: csv).")
     private TableFormat format = TableFormat.CSV;
 
     @Option(
@@ -56,16 +55,16 @@ public final class AnalyseCommand implements Callable<Integer> {
             split = ",",
             paramLabel = "TABLE",
             description =
-                    "Tables to compute and write (default: bars,states,signals,scorecard). Bars alone are the fastest.")
+                    "Tables to compute and write (default: bars,states,signals,scorecard). Computing only" + " bars is fastest.")
     private List<Table> tables = List.of(Table.values());
 
-    @Option(names = "--trades", description = "Also writes each trade with the quote in force.")
+    @Option(names = "--trades", description = "Also write each trade with the prevailing quote.")
     private boolean trades;
 
     @Option(
             names = "--partitions",
             paramLabel = "N",
-            description = "Number of partitions, which does not change the output (default: 1).")
+            description = "Number of partitions. Does not affect the output (default: 1).")
     private int partitions = 1;
 
     @Option(
@@ -74,18 +73,17 @@ public final class AnalyseCommand implements Callable<Integer> {
             split = ",(?![^(]*\\))",
             splitSynopsisLabel = ",",
             paramLabel = "ENGINE",
-            description = "Engine ids, scans, or .scan, .py and .onnx files (default: range,crossover,reversion).")
+            description = "Engines to run: engine IDs, scans, or .scan, .py and .onnx files (default:" + " range,crossover,reversion).")
     private List<String> engines = new ArrayList<>();
 
     @Override
     public Integer call() throws IOException {
         if (!engines.isEmpty() && !tables.contains(Table.SIGNALS)) {
-            throw new IllegalArgumentException("--engines: '" + String.join(",", engines)
-                    + "' is not allowed without signals, add them to --tables");
+            throw new IllegalArgumentException("--engines: '" + String.join(",", engines) + "' requires the signals table, add it to --tables");
         }
         if (tables.contains(Table.SCORECARD) && !tables.contains(Table.SIGNALS)) {
             throw new IllegalArgumentException(
-                    "--tables: 'scorecard' is not allowed without signals, add them to the list");
+                    "--tables: 'scorecard' requires the signals table, add it to the list");
         }
         input.checkOutput(directory);
         try (NamedEngines loaded = NamedEngines.load(engines, options)) {

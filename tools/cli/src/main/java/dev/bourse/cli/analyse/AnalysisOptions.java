@@ -27,8 +27,7 @@ public final class AnalysisOptions {
             names = "--bars",
             split = ",",
             paramLabel = "SIZE",
-            description = "Bars by time (10s, 4h, session), ticks (500t), volume (2.5v) or value (1000000val)"
-                    + " (default: 1m,5m,1h,1d,1w,1mo).")
+            description = "Bar sizes, by time (10s, 4h, session), ticks (500t), volume (2.5v) or value" + " (1000000val) (default: 1m,5m,1h,1d,1w,1mo).")
     private List<String> sizes = new ArrayList<>();
 
     @Option(
@@ -36,7 +35,7 @@ public final class AnalysisOptions {
             split = ",",
             paramLabel = "NAME",
             description =
-                    "Indicators over all bars, such as rsi,macd,bollinger:20:2, or over some, such as" + " atr:14@5m.")
+                    "Indicators to compute for all bar sizes (rsi,macd,bollinger:20:2) or for one size (atr:14@5m).")
     private List<String> indicators = new ArrayList<>();
 
     @Option(
@@ -48,14 +47,14 @@ public final class AnalysisOptions {
     @Option(
             names = "--universe",
             paramLabel = "FILE",
-            description = "A universe file with the sectors and currencies that a scan tests.")
+            description = "Universe file, for scans that filter by sector or currency.")
     private @Nullable Path universe;
 
     @Option(
             names = "--set",
             paramLabel = "KEY=VALUE",
             description =
-                    "Any other setting of the state and classification groups, for example" + " state.lookbacks=20,50.")
+                    "Override a state or classification setting, such as state.lookbacks=20,50.")
     private Map<String, String> settings = Map.of();
 
     private @Nullable StateOptions state;

@@ -25,70 +25,68 @@ public final class InputFiles {
     @Parameters(
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Files or folders with trades, quotes or bars: CSV, JSON, Parquet, Feather, DBN,"
-                    + " LOBSTER or ITCH 5.0, also in gz, zst, xz or zip.")
+            description = "Files or directories containing trades, quotes or bars: CSV, JSON, Parquet, Feather," + " DBN, LOBSTER or ITCH 5.0, optionally compressed as gz, zst, xz or zip.")
     private List<Path> paths = List.of();
 
     @Option(
             names = "--columns",
             paramLabel = "ROLE=COLUMN,...",
             description =
-                    "Columns by name or number, such as time=ts,price=p,size=3 (default: by their usual" + " names).")
+                    "Column mapping by name or number, such as time=ts,price=p,size=3 (default: detected" + " from the column names).")
     private @Nullable String columns;
 
     @Option(
             names = "--symbol",
             paramLabel = "SYMBOL",
-            description = "Symbol of rows that have none (default: from the file's name).")
+            description = "Symbol for files without a symbol column (default: taken from the file name).")
     private @Nullable String symbol;
 
     @Option(
             names = "--zone",
             paramLabel = "ZONE",
-            description = "Zone of times that have none, such as America/New_York (default: UTC).")
+            description = "Time zone for timestamps without an offset, such as America/New_York (default: UTC).")
     private @Nullable String zone;
 
     @Option(
             names = "--date",
             paramLabel = "YYYY-MM-DD",
-            description = "Date of rows that have only a time of day (default: from the file's name).")
+            description = "Date for timestamps that contain only a time of day (default: taken from the file name).")
     private @Nullable String date;
 
-    @Option(names = "--time-unit", paramLabel = "s|ms|us|ns", description = "Unit of times that are numbers.")
+    @Option(names = "--time-unit", paramLabel = "s|ms|us|ns", description = "Unit of numeric timestamps.")
     private @Nullable String timeUnit;
 
-    @Option(names = "--date-order", paramLabel = "dmy|mdy", description = "Order in dates such as 03/04/2025.")
+    @Option(names = "--date-order", paramLabel = "dmy|mdy", description = "How to read ambiguous dates such as 03/04/2025.")
     private @Nullable String dateOrder;
 
-    @Option(names = "--decimal-mark", paramLabel = "point|comma", description = "Character before the decimals.")
+    @Option(names = "--decimal-mark", paramLabel = "point|comma", description = "Decimal separator.")
     private @Nullable String decimalMark;
 
     @Option(
             names = "--bar-length",
             paramLabel = "TIME",
-            description = "Length of the bars in the files, such as 5m or 1d (default: from their spacing).")
+            description = "Bar length in the input files, such as 5m or 1d (default: inferred from the timestamps).")
     private @Nullable String barLength;
 
     @Option(
             names = "--bar-time",
             paramLabel = "start|end",
-            description = "Whether the time of a bar is its start or its end (default: start).")
+            description = "Whether a timestamp marks the start or the end of its bar (default: start).")
     private @Nullable String barTime;
 
     @Option(
             names = "--price-decimals",
             paramLabel = "N",
-            description = "Decimals of all prices. Prices with more are rejected (default: those that each"
-                    + " symbol needs).")
+            description = "Number of decimal places in prices. Prices with more are rejected (default: detected" + " per symbol).")
     private @Nullable String priceDecimals;
 
-    @Option(names = "--size-decimals", paramLabel = "N", description = "Decimals of sizes, in the same way.")
+    @Option(names = "--size-decimals", paramLabel = "N", description = "Number of decimal places in sizes. Sizes with more are rejected (default: detected per symbol).")
     private @Nullable String sizeDecimals;
 
     @Option(
             names = "--max-ratio",
             paramLabel = "N",
-            description = "How many times its size a compressed file may unpack to (default: 200).")
+            description = "Maximum decompression ratio for a compressed file (default: 200).")
     private @Nullable String maxRatio;
 
     /**
@@ -139,7 +137,7 @@ public final class InputFiles {
      */
     public void checkOutput(Path directory) {
         if (Files.isRegularFile(directory)) {
-            throw new IllegalArgumentException("--out must be a folder, but is '" + directory + "'");
+            throw new IllegalArgumentException("--out must be a directory, but is '" + directory + "'");
         }
         Path output = directory.toAbsolutePath().normalize();
         for (Path path : paths) {
@@ -149,7 +147,7 @@ public final class InputFiles {
                             .matches("(bars|states|signals|rejects|trades)\\.(csv|parquet|arrow)");
             if (replaced || output.startsWith(input)) {
                 throw new IllegalArgumentException(
-                        "--out must be a folder other than " + path + ", but is '" + directory + "'");
+                        "--out must be a directory other than " + path + ", but is '" + directory + "'");
             }
         }
     }

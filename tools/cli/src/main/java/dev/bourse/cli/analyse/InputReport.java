@@ -100,7 +100,7 @@ public final class InputReport implements ReadListener, AutoCloseable {
                         examples.get(verdict)));
         out.flush();
         if (report.accepted() + report.rejections() == 0) {
-            throw new IOException("the files have no trades, quotes or bars");
+            throw new IOException("the files contain no trades, quotes or bars");
         }
         return report.rejections() == 0 ? 0 : ROWS_DROPPED;
     }

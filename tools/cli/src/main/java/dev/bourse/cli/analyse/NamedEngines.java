@@ -110,7 +110,7 @@ public final class NamedEngines implements AutoCloseable {
 
     private void addFile(Path file, PythonOptions python, TradingCalendar calendar) {
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(file + " is no file with an engine, check its name");
+            throw new IllegalArgumentException(file + " is not an engine file, check the path");
         }
         String id = idOf(file);
 
@@ -135,7 +135,7 @@ public final class NamedEngines implements AutoCloseable {
         if (companies.isEmpty()
                 && !Set.of(Expression.Attribute.SYMBOL)
                         .containsAll(scan.expression().patterns().keySet())) {
-            throw new IllegalArgumentException("the scan tests a sector or a currency, so it needs --universe FILE");
+            throw new IllegalArgumentException("the scan filters by sector or currency, so it needs --universe FILE");
         }
         companies.ifPresent(scan.expression()::requireSectors);
         add(id, new ModelEvaluator(id, scan, () -> instruments, calendar));

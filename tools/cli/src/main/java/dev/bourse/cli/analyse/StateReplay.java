@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class StateReplay {
     /** Why a state refuses a tick of a file. */
-    private static final String REFUSAL = "a cancel finds no trade, or a value leaves the range of 64 bits";
+    private static final String REFUSAL = "a cancel matches no trade, or a value overflows 64 bits";
 
     private static final long EPOCH = 1;
     private static final long MINUTE = 60_000;

@@ -82,7 +82,7 @@ public final class AotCache {
             return Optional.of("it needs a local PostgreSQL and Redis, and this process uses external servers");
         }
         if (spareMemory < REQUIRED_MEMORY) {
-            return Optional.of("it needs %d MB of memory besides the heap, but there are %d MB"
+            return Optional.of("it needs %d MB of memory in addition to the heap, but only %d MB are available"
                     .formatted(REQUIRED_MEMORY >> 20, spareMemory >> 20));
         }
         return Optional.empty();

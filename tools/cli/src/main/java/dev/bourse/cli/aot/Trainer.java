@@ -106,7 +106,7 @@ final class Trainer {
                     log, "This training failed or was killed. Delete this file to retry before a day has passed.\n");
             try {
                 String outcome =
-                        isUsable(file) ? "the AOT cache " + file + " does not fit this JVM's options" : train();
+                        isUsable(file) ? "the AOT cache " + file + " is incompatible with this JVM's options" : train();
                 Files.delete(log);
                 return outcome;
             } catch (CancellationException cancelled) {

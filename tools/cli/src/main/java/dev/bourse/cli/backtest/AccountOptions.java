@@ -36,13 +36,13 @@ final class AccountOptions {
     @Option(
             names = "--leverage",
             paramLabel = "N",
-            description = "Positions may be worth N times the equity (default: 1, and 10 for futures).")
+            description = "Maximum position value as a multiple of equity (default: 1, or 10 for futures).")
     private @Nullable String leverage;
 
     @Option(
             names = "--multiplier",
             paramLabel = "N",
-            description = "Value of one point of each instrument (default: 1, or that of a well-known future).")
+            description = "Contract multiplier, the value of one point (default: 1, or the standard multiplier" + " for well-known futures).")
     private @Nullable String multiplier;
 
     @Option(
@@ -54,7 +54,7 @@ final class AccountOptions {
     @Option(
             names = "--currency",
             paramLabel = "CODE",
-            description = "Currency of the account (default: that of the instruments).")
+            description = "Account currency (default: the instruments' currency).")
     private @Nullable String currency;
 
     @Option(
@@ -62,19 +62,19 @@ final class AccountOptions {
             split = ",",
             paramLabel = "CODE=RATE",
             description =
-                    "Worth of another currency: EUR=1.08, or a symbol of the files as in EUR=EURUSD, JPY=1/USDJPY.")
+                    "Exchange rate for another currency, either fixed (EUR=1.08) or taken from a symbol in" + " the files (EUR=EURUSD, JPY=1/USDJPY).")
     private Map<String, String> rates = new TreeMap<>();
 
     @Option(
             names = "--benchmark",
             paramLabel = "SYMBOL",
-            description = "The instrument to compare with (default: buy and hold all).")
+            description = "Benchmark instrument (default: buy and hold all instruments).")
     private @Nullable String benchmark;
 
-    @Option(names = "--from", paramLabel = "TIME", description = "First date or time. Earlier data only warms up.")
+    @Option(names = "--from", paramLabel = "TIME", description = "Start date or time. Earlier data is used only for warm-up.")
     private @Nullable String from;
 
-    @Option(names = "--to", paramLabel = "TIME", description = "Last date, or the time at which to stop.")
+    @Option(names = "--to", paramLabel = "TIME", description = "End date (inclusive) or end time.")
     private @Nullable String to;
 
     private final Map<String, String> described = new LinkedHashMap<>();
@@ -117,7 +117,7 @@ final class AccountOptions {
         Map<String, ContractTerms> contracts = new TreeMap<>();
         for (String symbol : symbols) {
             if (!inFiles && (file.lot(symbol).isPresent() || file.expiry(symbol).isPresent())) {
-                throw refused("--instruments", symbol, "without lot and expiry for a crowd or a replay");
+                throw refused("--instruments", symbol, "a file without lot and expiry for a simulated market or a replay");
             }
             BigDecimal point = multiplier(symbol, file, inFiles);
             boolean future = leverage == null && point.compareTo(BigDecimal.ONE) != 0;
@@ -142,8 +142,7 @@ final class AccountOptions {
                 .or(() -> Optional.ofNullable(multiplier).map(text -> positive("--multiplier", text)))
                 .or(() -> KnownSymbols.multiplier(symbol));
         if (known.isEmpty() && inFiles && KnownSymbols.looksLikeDerivative(symbol)) {
-            throw new IllegalArgumentException(symbol + " looks like a derivative, and its terms are unknown. Give the"
-                    + " value of a point with --multiplier or --instruments. That of a share is 1");
+            throw new IllegalArgumentException(symbol + " looks like a derivative, but its contract terms are unknown. Set its point value with" + " --multiplier or --instruments (1 for a stock)");
         }
         return known.orElse(BigDecimal.ONE);
     }
@@ -161,12 +160,10 @@ final class AccountOptions {
             }
         });
         if (!options.isEmpty()) {
-            warnings.add("Options are settled in cash at their expiry and never exercised, and a short one needs only"
-                    + " its own value as margin: " + some(options) + ".");
+            warnings.add("Options are settled in cash at expiry and never exercised, and the margin for a short" + " option is only its market value: " + some(options) + ".");
         }
         if (!others.isEmpty()) {
-            warnings.add("Derivatives without an expiry in --instruments end only with their prices, and no roll,"
-                    + " exercise or funding is modelled: " + some(others) + ".");
+            warnings.add("Derivatives without an expiry in --instruments are held until their price data ends." + " Rolls, exercise and funding are not modelled: " + some(others) + ".");
         }
     }
 
@@ -187,9 +184,7 @@ final class AccountOptions {
                 some(contracts.entrySet().stream()
                         .filter(each -> each.getValue().multiplier().compareTo(BigDecimal.ONE) != 0
                                 || each.getValue().leverage().compareTo(invested()) != 0)
-                        .map(each -> each.getKey() + " at "
-                                + each.getValue().multiplier().toPlainString() + " a point with leverage "
-                                + each.getValue().leverage().toPlainString())
+                        .map(each -> each.getKey() + " at " + each.getValue().multiplier().toPlainString() + " per point with leverage " + each.getValue().leverage().toPlainString())
                         .toList()));
         described.put(
                 "Rates", some(rates.entrySet().stream().map(Object::toString).toList()));
@@ -223,9 +218,7 @@ final class AccountOptions {
             if (!code.isEmpty() && !code.equals(own)) {
                 ContractTerms.Rate rate = given.remove(code);
                 if (rate == null) {
-                    throw new IllegalArgumentException("the prices of " + some(ofCode) + " are in " + code
-                            + ", and the account is in " + own + ". Add --rate " + code
-                            + "=RATE, or correct the currency with --instruments");
+                    throw new IllegalArgumentException("the prices of " + some(ofCode) + " are in " + code + ", but the account is in " + own + ". Add --rate " + code + "=RATE, or correct the currency with --instruments");
                 }
                 ofCode.forEach(symbol -> ofSymbols.put(symbol, rate));
             }
@@ -234,7 +227,7 @@ final class AccountOptions {
             throw refused(
                     "--rate",
                     some(List.copyOf(given.keySet())),
-                    "a currency that an instrument has and the account has not (see --currency and --instruments)");
+                    "an instrument currency other than the account currency (see --currency and --instruments)");
         }
         return ofSymbols;
     }
@@ -244,13 +237,11 @@ final class AccountOptions {
                 .filter(code -> !given.containsKey(code))
                 .toList();
         if (codes.size() > 1 && !codes.equals(List.of("", "USD"))) {
-            throw new IllegalArgumentException("the instruments have several currencies: "
-                    + codes.stream()
+            throw new IllegalArgumentException("the instruments use several currencies: " + codes.stream()
                             .map(code ->
                                     byCurrency.getOrDefault(code, List.of()).getFirst()
-                                            + (code.isEmpty() ? " in an unknown one" : " in " + code))
-                            .collect(Collectors.joining(", "))
-                    + ". Name that of the account with --currency, and the worth of the others with --rate");
+                                            + (code.isEmpty() ? " in an unknown currency" : " in " + code))
+                            .collect(Collectors.joining(", ")) + ". Set the account currency with --currency, and the exchange rates with --rate");
         }
         return codes.isEmpty() ? "" : codes.getLast();
     }

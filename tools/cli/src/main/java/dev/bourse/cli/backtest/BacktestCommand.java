@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "backtest",
         description = {
-            "Trades a strategy, or the signals of an engine, in files, in a replay or against the crowd.",
-            "It writes trades, equity, measures and report.html. The exit codes are those of analyse."
+            "Backtest a strategy or an engine's signals on historical data, an order book replay or a" + " simulated market.",
+            "Writes the trades, equity curve, performance metrics and report.html. Exit codes are the same" + " as for analyse."
         },
         modelTransformer = BacktestCommand.OptionalFiles.class)
 public final class BacktestCommand implements Callable<Integer> {
@@ -51,39 +51,39 @@ public final class BacktestCommand implements Callable<Integer> {
     @Option(
             names = "--strategy",
             paramLabel = "FILE",
-            description = "A strategy in Python (default: follow the engine).")
+            description = "Python strategy file (default: trade the engine's signals).")
     private @Nullable Path strategy;
 
     @Option(
             names = "--engine",
             paramLabel = "ENGINE",
-            description = "The engine: range, crossover, reversion, a scan, or a .scan, .py or .onnx file.")
+            description = "Signal engine: range, crossover, reversion, a scan, or a .scan, .py or .onnx file.")
     private List<String> engines = List.of();
 
     @Option(
             names = "--replay",
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Trades in a recording of order books. Without it and without files, the crowd trades.")
+            description = "Order book recording to trade against. With no recording and no input files, the" + " backtest uses simulated traders.")
     private List<Path> recordings = List.of();
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Folder of the output files (default: result).")
+    @Option(names = "--out", paramLabel = "DIR", description = "Output directory (default: result).")
     private Path directory = Path.of("result");
 
     @Option(
             names = "--format",
             paramLabel = "FORMAT",
             split = ",",
-            description = "Formats of the tables: csv, parquet, arrow (default: csv,parquet).")
+            description = "Output formats: csv, parquet, arrow (default: csv,parquet).")
     private Set<TableFormat> formats = EnumSet.of(TableFormat.CSV, TableFormat.PARQUET);
 
     @Option(
             names = {BacktestWorker.OPTION, BacktestWorker.SMALL_OPTION},
             hidden = true,
-            description = "Runs the commands of the Python client.")
+            description = "Run commands from the Python client.")
     private boolean worker;
 
-    @Option(names = "--tables-only", hidden = true, description = "Writes neither report.html nor the summary.")
+    @Option(names = "--tables-only", hidden = true, description = "Skip report.html and the summary.")
     private boolean tablesOnly;
 
     @Mixin
@@ -137,8 +137,7 @@ public final class BacktestCommand implements Callable<Integer> {
             return run(followed);
         } catch (ArithmeticException overflow) {
             throw new IllegalArgumentException(
-                    "a number does not fit (" + overflow.getMessage()
-                            + "), check --cash, --quantity, --slippage-bps, --latency and the strategy",
+                    "numeric overflow (" + overflow.getMessage() + "), check --cash, --quantity, --slippage-bps, --latency and the strategy",
                     overflow);
         }
     }
@@ -160,14 +159,14 @@ public final class BacktestCommand implements Callable<Integer> {
         if (!isPython() && engines.size() != 1) {
             throw new ParameterException(
                     spec().commandLine(),
-                    "backtest needs --strategy with a .py file, or one --engine, './bourse backtest --help' shows how");
+                    "backtest needs --strategy with a .py file, or one --engine, see './bourse backtest --help'");
         }
         if (strategy != null && !strategy.toString().endsWith(".py")) {
-            throw AccountOptions.refused("--strategy", strategy, "a file in Python, whose name ends with .py");
+            throw AccountOptions.refused("--strategy", strategy, "a Python file ending in .py");
         }
         refuse(files, List.of("--replay"), "together with files");
-        refuse(!isCrowd(), OF_CROWD, "with files or --replay, since it describes the crowd");
-        refuse(!files, List.of("--slippage-bps"), "without files, since the order book has the real slippage");
+        refuse(!isCrowd(), OF_CROWD, "with files or --replay, because it configures the simulated traders");
+        refuse(!files, List.of("--slippage-bps"), "without files, because the order book determines the slippage");
         refuse(
                 !files,
                 namesOf("input")
@@ -179,14 +178,14 @@ public final class BacktestCommand implements Callable<Integer> {
                 isPython() && account.invested().compareTo(BigDecimal.ONE) < 0,
                 List.of("--leverage"),
                 "below 1 with --strategy, which decides how much to invest");
-        refuse(!isPython(), namesOf("sweep").toList(), "without a strategy in Python");
-        refuse(!isPython() && !isCrowd(), List.of("--seed"), "here, since nothing is left to chance");
-        refuse(!isPython() && files, List.of("--symbols"), "with files and without a strategy in Python");
+        refuse(!isPython(), namesOf("sweep").toList(), "without a Python strategy");
+        refuse(!isPython() && !isCrowd(), List.of("--seed"), "here, because this backtest involves no randomness");
+        refuse(!isPython() && files, List.of("--symbols"), "with files and without a Python strategy");
         refuse(crowd.hasSeed(), List.of("--seeds"), "together with --seed");
         refuse(
                 sweep.socket().isPresent(),
                 List.of("--strategy", "--param", "--seeds", "--jobs", "--python", "--timeout"),
-                "for a strategy that runs in your own process, give the path of its file");
+                "for a strategy that runs in your own process, pass the path to its file");
     }
 
     private Stream<String> namesOf(String mixin) {

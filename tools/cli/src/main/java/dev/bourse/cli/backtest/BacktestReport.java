@@ -79,7 +79,7 @@ record BacktestReport(
             out.println();
             result.warnings().forEach(warning -> out.println("warning   " + warning));
         }
-        out.printf("%nThe charts are in %s, and the tables beside it.%n", directory.resolve(PAGE));
+        out.printf("%nThe charts are in %s, and the tables are in the same directory.%n", directory.resolve(PAGE));
         return true;
     }
 

@@ -55,7 +55,7 @@ abstract class FlowVenue implements BacktestMarket {
             @Override
             public Map<String, String> describe(long seed) {
                 Map<String, String> lines = new LinkedHashMap<>();
-                lines.put("Market", "the crowd, in " + symbols().size() + " of its instruments");
+                lines.put("Market", "simulated traders in " + symbols().size() + " instruments");
                 lines.put("Days", String.valueOf(crowd.days()));
                 lines.put("Seed", String.valueOf(seed));
                 return lines;

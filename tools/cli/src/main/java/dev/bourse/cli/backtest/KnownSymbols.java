@@ -138,7 +138,7 @@ final class KnownSymbols {
             return option(symbol)
                     .map(option -> LocalDate.parse("20" + option.group(2), DateTimeFormatter.BASIC_ISO_DATE));
         } catch (DateTimeParseException _) {
-            throw AccountOptions.refused("the symbol of an option", symbol, "one with a valid date");
+            throw AccountOptions.refused("an option symbol", symbol, "a symbol with a valid date");
         }
     }
 

@@ -48,7 +48,7 @@ record PythonBacktest(BacktestReport report, AnalysisOptions analysis, List<Stri
         try (StrategyLink link = StrategyLink.to(socket)) {
             while (true) {
                 try {
-                    reported(link, "a strategy in Python", seed);
+                    reported(link, "a Python strategy", seed);
                 } catch (IllegalArgumentException | ArithmeticException refused) {
                     link.write(JsonObject.of("error", refused.getMessage()).encode());
                 }

@@ -64,7 +64,7 @@ final class PythonSweep {
             Case failed = cases.get(failures.firstKey());
             Throwable cause = failures.firstEntry().getValue();
             if (!(cause instanceof IOException || cause instanceof IllegalArgumentException)) {
-                throw new IllegalStateException("the run of " + failed + " has failed", cause);
+                throw new IllegalStateException("the run of " + failed + " failed", cause);
             }
             throw new IOException(
                     ("with the seed " + failed.seed() + " " + failed.text()).strip() + ": " + cause.getMessage(),

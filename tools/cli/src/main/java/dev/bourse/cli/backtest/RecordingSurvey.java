@@ -42,14 +42,14 @@ final class RecordingSurvey {
     private boolean plainBars = true;
 
     private enum Anomaly {
-        JUMP("Jumps of the price by a factor of 1.45 or more, as from a missing split or a wrong price"),
-        ZERO("Trades and quotes at a price of 0, which fill nothing"),
-        CROSSED("Quotes with a bid above the ask, which fill nothing"),
-        NEGATIVE("Instruments with prices below 0, whose margin and fees count prices as higher by twice the lowest"),
+        JUMP("Price jumps by a factor of 1.45 or more, which suggest a missing split or a bad price"),
+        ZERO("Trades and quotes at a price of 0, which produce no fills"),
+        CROSSED("Crossed quotes (bid above ask), which produce no fills"),
+        NEGATIVE("Instruments with negative prices, for which margin and fees use prices shifted up by twice" + " the magnitude of the lowest price"),
         GAP("Gaps of more than 14 days"),
-        ENDED("Instruments that end more than 14 days before the others, and are settled at their last price"),
-        EMPTY_BAR("Bars with a volume of 0, in which nothing is filled"),
-        NO_VOLUME("Instruments without volumes, whose orders are filled in any size");
+        ENDED("Instruments whose data ends more than 14 days early, settled at their last price"),
+        EMPTY_BAR("Bars with a volume of 0, which produce no fills"),
+        NO_VOLUME("Instruments without volume data, whose orders are filled regardless of size");
 
         private final String text;
 
@@ -139,9 +139,9 @@ final class RecordingSurvey {
         FeedReport report = recording.report();
         report.notTicks().forEach((verdict, count) -> {
             if (verdict == RecordVerdict.NO_PRICE) {
-                warnings.add("Rows with zeros or nothing in place of prices, which were left out: " + count + ".");
+                warnings.add("Rows skipped because their prices are zero or empty: " + count + ".");
             } else if (verdict == RecordVerdict.REPEATED) {
-                warnings.add("Rows that repeat another one, and count once: " + count + ".");
+                warnings.add("Duplicate rows, counted once: " + count + ".");
             }
         });
         report.rejected()
@@ -154,7 +154,7 @@ final class RecordingSurvey {
     private static String rejected(RecordVerdict verdict) {
         return switch (verdict) {
             case PRICE_RANGE -> "Rows rejected for impossible prices, such as a close above the high";
-            case DUPLICATE -> "Rows rejected because another one has the same time and other values";
+            case DUPLICATE -> "Rows rejected because another row has the same timestamp but different values";
             default -> "Rows rejected as " + verdict.label();
         };
     }

@@ -319,7 +319,7 @@ final class SignalReplay implements StateReplay.Listener {
         waiting.forEach(Runnable::run);
         waiting.clear();
         if (!signals.isEmpty()) {
-            throw new IllegalStateException("no tick has caused " + signals.element());
+            throw new IllegalStateException("no tick caused " + signals.element());
         }
     }
 }

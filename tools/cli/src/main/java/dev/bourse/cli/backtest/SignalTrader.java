@@ -38,7 +38,6 @@ final class SignalTrader implements BacktestTrader {
     public List<String> warnings() {
         return untraded.isEmpty()
                 ? List.of()
-                : List.of("Instruments without an order: " + untraded.size() + ". They had no signal to trade, or their"
-                        + " position is below the smallest size (see --quantity, --leverage and --size-decimals).");
+                : List.of("Instruments without an order: " + untraded.size() + ". They had no signal to trade, or their position is below the minimum size (see" + " --quantity, --leverage and --size-decimals).");
     }
 }

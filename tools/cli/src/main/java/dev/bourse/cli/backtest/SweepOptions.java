@@ -27,22 +27,22 @@ final class SweepOptions {
     @Option(
             names = "--param",
             paramLabel = "NAME=VALUE",
-            description = "A parameter of the strategy. A list (10,20) or a range (10..50:10) makes a sweep.")
+            description = "Strategy parameter. A list (10,20) or a range (10..50:10) runs a parameter sweep.")
     private Map<String, String> parameters = Map.of();
 
-    @Option(names = "--seeds", paramLabel = "LIST", description = "A sweep over seeds, such as 1..100.")
+    @Option(names = "--seeds", paramLabel = "LIST", description = "Seeds to sweep over, such as 1..100.")
     private @Nullable String seeds;
 
-    @Option(names = "--jobs", paramLabel = "N", description = "Runs of a sweep at once (default: one for each core).")
+    @Option(names = "--jobs", paramLabel = "N", description = "Number of parallel runs in a sweep (default: one per CPU core).")
     private int jobs = Runtime.getRuntime().availableProcessors();
 
-    @Option(names = "--python", paramLabel = "COMMAND", description = "The strategy's interpreter (default: python3).")
+    @Option(names = "--python", paramLabel = "COMMAND", description = "Python interpreter (default: python3).")
     private String interpreter = "python3";
 
-    @Option(names = "--timeout", paramLabel = "TIME", description = "For each call of the strategy (default: 30s).")
+    @Option(names = "--timeout", paramLabel = "TIME", description = "Timeout for each strategy callback (default: 30s).")
     private String timeout = "30s";
 
-    @Option(names = "--serve", paramLabel = "SOCKET", hidden = true, description = "For the client's Simulation.")
+    @Option(names = "--serve", paramLabel = "SOCKET", hidden = true, description = "Socket for the Python client's Simulation class.")
     private @Nullable Path socket;
 
     Optional<Path> socket() {
@@ -77,7 +77,7 @@ final class SweepOptions {
             if (name.equals("seed")
                     || Arrays.stream(Measure.values())
                             .anyMatch(each -> each.column().equals(name))) {
-                throw refused("--param", name, "a name that is not seed, and not that of a measure");
+                throw refused("--param", name, "a name other than seed or a metric name");
             }
             List<String> values = values("--param " + name, parameter.getValue());
             if ((long) combinations.size() * values.size() * allSeeds.size() > MAX_RUNS) {
@@ -124,7 +124,7 @@ final class SweepOptions {
             if (step.signum() <= 0
                     || last.compareTo(first) < 0
                     || last.subtract(first).compareTo(room) >= 0) {
-                throw refused(option, part, "a rising range of at most " + MAX_RUNS + " values");
+                throw refused(option, part, "an ascending range of at most " + MAX_RUNS + " values");
             }
             for (BigDecimal value = first; value.compareTo(last) <= 0; value = value.add(step)) {
                 values.add(value.toPlainString());

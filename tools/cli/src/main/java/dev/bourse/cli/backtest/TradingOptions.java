@@ -29,53 +29,53 @@ final class TradingOptions {
             names = "--long",
             split = ",",
             paramLabel = "CLASS",
-            description = "Classes to be long in (default: by name).")
+            description = "Signal classes to go long on (default: inferred from the class names).")
     private Set<String> longClasses = new TreeSet<>();
 
     @Option(
             names = "--short",
             split = ",",
             paramLabel = "CLASS",
-            description = "Classes to be short in (default: by name).")
+            description = "Signal classes to go short on (default: inferred from the class names).")
     private Set<String> shortClasses = new TreeSet<>();
 
-    @Option(names = "--hold", split = ",", paramLabel = "CLASS", description = "Classes that keep the position.")
+    @Option(names = "--hold", split = ",", paramLabel = "CLASS", description = "Signal classes that leave the position unchanged.")
     private Set<String> holdClasses = new TreeSet<>();
 
-    @Option(names = "--cash", paramLabel = "AMOUNT", description = "Money at the start (default: 100000).")
+    @Option(names = "--cash", paramLabel = "AMOUNT", description = "Starting cash (default: 100000).")
     private BigDecimal cash = new BigDecimal(100_000);
 
     @Option(
             names = "--quantity",
             paramLabel = "N",
-            description = "Size of a position (default: an equal share of the equity).")
+            description = "Position size (default: an equal share of the equity).")
     private @Nullable BigDecimal quantity;
 
-    @Option(names = "--latency", paramLabel = "TIME", description = "From a decision to the market (default: 10ms).")
+    @Option(names = "--latency", paramLabel = "TIME", description = "Delay before an order reaches the market (default: 10ms).")
     private String latency = "10ms";
 
-    @Option(names = "--fee-bps", paramLabel = "N", description = "Fee in basis points of the value (default: 1).")
+    @Option(names = "--fee-bps", paramLabel = "N", description = "Fee in basis points of the trade value (default: 1).")
     private BigDecimal feeBps = BigDecimal.ONE;
 
-    @Option(names = "--maker-fee-bps", paramLabel = "N", description = "Fee of resting orders (default: as --fee-bps).")
+    @Option(names = "--maker-fee-bps", paramLabel = "N", description = "Maker fee in basis points (default: same as --fee-bps).")
     private @Nullable BigDecimal makerFeeBps;
 
-    @Option(names = "--fee-per-unit", paramLabel = "AMOUNT", description = "Further fee for each share (default: 0).")
+    @Option(names = "--fee-per-unit", paramLabel = "AMOUNT", description = "Additional fee per share (default: 0).")
     private BigDecimal feePerUnit = BigDecimal.ZERO;
 
-    @Option(names = "--min-fee", paramLabel = "AMOUNT", description = "Least fee of an order that trades (default: 0).")
+    @Option(names = "--min-fee", paramLabel = "AMOUNT", description = "Minimum fee per executed order (default: 0).")
     private BigDecimal minFee = BigDecimal.ZERO;
 
     @Option(
             names = "--slippage-bps",
             paramLabel = "N",
-            description = "Makes each price that is taken worse (default: 0).")
+            description = "Slippage on taker fills, in basis points (default: 0).")
     private BigDecimal slippageBps = BigDecimal.ZERO;
 
-    @Option(names = "--money-decimals", paramLabel = "N", description = "Decimals of fees and amounts (default: 2).")
+    @Option(names = "--money-decimals", paramLabel = "N", description = "Number of decimal places in fees and amounts (default: 2).")
     private int moneyDecimals = 2;
 
-    @Option(names = "--interval", paramLabel = "TIME", description = "Between two rows of the equity (default: 1m).")
+    @Option(names = "--interval", paramLabel = "TIME", description = "Sampling interval for the equity curve (default: 1m).")
     private String interval = "1m";
 
     /** @throws IllegalArgumentException if an option is invalid */
@@ -107,8 +107,7 @@ final class TradingOptions {
                 .flatMap(Set::stream)
                 .toList()) {
             if (!free.remove(name)) {
-                throw new IllegalArgumentException("--long, --short and --hold must name classes of " + classes
-                        + ", each only once, but name '" + name + "'");
+                throw new IllegalArgumentException("--long, --short and --hold must list classes from " + classes + ", each only once, but include '" + name + "'");
             }
         }
         BigDecimal fixed = quantity;
@@ -123,7 +122,7 @@ final class TradingOptions {
                 Optional.ofNullable(fixed),
                 invested);
         if (strategy.longClasses().isEmpty() && strategy.shortClasses().isEmpty()) {
-            throw new IllegalArgumentException("name some of the classes " + classes + " with --long or --short");
+            throw new IllegalArgumentException("specify at least one of the classes " + classes + " with --long or --short");
         }
         return strategy;
     }
@@ -144,9 +143,9 @@ final class TradingOptions {
         Map<String, String> lines = new LinkedHashMap<>();
         lines.put("Cash", cash.toPlainString());
         lines.put("Latency", latency);
-        lines.put("Fee rates", feeBps + " bps, as maker " + fees().makerBps() + " bps, plus " + feePerUnit + " a unit");
+        lines.put("Fee rates", feeBps + " bps taker, " + fees().makerBps() + " bps maker, plus " + feePerUnit + " per unit");
         if (minFee.signum() != 0) {
-            lines.put("Least fee", minFee.toPlainString());
+            lines.put("Minimum fee", minFee.toPlainString());
         }
         lines.put("Slippage", slippageBps + " bps");
         return lines;
@@ -163,7 +162,7 @@ final class TradingOptions {
             return Durations.parse(text);
         } catch (IllegalArgumentException invalid) {
             throw new IllegalArgumentException(
-                    option + " must be a time such as 0ms, 5s or 1d, but is '" + text + "'", invalid);
+                    option + " must be a duration such as 0ms, 5s or 1d, but is '" + text + "'", invalid);
         }
     }
 }

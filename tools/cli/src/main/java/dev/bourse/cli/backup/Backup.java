@@ -58,7 +58,7 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
                 return new Digest(
                         length, HexFormat.of().formatHex(in.getMessageDigest().digest()));
             } catch (NoSuchAlgorithmException missing) {
-                throw new IllegalStateException("every Java has SHA-256", missing);
+                throw new IllegalStateException("every JVM supports SHA-256", missing);
             }
         }
     }
@@ -106,14 +106,14 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
     /** Opens a backup, or the newest one in a folder of backups. */
     public static Backup open(Path path) throws IOException {
         if (isIncomplete(path)) {
-            throw new IOException(path + " is incomplete: it is still being written, or its command has failed");
+            throw new IOException(path + " is incomplete: it is still being written, or the backup failed");
         }
         if (isOne(path)) {
             return read(path);
         }
         List<Path> all = all(path);
         if (all.isEmpty()) {
-            throw new IOException(path + " has no complete backup, name a folder that './bourse backup' has written");
+            throw new IOException(path + " contains no complete backup, specify a directory written by './bourse backup'");
         }
         return read(all.getLast());
     }
@@ -127,7 +127,7 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
                     .toAbsolutePath()
                     .normalize()
                     .startsWith(folder.toAbsolutePath().normalize())) {
-                throw new IOException(manifest.name() + " names the file '" + words[2] + "' outside of its folder");
+                throw new IOException(manifest.name() + " refers to the file '" + words[2] + "' outside its directory");
             }
             files.put(words[2], new Digest(Long.parseLong(words[1]), words[0]));
         }
@@ -185,8 +185,7 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
     Optional<String> needOfNewerRelease() throws IOException {
         for (Map.Entry<String, SchemaDump> dump : dumps().entrySet()) {
             if (dump.getValue().needsNewerRelease()) {
-                return Optional.of("a newer release had added to the tables of " + dump.getKey()
-                        + ", so only that release can restore the database");
+                return Optional.of("a newer release has extended the schema " + dump.getKey() + ", so only that release can restore the database");
             }
         }
         return Optional.empty();
@@ -200,7 +199,7 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
             Path file = folder.resolve(name);
             try {
                 if (!Digest.of(file).equals(files.get(name))) {
-                    faults.put(name, file + " is damaged: its checksum is wrong");
+                    faults.put(name, file + " is damaged: checksum mismatch");
                 }
             } catch (IOException unreadable) {
                 faults.put(name, FileFailures.message(unreadable));
@@ -244,7 +243,7 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
                 && !GatewayDatabase.fingerprint(
                                 Secret.ofText(Files.readString(secret).strip()))
                         .equals(fingerprint.get())) {
-            faults.add("the users in the database belong to another secret than gateway.secret-file");
+            faults.add("the users in the database were created with a different secret from the one in" + " gateway.secret-file");
         }
         if (has(Store.EXCHANGE)) {
             Timelines journal = Timelines.parse(manifest.text("timelines"));
@@ -254,8 +253,7 @@ public record Backup(Path folder, CheckedText manifest, Map<String, Digest> file
                         value(dumps, column[0], column[1], "timelines").orElse(""));
                 Timelines.Place place = journal.locate(stored, Long.MAX_VALUE);
                 if (place instanceof Timelines.Foreign || place instanceof Timelines.Later) {
-                    faults.add("the schema " + column[0] + " belongs to " + stored.describe() + ", and the journal to "
-                            + journal.describe());
+                    faults.add("the schema " + column[0] + " belongs to " + stored.describe() + ", but the journal belongs to " + journal.describe());
                 }
             }
         }

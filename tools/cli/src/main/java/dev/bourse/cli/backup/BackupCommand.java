@@ -37,38 +37,35 @@ import picocli.CommandLine.Unmatched;
 @Command(
         name = "backup",
         exitCodeOnInvalidInput = 1,
-        customSynopsis = "bourse backup FOLDER [OPTIONS] [--KEY=VALUE...]",
+        customSynopsis = "bourse backup DIR [OPTIONS] [--KEY=VALUE...]",
         description = {
-            "Copies all stores and secrets of a market, also while it trades.",
-            "Each call adds a complete backup to the folder, which shares unchanged files with the one before. It"
-                    + " finds the stores of the last 'run' or 'start all --trading' in this folder. For others, give"
-                    + " the settings that name them, such as exchange.archive and database.url."
+            "Back up a market's stores and secrets, even while it is trading.",
+            "Each run adds a full backup to DIR, sharing unchanged files with the previous backup. By" + " default, it backs up the stores of the last 'run' or 'start all --trading' in the current" + " directory. For other deployments, pass the settings that locate the stores, such as" + " exchange.archive and database.url."
         })
 public final class BackupCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Parameters(index = "0", paramLabel = "FOLDER", description = "The folder of the backups, best on another disk.")
+    @Parameters(index = "0", paramLabel = "DIR", description = "Backup directory, preferably on a separate disk.")
     private Path folder = Path.of("");
 
-    @Option(names = "--keep", paramLabel = "N", description = "Then deletes all but the newest N backups.")
+    @Option(names = "--keep", paramLabel = "N", description = "After the backup, delete all but the latest N backups.")
     private int keep = Integer.MAX_VALUE;
 
     @Option(
             names = "--skip",
             split = ",",
             paramLabel = "STORE",
-            description = "Leaves out these stores: ${COMPLETION-CANDIDATES}.")
+            description = "Stores to skip: ${COMPLETION-CANDIDATES}.")
     private List<Store> skipped = new ArrayList<>();
 
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            description = "How long to wait until the journal has all answered commands (default: 3m). With 0s, it"
-                    + " takes what is there.")
+            description = "How long to wait for the journal to include all acknowledged commands (default: 3m)." + " Use 0s to back up the journal as it is.")
     private String wait = "3m";
 
-    @Option(names = "--trading", description = "Takes the stores of 'start all --trading', whatever has run last.")
+    @Option(names = "--trading", description = "Back up the stores of 'start all --trading', regardless of which command ran last.")
     private boolean trading;
 
     @Unmatched
@@ -82,7 +79,7 @@ public final class BackupCommand implements Callable<Integer> {
             own.fault("--keep", "must be 1 or more, but is " + keep);
         }
         if (Backup.isOne(folder) || ArchiveContents.exists(folder)) {
-            own.fault("FOLDER", "'" + folder + "' is a file, a backup or a journal, name a folder for backups");
+            own.fault("FOLDER", "'" + folder + "' is a file, a backup or a journal, specify a directory for backups");
         }
         StartFailure.unlessEmpty(own.faults());
         Site site =
@@ -101,7 +98,7 @@ public final class BackupCommand implements Callable<Integer> {
                         new BackupWriter(site, wanted, work, previous(out), out).write(servers, began, patience);
                 StartFailure.unlessEmpty(backup.mismatches());
                 Path complete = AtomicFiles.renameDurably(work, folder.resolve(Backup.name(began)));
-                out.println("The backup " + complete + " is complete. It has secrets, so keep it private.");
+                out.println("The backup " + complete + " is complete. It contains secrets, so keep it private.");
                 deleteOld(out);
             }
         } catch (SQLException failed) {
@@ -120,8 +117,7 @@ public final class BackupCommand implements Callable<Integer> {
         Instant now = Instant.ofEpochMilli(Clock.SYSTEM.millis());
         List<Path> all = Backup.all(folder);
         if (!all.isEmpty() && String.valueOf(all.getLast().getFileName()).compareTo(Backup.name(now)) >= 0) {
-            throw new IOException("it is " + now + ", and " + all.getLast() + " would count as newer. Check the clock,"
-                    + " or move that backup away");
+            throw new IOException("the current time is " + now + ", but the backup " + all.getLast() + " is dated later. Check the clock, or move that backup elsewhere");
         }
         return now;
     }

@@ -65,8 +65,7 @@ final class BackupWriter {
     static List<String> missing(Site site, Set<Store> wanted, Servers servers) {
         List<String> faults = new ArrayList<>();
         if (wanted.contains(Store.EXCHANGE) && Journals.folders(site).isEmpty()) {
-            faults.add("there is no journal in " + site.nodes().getFirst() + ". Run this in the folder of the market,"
-                    + " set exchange.directory or exchange.archive, or use --skip=exchange");
+            faults.add("there is no journal in " + site.nodes().getFirst() + ". Run this in the market's directory, set exchange.directory or exchange.archive, or" + " use --skip=exchange");
         }
         if (wanted.contains(Store.DATABASE) && !servers.hasDatabase()) {
             faults.add("there is no database in " + site.postgres() + ". Set database.url, or use --skip=database");
@@ -76,7 +75,7 @@ final class BackupWriter {
                     && !site.databases().isEmpty()
                     && !site.databases().containsKey(schema)) {
                 faults.add(
-                        schema + ".database-url is not set, nor is database.url, so the backup would lack " + schema);
+                        "neither " + schema + ".database-url nor database.url is set, so the backup would not include " + schema);
             }
         }
         Path secret = Objects.requireNonNull(site.secrets().get(Site.GATEWAY_SECRET));
@@ -126,14 +125,14 @@ final class BackupWriter {
 
     private void history() throws IOException {
         if (!wanted.contains(Store.HISTORY) || !Files.isDirectory(site.history())) {
-            lacks(Store.HISTORY, "there is no folder " + site.history() + " (history.folder)");
+            lacks(Store.HISTORY, "there is no directory " + site.history() + " (history.folder)");
             return;
         }
         Path staging = new HistoryFolder(site.history()).staging();
         Predicate<Path> skipped =
                 path -> path.equals(staging) || site.checkpoints().containsValue(path);
         int files = PrivateCopy.ofChanging(site.history(), of(Store.HISTORY), skipped, this::copy);
-        done(Store.HISTORY, files + " files of " + site.history());
+        done(Store.HISTORY, files + " files from " + site.history());
     }
 
     /** Comes after the history, which catches up from the replay logs. */
@@ -141,7 +140,7 @@ final class BackupWriter {
         if (wanted.contains(Store.ANALYSIS) && AnalysisCopy.isStandalone(site.analysis())) {
             done(
                     Store.ANALYSIS,
-                    AnalysisCopy.write(site.analysis(), of(Store.ANALYSIS)) + " files of " + site.analysis());
+                    AnalysisCopy.write(site.analysis(), of(Store.ANALYSIS)) + " files from " + site.analysis());
         }
     }
 
@@ -167,10 +166,10 @@ final class BackupWriter {
         }
         Map<String, DatabaseOptions> schemas = servers.filledSchemas();
         if (!schemas.containsKey("gateway")) {
-            throw new IOException("the database has no users of Bourse. Check its address, or use --skip=database");
+            throw new IOException("the database has no Bourse users. Check its address, or use --skip=database");
         }
         if (!servers.database().containsKey("web")) {
-            out.println("WARNING: the backup has no chat and news, because web.database-url is not set");
+            out.println("WARNING: the backup does not include chat and news, because web.database-url is not set");
         }
         List<String> names = schemas.keySet().stream()
                 .sorted(Comparator.comparing(schema -> schema.equals("gateway")))
@@ -211,9 +210,7 @@ final class BackupWriter {
         done(Store.EXCHANGE, "journal of " + end.timelines().describe() + ", up to " + end.describe());
         ArchiveContents last = stored.stretches().getLast();
         if (!last.hasBeginning()) {
-            out.println("WARNING: the journal is whole only since "
-                    + Instant.EPOCH.plus(last.snapshots().getFirst().time(), ChronoUnit.MICROS)
-                    + ", because nodes delete old parts. Set exchange.archive to keep all of it");
+            out.println("WARNING: the journal is complete only since " + Instant.EPOCH.plus(last.snapshots().getFirst().time(), ChronoUnit.MICROS) + ", because nodes delete old segments. Set exchange.archive to keep all of it");
         }
     }
 
@@ -302,7 +299,7 @@ final class BackupWriter {
 
     private void lacks(Store store, String why) {
         if (wanted.contains(store)) {
-            out.println("WARNING: the backup has no " + store + ", because " + why);
+            out.println("WARNING: the backup does not include " + store + ", because " + why);
         }
     }
 }

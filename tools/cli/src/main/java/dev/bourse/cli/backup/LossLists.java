@@ -184,12 +184,12 @@ final class LossLists implements Closeable {
             accounts.forEach((account, sums) -> file.println(Csv.row(
                     Stream.of(account, sums.orders, sums.executions, sums.transfers, sums.others, balances(sums)))));
             if (file.checkError() || changes().checkError()) {
-                throw new IOException("cannot write the lists of losses to " + folder + ", name another with --losses");
+                throw new IOException("cannot write the loss reports to " + folder + ", choose another directory with --losses");
             }
         }
         String row = "%9s %8s %11s %10s %7s  %s%n";
         if (!accounts.isEmpty()) {
-            out.printf(row, "account", "orders", "executions", "transfers", "others", "lost change of the balances");
+            out.printf(row, "account", "orders", "executions", "transfers", "others", "lost balance change");
         }
         accounts.entrySet().stream().limit(SHOWN).forEach(entry -> {
             Sums sums = entry.getValue();
@@ -213,7 +213,7 @@ final class LossLists implements Closeable {
                 changes = open(CHANGES);
             } catch (IOException unwritable) {
                 throw new StartFailure(
-                        FileFailures.message(unwritable) + ", name another folder with --losses", unwritable);
+                        FileFailures.message(unwritable) + ", choose another directory with --losses", unwritable);
             }
             changes.println("account,sequence,time,kind,id,symbol,side,quantity,price,details");
         }
@@ -258,11 +258,11 @@ final class LossLists implements Closeable {
     }
 
     private Asset asset(int id) {
-        return Objects.requireNonNull(assets.get(id), "an output names an asset that was never added");
+        return Objects.requireNonNull(assets.get(id), "an output refers to an asset that was never added");
     }
 
     private Instrument instrument(int id) {
-        return Objects.requireNonNull(instruments.get(id), "an output names an unknown instrument");
+        return Objects.requireNonNull(instruments.get(id), "an output refers to an unknown instrument");
     }
 
     private static String text(BigDecimal number) {

@@ -74,15 +74,14 @@ final class Losses {
             JournalPoint end = ArchiveReplay.after(
                     fork.journal(), fork.point(), state -> state.exchangeState().visit(outputs), outputs);
             if (lists.count() > 0) {
-                out.println("LOST: " + lists.count() + " changes that the journal has up to " + end.describe() + ".");
+                out.println("LOST: " + lists.count() + " changes in the journal, up to " + end.describe() + ".");
             }
             long known = end.time();
             if (reports.isPresent()) {
                 known = Math.max(known, addReports(reports.get(), end, lists, out));
             }
             lists.finish(out);
-            out.println("What happened after " + Instant.EPOCH.plus(known, ChronoUnit.MICROS) + " CANNOT BE KNOWN from"
-                    + " these stores. If the market traded longer, ask its members and the bank.");
+            out.println("What happened after " + Instant.EPOCH.plus(known, ChronoUnit.MICROS) + " CANNOT BE KNOWN from these stores. If the market kept trading after that, reconcile" + " with its members and the bank.");
         }
     }
 
@@ -95,9 +94,7 @@ final class Losses {
             case Timelines.Abandoned branch -> branch.fork();
             case Timelines.Later later -> Math.min(later.fork(), end.output());
             case Timelines.Foreign _ ->
-                throw new IOException("the database " + reports.address() + " belongs to "
-                        + position.timelines().describe() + ", and the journal to "
-                        + end.timelines().describe());
+                throw new IOException("the database " + reports.address() + " belongs to " + position.timelines().describe() + ", but the journal belongs to " + end.timelines().describe());
         };
         if (position.output() > common) {
             long before = lists.count();
@@ -111,8 +108,7 @@ final class Losses {
             addDivisors(reports, lists);
             Map<Long, Long> baseFees = baseFeesAfter(reports, common);
             read(reports, changesAfter(common), row -> add(row, baseFees, lists));
-            out.println("LOST: " + (lists.count() - before) + " orders, cancels, executions and transfers that only the"
-                    + " reports have, up to sequence " + position.output() + ".");
+            out.println("LOST: " + (lists.count() - before) + " orders, cancels, executions and transfers that appear only in the reports, up to sequence " + position.output() + ".");
         }
         return position.time();
     }

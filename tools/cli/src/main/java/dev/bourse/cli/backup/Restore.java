@@ -61,8 +61,7 @@ final class Restore {
         List<String> faults = new ArrayList<>();
         for (Store store : stores) {
             for (String place : occupied(store)) {
-                faults.add(place + " has data, which a restore never overwrites. Move it away, or keep it with --skip="
-                        + store);
+                faults.add(place + " contains data, which a restore never overwrites. Move it elsewhere, or keep it" + " with --skip=" + store);
             }
             if (store != Store.EXCHANGE) {
                 Map<String, String> damage = backup().damage(store);
@@ -76,15 +75,12 @@ final class Restore {
         if (stores.contains(Store.DATABASE) && (isCluster || !site.databases().isEmpty())) {
             backup().schemas().stream()
                     .filter(schema -> !site.databases().containsKey(schema))
-                    .forEach(schema -> faults.add(schema + ".database-url is not set, nor is database.url"));
+                    .forEach(schema -> faults.add("neither " + schema + ".database-url nor database.url is set"));
         }
         if (backup.isPresent() && site.files().keySet().stream().noneMatch(name -> name.startsWith(Site.CONFIG))) {
             backup().names(Store.FILES).stream()
                     .filter(name -> name.startsWith(Site.CONFIG))
-                    .forEach(name -> faults.add("--config is needed, because the market had a settings file, which"
-                            + " can say where its stores are. Copy "
-                            + backup().of(Store.FILES).resolve(name)
-                            + ", adapt it to this site, and name the copy"));
+                    .forEach(name -> faults.add("--config is required, because the market used a settings file that may specify" + " where its stores are. Copy " + backup().of(Store.FILES).resolve(name) + ", adapt it to this site, and pass the copy"));
         }
         return faults;
     }
@@ -93,11 +89,10 @@ final class Restore {
     void warnOfMissingArchive() {
         if (site.archive().filter(ArchiveContents::exists).isEmpty()) {
             site.archive()
-                    .map(folder -> "there is no archive in " + folder + ". If it is only not mounted, mount it")
+                    .map(folder -> "there is no archive in " + folder + ". If its volume is not mounted, mount it")
                     .or(() -> backup.flatMap(found ->
                                     found.manifest().all("archive").stream().findFirst())
-                            .map(folder -> "the market had the archive " + folder
-                                    + ". If it has survived, name it with --exchange.archive"))
+                            .map(folder -> "the market was archived to " + folder + ". If that archive survived, pass it with --exchange.archive"))
                     .ifPresent(why -> out.println("WARNING: the journal ends with the backup: " + why
                             + " and restore again before you start the market."));
         }
@@ -187,15 +182,13 @@ final class Restore {
         out.println("The " + fork.point().timelines().describe() + " continues from "
                 + fork.point().describe() + " on timeline " + fork.timeline() + ".");
         if (fork.isKnown() && folder.isEmpty()) {
-            out.println("The restore of the first node has chosen this point, and has listed what was lost.");
+            out.println("This recovery point was chosen, and the losses were listed, when the first node was restored.");
             return;
         }
         Path lists = folder.orElse(Path.of("logs", "lost-before-timeline-" + fork.timeline()));
         Losses.list(fork, Optional.ofNullable(servers.filledSchemas().get("reporting")), lists, out);
         if (stores.contains(Store.DATABASE)) {
-            out.println("Users, keys and the audit log are those of "
-                    + backup().manifest().text("users")
-                    + ". What changed in them later CANNOT BE KNOWN: a key that was revoked since is valid again.");
+            out.println("Users, keys and the audit log are restored as of " + backup().manifest().text("users") + ". Later changes CANNOT BE KNOWN: any key revoked since then is valid again.");
         }
     }
 
@@ -306,7 +299,7 @@ final class Restore {
             try {
                 PrivateFiles.replace(note, "restored from " + backup().folder().getFileName() + "\n");
             } catch (IOException readOnly) {
-                out.println("WARNING: cannot write " + note + ". Give the next restore a higher --timeline");
+                out.println("WARNING: cannot write " + note + ". Use a higher --timeline for the next restore");
             }
         }
     }
@@ -320,10 +313,9 @@ final class Restore {
             }
         }
         if (site.layout() == SiteLayout.PLAIN && site.members() > 1) {
-            return "all nodes, and after them the other groups" + (options.isEmpty() ? "" : ", with" + options);
+            return "all nodes, followed by the other groups" + (options.isEmpty() ? "" : ", with" + options);
         }
-        return "'./bourse " + (site.layout() == SiteLayout.TRADING ? "start all --trading" : "run") + options
-                + "' with the settings of this command";
+        return "'./bourse " + (site.layout() == SiteLayout.TRADING ? "start all --trading" : "run") + options + "' with the same settings as this command";
     }
 
     private Backup backup() {

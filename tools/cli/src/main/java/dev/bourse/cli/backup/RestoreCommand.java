@@ -34,11 +34,10 @@ import picocli.CommandLine.Unmatched;
 @Command(
         name = "restore",
         exitCodeOnInvalidInput = 1,
-        customSynopsis = "bourse restore FOLDER [OPTIONS] [--KEY=VALUE...]",
+        customSynopsis = "bourse restore DIR [OPTIONS] [--KEY=VALUE...]",
         description = {
-            "Fills the empty stores of a market from a backup, and lists what was lost.",
-            "It overwrites nothing. The stores are where the next start will look for them, so give the same"
-                    + " settings, such as exchange.directory and database.url. That start begins a new timeline."
+            "Restore a market from a backup and report what was lost.",
+            "Existing data is never overwritten, so the target stores must be empty. Pass the same settings" + " that you will start the market with, such as exchange.directory and database.url. The" + " restored market starts on a new timeline."
         })
 public final class RestoreCommand implements Callable<Integer> {
     @Spec
@@ -46,57 +45,55 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Parameters(
             index = "0",
-            paramLabel = "FOLDER",
-            description = "A backup, a folder of backups for its newest one, or an archive for the journal alone.")
+            paramLabel = "DIR",
+            description = "A backup, a directory of backups (the latest is used), or a journal archive to restore" + " only the journal.")
     private Path folder = Path.of("");
 
     @Option(
             names = "--archive",
-            paramLabel = "FOLDER",
-            description = "An archive or a node's directory with a newer journal. Can be repeated. The folder"
-                    + " exchange.archive is always used.")
+            paramLabel = "DIR",
+            description = "Archive or node directory that contains a more recent journal. Can be repeated. The" + " exchange.archive directory is always used.")
     private List<Path> archives = new ArrayList<>();
 
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "Leaves out the commands after this time, such as 2026-12-22T14:30:05Z.")
+            description = "Recover to this point in time, such as 2026-12-22T14:30:05Z, and discard later commands.")
     private @Nullable String at;
 
     @Option(
             names = "--before",
             paramLabel = "SEQUENCE",
             description =
-                    "Leaves out the change with this sequence, the commands that came with it, and all later ones.")
+                    "Discard the change with this sequence number, the commands batched with it, and" + " everything after it.")
     private @Nullable Long before;
 
     @Option(
             names = "--skip",
             split = ",",
             paramLabel = "STORE",
-            description = "Leaves these stores as they are, because they have survived: ${COMPLETION-CANDIDATES}.")
+            description = "Surviving stores to leave untouched: ${COMPLETION-CANDIDATES}.")
     private List<Store> skipped = new ArrayList<>();
 
-    @Option(names = "--only", split = ",", paramLabel = "STORE", description = "Restores only these stores.")
+    @Option(names = "--only", split = ",", paramLabel = "STORE", description = "Restore only these stores.")
     private List<Store> only = new ArrayList<>();
 
     @Option(
             names = "--timeline",
             paramLabel = "N",
-            description = "The number of the new timeline (default: the next one). Nodes that are restored one by one"
-                    + " need the same.")
+            description = "New timeline number (default: the next number). Use the same number on every node when" + " you restore nodes separately.")
     private @Nullable Integer timeline;
 
-    @Option(names = "--trading", description = "Restores for 'start all --trading' (default: as in the backup).")
+    @Option(names = "--trading", description = "Restore for 'start all --trading' (default: same layout as the backup).")
     private @Nullable Boolean trading;
 
     @Option(
             names = "--losses",
-            paramLabel = "FOLDER",
-            description = "Folder for the lists of what was lost (default: logs/lost-before-timeline-N).")
+            paramLabel = "DIR",
+            description = "Directory for the loss reports (default: logs/lost-before-timeline-N).")
     private @Nullable Path losses;
 
-    @Option(names = "--dry-run", description = "Says what it would restore and lose, and fills no store.")
+    @Option(names = "--dry-run", description = "Show what would be restored and lost, without changing any store.")
     private boolean dryRun;
 
     @Unmatched
@@ -158,14 +155,14 @@ public final class RestoreCommand implements Callable<Integer> {
         stores.removeIf(store ->
                 !available.test(store) || skipped.contains(store) || !(only.isEmpty() || only.contains(store)));
         List<String> faults = new ArrayList<>();
-        only.stream().filter(available.negate()).forEach(store -> faults.add("--only: " + folder + " has no " + store));
+        only.stream().filter(available.negate()).forEach(store -> faults.add("--only: " + folder + " does not include " + store));
         if (losses != null && !available.test(Store.EXCHANGE)) {
             faults.add("--losses is not allowed, because " + folder + " has no journal");
         }
         if (!stores.contains(Store.EXCHANGE)
                 && losses == null
                 && (at != null || before != null || !archives.isEmpty())) {
-            faults.add("--at, --before and --archive are not allowed, because the exchange is not restored");
+            faults.add("--at, --before and --archive are not allowed, because the exchange is not being restored");
         }
         StartFailure.unlessEmpty(faults);
         return stores;
@@ -185,8 +182,7 @@ public final class RestoreCommand implements Callable<Integer> {
         Site site = Site.of(layout, given);
         boolean restoresNodes = stores(backup).contains(Store.EXCHANGE);
         if (restoresNodes && site.nodes().size() < site.members() && timeline == null && !dryRun) {
-            throw new StartFailure("--timeline is needed, because this restores one of " + site.members() + " nodes and"
-                    + " all need the same. --dry-run shows the next one. For a single node, set --exchange.members=1");
+            throw new StartFailure("--timeline is required, because this restores one of " + site.members() + " nodes and all must use the same timeline. --dry-run shows the next number. For a" + " single node, set --exchange.members=1");
         }
         return site;
     }

@@ -28,9 +28,8 @@ import picocli.CommandLine.Spec;
         name = "verify",
         exitCodeOnInvalidInput = 1,
         description = {
-            "Proves that a backup can be restored, or names what is damaged.",
-            "It reads every file, replays the whole journal, and checks that the stores belong together. It needs no"
-                    + " server and no setting. The exit code is 2 if it finds a fault."
+            "Check that a backup can be restored, and report any corruption.",
+            "Reads every file, replays the whole journal, and checks that the stores are consistent with" + " each other. No servers or settings are required. The exit code is 2 if verification fails."
         })
 public final class VerifyCommand implements Callable<Integer> {
     private final Set<String> faults = new LinkedHashSet<>();
@@ -39,8 +38,8 @@ public final class VerifyCommand implements Callable<Integer> {
     private @Nullable CommandSpec spec;
 
     @Parameters(
-            paramLabel = "FOLDER",
-            description = "A backup, a folder of backups for its newest one, or the archive of a journal.")
+            paramLabel = "DIR",
+            description = "A backup, a directory of backups (the latest is used), or a journal archive.")
     private Path folder = Path.of("");
 
     @Override
@@ -77,13 +76,13 @@ public final class VerifyCommand implements Callable<Integer> {
                 attempt(() -> read(backup, store));
             } else if (!backup.has(store)
                     && !List.of(Store.FILES, Store.CHECKPOINTS, Store.ANALYSIS).contains(store)) {
-                out().println("WARNING: the backup has no " + store);
+                out().println("WARNING: the backup does not include " + store);
             }
         }
         if (damage.isEmpty()) {
             faults.addAll(backup.mismatches());
         } else if (!backup.noteDamaged(damage.keySet())) {
-            out().println("WARNING: the next backup in this folder would share the damaged files, so use a new one");
+            out().println("WARNING: the next backup in this directory would share the damaged files, so use a new" + " directory");
         }
     }
 
@@ -122,8 +121,7 @@ public final class VerifyCommand implements Callable<Integer> {
                             + stretch.last().describe());
         }
         if (!intact.replayable().equals(intact)) {
-            out().println("WARNING: the journal begins before version " + DataVersion.OLDEST + ". Only release "
-                    + DataVersion.OLDEST_RELEASE + " replays or restores that part");
+            out().println("WARNING: the journal begins before version " + DataVersion.OLDEST + ". Only release " + DataVersion.OLDEST_RELEASE + " can replay or restore that part");
         }
         if (!Journals.hasEnd(intact)) {
             faults.add("the journal of " + archive + " cannot be replayed to its end");

@@ -58,9 +58,8 @@ import picocli.CommandLine.Spec;
         exitCodeOnInvalidInput = 1,
         modelTransformer = CommandSettings.class,
         description = {
-            "Shows and changes the configuration of all processes while they run.",
-            "It uses the Redis server of './bourse run' in data/redis. After the command, --redis.folder=FOLDER names"
-                    + " another folder. BOURSE_REDIS_URL names another server."
+            "View and change the shared configuration at runtime.",
+            "Connects to the Redis server that './bourse run' keeps in data/redis. Pass --redis.folder=DIR" + " after the subcommand for a different directory, or set BOURSE_REDIS_URL for a different" + " server."
         })
 public final class ConfigCommand implements Runnable {
     private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -77,7 +76,7 @@ public final class ConfigCommand implements Runnable {
         @Option(
                 names = "--expect",
                 paramLabel = "VERSION",
-                description = "Changes nothing if the configuration has another version.")
+                description = "Apply the change only if the configuration is at this version.")
         private @Nullable Long version;
     }
 
@@ -94,9 +93,9 @@ public final class ConfigCommand implements Runnable {
         throw CommandLines.missingSubcommand(spec());
     }
 
-    @Command(name = "get", description = "Shows the version and all values, or those of some keys.")
+    @Command(name = "get", description = "Show the configuration version and values.")
     void get(
-            @Parameters(paramLabel = "KEY", arity = "0..*", description = "A setting (default: all that are set).")
+            @Parameters(paramLabel = "KEY", arity = "0..*", description = "Settings to show (default: all that are set).")
                     @Nullable
                     List<String> keys) {
         Configuration current = call(ConfigurationService::read);
@@ -112,15 +111,15 @@ public final class ConfigCommand implements Runnable {
             } else if (Setting.keys().contains(key)) {
                 print(key + " is not set, so each process uses its default");
             } else {
-                faults.add(key + " is not known, docs/reference/settings.md lists the settings");
+                faults.add(key + " is not known, see docs/reference/settings.md");
             }
         }
         StartFailure.unlessEmpty(faults);
     }
 
-    @Command(name = "set", description = "Changes values together, or none if one is not valid.")
+    @Command(name = "set", description = "Set values atomically. If any value is invalid, nothing changes.")
     void set(
-            @Parameters(paramLabel = "KEY=VALUE", arity = "1..*", description = "Such as participants.rate=200.")
+            @Parameters(paramLabel = "KEY=VALUE", arity = "1..*", description = "Values to set, such as participants.rate=200.")
                     List<String> pairs,
             @Mixin Expected expected) {
         Map<String, Optional<String>> changes = new TreeMap<>();
@@ -131,15 +130,15 @@ public final class ConfigCommand implements Runnable {
             }
             String key = pair.substring(0, equals);
             if (changes.put(key, Optional.of(pair.substring(equals + 1).strip())) != null) {
-                throw new StartFailure(key + " is given twice, give it once");
+                throw new StartFailure(key + " is given twice");
             }
         }
         conclude(call(configuration -> change(configuration, changes, expected)));
     }
 
-    @Command(name = "unset", description = "Returns to the defaults of some keys.")
+    @Command(name = "unset", description = "Reset settings to their defaults.")
     void unset(
-            @Parameters(paramLabel = "KEY", arity = "1..*", description = "Such as participants.rate.")
+            @Parameters(paramLabel = "KEY", arity = "1..*", description = "Settings to reset, such as participants.rate.")
                     List<String> keys,
             @Mixin Expected expected) {
         Map<String, Optional<String>> changes = new TreeMap<>();
@@ -147,9 +146,9 @@ public final class ConfigCommand implements Runnable {
         conclude(call(configuration -> change(configuration, changes, expected)));
     }
 
-    @Command(name = "history", description = "Shows the newest changes with their time and author.")
+    @Command(name = "history", description = "Show recent changes with their time and author.")
     void history(
-            @Option(names = "--count", paramLabel = "N", defaultValue = "20", description = "Changes (default: 20).")
+            @Option(names = "--count", paramLabel = "N", defaultValue = "20", description = "Number of changes to show (default: 20).")
                     int count) {
         if (count < 1 || count > MAX_CHANGES) {
             throw new StartFailure("--count must be from 1 to " + MAX_CHANGES + ", but is " + count);
@@ -157,7 +156,7 @@ public final class ConfigCommand implements Runnable {
         call(configuration -> configuration.history(0, count)).forEach(this::show);
     }
 
-    @Command(name = "watch", description = "Shows each change when it is made, until Ctrl-C.")
+    @Command(name = "watch", description = "Print changes as they happen, until you press Ctrl-C.")
     void watch() {
         call((vertx, configuration) ->
                 configuration.read().compose(current -> watch(vertx, configuration, current.version())));
@@ -177,7 +176,7 @@ public final class ConfigCommand implements Runnable {
                         .transform(orAway -> Future.succeededFuture(false)));
     }
 
-    @Command(name = "export", description = "Writes all values as a properties file, or prints them.")
+    @Command(name = "export", description = "Export all values to a properties file or to standard output.")
     void export(
             @Parameters(paramLabel = "FILE", arity = "0..1", description = "The file to write.") @Nullable Path file)
             throws IOException {
@@ -196,19 +195,19 @@ public final class ConfigCommand implements Runnable {
             lines.forEach(this::print);
         } else {
             Files.write(file, lines);
-            print("version " + current.version() + " is in " + file);
+            print("exported version " + current.version() + " to " + file);
         }
     }
 
-    @Command(name = "import", description = "Replaces all values by those of a properties file.")
+    @Command(name = "import", description = "Replace the configuration with the contents of a properties file.")
     void replace(
-            @Parameters(paramLabel = "FILE", description = "A file as export writes it.") Path file,
+            @Parameters(paramLabel = "FILE", description = "Properties file, as written by export.") Path file,
             @Mixin Expected expected) {
         Properties properties = new Properties();
         try (Reader reader = Files.newBufferedReader(file)) {
             properties.load(reader);
         } catch (IOException | IllegalArgumentException unreadable) {
-            throw new StartFailure(file + " is no properties file in UTF-8 that can be read", unreadable);
+            throw new StartFailure(file + " is not a readable UTF-8 properties file", unreadable);
         }
         conclude(call(configuration -> configuration.read().compose(current -> {
             Map<String, Optional<String>> changes = new TreeMap<>();
@@ -227,7 +226,7 @@ public final class ConfigCommand implements Runnable {
     private void conclude(ChangeResult result) {
         switch (result) {
             case ChangeResult.Changed changed -> {
-                print("the configuration has version " + changed.version());
+                print("the configuration is at version " + changed.version());
                 changed.notes().forEach(this::print);
             }
             case ChangeResult.Refused refused -> StartFailure.unlessEmpty(refused.faults());

@@ -5,12 +5,12 @@ import picocli.CommandLine.Command;
 /** {@code bourse history}: has the commands that change the history. */
 @Command(
         name = "history",
-        description = "Imports files into the history, for queries in SQL.",
+        description = "Import historical data for SQL queries.",
         synopsisSubcommandLabel = "COMMAND",
         subcommands = HistoryImportCommand.class)
 public final class HistoryCommand implements Runnable {
     @Override
     public void run() {
-        throw new IllegalArgumentException("history needs the command import");
+        throw new IllegalArgumentException("history requires a subcommand: import");
     }
 }

@@ -28,10 +28,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "import",
         description = {
-            "Adds files of trades, quotes or bars to the tables ticks, quotes, splits and bars. They also"
-                    + " seed the previous close, indicators and usual volume of an external feed.",
-            "The rows replace those of an earlier import for the same symbol and time. Bourse may run meanwhile."
-                    + " The exit code is 3 if rows were dropped."
+            "Import trade, quote or bar files into the ticks, quotes, splits and bars tables. The data also" + " seeds the previous close, indicators and usual volume for an external feed.",
+            "Imported rows replace earlier imports for the same symbol and time. You can import while" + " Bourse is running. The exit code is 3 if rows were dropped."
         })
 final class HistoryImportCommand implements Callable<Integer> {
     private static final int NANOS_PER_MICRO = 1_000;
@@ -42,13 +40,13 @@ final class HistoryImportCommand implements Callable<Integer> {
     @Mixin
     private final InputFiles input = new InputFiles();
 
-    @Option(names = "--folder", paramLabel = "FOLDER", description = "Folder of the history (default: data/history).")
+    @Option(names = "--folder", paramLabel = "DIR", description = "History directory (default: data/history).")
     private Path folder = Path.of("data", "history");
 
     @Option(
             names = "--calendar",
             paramLabel = "CALENDAR",
-            description = "Trading calendar, which gives daily bars their hours (default: continuous).")
+            description = "Trading calendar, which sets the hours that a daily bar covers (default: continuous).")
     private String calendar = TradingCalendar.CONTINUOUS;
 
     @Override
@@ -85,11 +83,11 @@ final class HistoryImportCommand implements Callable<Integer> {
                 folder,
                 rejects);
         if (result.replaced() > 0) {
-            out.printf(Locale.ROOT, "replaced  %,d rows of earlier imports for the same times%n", result.replaced());
+            out.printf(Locale.ROOT, "replaced  %,d rows from earlier imports for the same times%n", result.replaced());
         }
         if (result.leftOut() > 0) {
             out.printf(
-                    Locale.ROOT, "left out  %,d rows, since the history has ticks of their times%n", result.leftOut());
+                    Locale.ROOT, "skipped   %,d rows, because the history already contains ticks for those times%n", result.leftOut());
         }
         if (result.leftOut() > 0 && result.ticks() == 0 && calendar.equals(TradingCalendar.CONTINUOUS)) {
             out.println(

@@ -41,11 +41,10 @@ import picocli.CommandLine.Unmatched;
 @Command(
         name = "inspect",
         exitCodeOnInvalidInput = 1,
-        customSynopsis = "bourse inspect --at=TIME [--archive=FOLDER] [OPTIONS] [--KEY=VALUE...]",
+        customSynopsis = "bourse inspect --at=TIME [--archive=DIR] [OPTIONS] [--KEY=VALUE...]",
         description = {
-            "Shows the exchange at a moment of its archive, or follows the archive.",
-            "It runs a separate process that only reads. Its page is at port 8180, and it takes --web.port and other"
-                    + " settings of 'run'."
+            "Inspect the exchange at a point in time, or follow its archive.",
+            "Starts a separate read-only process with a web UI on port 8180. Accepts --web.port and other" + " settings of 'run'."
         })
 public final class InspectCommand implements Callable<Integer>, RunsGroups {
     /**
@@ -62,40 +61,40 @@ public final class InspectCommand implements Callable<Integer>, RunsGroups {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "A time with its zone, such as 2026-12-22T14:30:05.123456Z, or microseconds since 1970.")
+            description = "Timestamp with a time zone, such as 2026-12-22T14:30:05.123456Z, or microseconds since 1970.")
     private @Nullable String at;
 
     @Option(
             names = "--sequence",
             paramLabel = "N",
-            description = "In place of --at: after the change with this sequence, as trades and books have it.")
+            description = "Instead of --at, stop just after this sequence number, as reported in trades and order books.")
     private @Nullable Long sequence;
 
     @Option(
             names = "--order",
             paramLabel = "ID",
-            description = "In place of --at: directly before the first trade of this order.")
+            description = "Instead of --at, stop just before this order's first trade.")
     private @Nullable Long order;
 
-    @Option(names = "--follow", description = "In place of --at: the present, as far as the node has archived it.")
+    @Option(names = "--follow", description = "Instead of --at, follow the archive as the node updates it.")
     private boolean follow;
 
     @Option(
             names = "--archive",
-            paramLabel = "FOLDER",
-            description = "An archive of the journal, or a backup (default: exchange.archive).")
+            paramLabel = "DIR",
+            description = "Journal archive or backup (default: exchange.archive).")
     private @Nullable Path archive;
 
     @Option(
             names = "--history",
             paramLabel = "TIME",
-            description = "Trades, candles and analysis begin this long before the moment (default: 1h).")
+            description = "How much history to load for trades, bars and signals (default: 1h).")
     private String history = "1h";
 
     @Option(
             names = "--to",
-            paramLabel = "FOLDER",
-            description = "A new folder for candles and logs (default: a temporary one).")
+            paramLabel = "DIR",
+            description = "New directory for bars and logs (default: a temporary directory).")
     private @Nullable Path to;
 
     @Unmatched
@@ -140,14 +139,14 @@ public final class InspectCommand implements Callable<Integer>, RunsGroups {
         Instant time = at == null ? now : PointInTimeOption.time(own, at, now);
         Path folder = archive(own, Settings.of(sources).text("exchange.archive", ""));
         if (Stream.of(at, sequence, order).filter(Objects::nonNull).count() + (follow ? 1 : 0) != 1) {
-            own.fault("at", "is needed, or one of --sequence, --order and --follow in its place");
+            own.fault("at", "is required unless you specify --sequence, --order or --follow");
         }
         long number = Objects.requireNonNullElse(sequence, Objects.requireNonNullElse(order, 1L));
         if (number < 1) {
             own.fault(sequence == null ? "order" : "sequence", "must be 1 or more, but is " + number);
         }
         if (to != null && Files.exists(to)) {
-            own.fault("to", "'" + to + "' exists already, name a new folder");
+            own.fault("to", "'" + to + "' already exists, specify a new directory");
         }
         ISOLATION.keySet().stream()
                 .filter(sources.arguments()::containsKey)
@@ -168,11 +167,11 @@ public final class InspectCommand implements Callable<Integer>, RunsGroups {
     private Path archive(Settings own, String configured) throws IOException {
         Path folder = Objects.requireNonNullElse(archive, Path.of(configured));
         if (folder.toString().isEmpty()) {
-            own.fault("archive", "is not set, name the folder of a node's archive (exchange.archive)");
+            own.fault("archive", "is not set, specify a node's archive directory (exchange.archive)");
         } else if (!Files.exists(folder)) {
             own.fault(
                     "archive",
-                    "'" + folder + "' is not a folder, name the folder of a node's archive, or a copy of it");
+                    "'" + folder + "' is not a directory, specify a node's archive directory, or a copy of it");
         }
         Path journal = Backup.exists(folder) ? Backup.open(folder).archive() : folder;
         archive = journal;

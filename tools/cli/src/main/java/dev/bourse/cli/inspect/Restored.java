@@ -28,6 +28,6 @@ record Restored(FollowedOutputs.Source exchange, String shown) {
     /** The exchange of an archive that still grows. */
     static Restored present(Path archive, Duration history, Instant now) throws IOException {
         long begin = ChronoUnit.MICROS.between(Instant.EPOCH, now.minus(history));
-        return new Restored(new FollowedArchive(archive, begin), "Copy of the exchange, follows " + archive);
+        return new Restored(new FollowedArchive(archive, begin), "Copy of the exchange, following " + archive);
     }
 }

@@ -76,12 +76,12 @@ final class RestoredGroup implements Group {
         node.telemetry()
                 .gauge(
                         "archive.lag.seconds",
-                        "Age of the newest command or heartbeat that was read from a followed archive",
+                        "Age of the latest command or heartbeat read from the followed archive",
                         () -> node.clock().millis() / 1e3 - followed.time() / 1e6);
         node.telemetry()
                 .gauge(
                         "archive.commands",
-                        "Number of the last command that was read from a followed archive",
+                        "Number of the last command read from the followed archive",
                         followed::commandNumber);
     }
 

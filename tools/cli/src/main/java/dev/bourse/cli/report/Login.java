@@ -44,7 +44,7 @@ record Login(String user, Map<String, String> environment, Path folder) {
     private String ask(String what, String variable) throws IOException {
         return Optional.ofNullable(System.console())
                 .filter(Console::isTerminal)
-                .map(console -> console.readPassword("The %s of %s: ", what, user))
+                .map(console -> console.readPassword("Enter the %s for %s: ", what, user))
                 .map(String::new)
                 .orElseThrow(() -> new IOException(
                         "there is no " + what + " for " + user + ", set " + variable + " or BOURSE_TOKEN"));

@@ -77,8 +77,7 @@ final class ReportClient {
             status = connection.getResponseCode();
         } catch (IOException unreachable) {
             throw new IOException(
-                    "no answer from " + address + " (" + unreachable.getMessage()
-                            + "); --url=URL names another address",
+                    "no response from " + address + " (" + unreachable.getMessage() + "); use --url=URL for a different address",
                     unreachable);
         }
         try (InputStream in = status < 400 ? connection.getInputStream() : connection.getErrorStream()) {
@@ -98,7 +97,7 @@ final class ReportClient {
                     ? new CodeRequiredException(detail)
                     : new IOException(detail);
         } catch (DecodeException noJson) {
-            return new IOException("the server answered with status " + status);
+            return new IOException("the server responded with status " + status);
         }
     }
 

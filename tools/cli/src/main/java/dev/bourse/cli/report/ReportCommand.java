@@ -21,22 +21,20 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "report",
         exitCodeOnInvalidInput = 1,
-        description = "Prints a report of the exchange.",
+        description = "Print an exchange report.",
         footer = {
             "",
             "  trades          executions, newest first",
             "  orders          orders, newest first",
             "  tax             realised gains",
-            "  journal         round trips, and as JSON the equity curve",
-            "  settlement      net amounts of a trading day",
+            "  journal         round trips, plus the equity curve in JSON format",
+            "  settlement      net amounts for a trading day",
             "  customers       turnover and fees by customer and firm",
             "  execution       prices compared with the market",
-            "  compliance      trading that an auditor should look at",
+            "  compliance      trading activity flagged for review",
             "  reconciliation  differences between exchange, ledger and reports",
             "",
-            "The password is BOURSE_PASSWORD, or that of the first operator in .bourse/gateway, or is asked for. The"
-                    + " code of a second factor is BOURSE_CODE, or is asked for. If BOURSE_TOKEN has an access token,"
-                    + " no login is needed."
+            "The password is read from BOURSE_PASSWORD or, for the first operator, from .bourse/gateway." + " The 2FA code is read from BOURSE_CODE. You are prompted for anything that is missing. To skip" + " the login, set BOURSE_TOKEN to an access token."
         })
 public final class ReportCommand implements Callable<Integer> {
     private final Map<String, String> environment;
@@ -60,43 +58,43 @@ public final class ReportCommand implements Callable<Integer> {
 
     /** The parameters of the REST API, under its names. The server refuses those that a report does not have. */
     static final class Query {
-        @Option(names = "--account", paramLabel = "ID", description = "Only this account.")
+        @Option(names = "--account", paramLabel = "ID", description = "Filter by account.")
         @Nullable
         String account;
 
-        @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Only this instrument.")
+        @Option(names = "--symbol", paramLabel = "SYMBOL", description = "Filter by instrument.")
         @Nullable
         String symbol;
 
-        @Option(names = "--startTime", paramLabel = "TIME", description = "Only from this time on.")
+        @Option(names = "--startTime", paramLabel = "TIME", description = "Start of the time range.")
         @Nullable
         String startTime;
 
-        @Option(names = "--endTime", paramLabel = "TIME", description = "Only up to this time.")
+        @Option(names = "--endTime", paramLabel = "TIME", description = "End of the time range.")
         @Nullable
         String endTime;
 
-        @Option(names = "--limit", paramLabel = "N", description = "At most this number of rows.")
+        @Option(names = "--limit", paramLabel = "N", description = "Maximum number of rows.")
         @Nullable
         String limit;
 
-        @Option(names = "--after", paramLabel = "NEXT", description = "The page after the one that ended with NEXT.")
+        @Option(names = "--after", paramLabel = "NEXT", description = "Pagination cursor from the previous page.")
         @Nullable
         String after;
 
-        @Option(names = "--date", paramLabel = "YYYY-MM-DD", description = "The trading day of settlement.")
+        @Option(names = "--date", paramLabel = "YYYY-MM-DD", description = "Trading day for the settlement report.")
         @Nullable
         String date;
 
-        @Option(names = "--check", paramLabel = "CHECK", description = "Only this check of compliance.")
+        @Option(names = "--check", paramLabel = "CHECK", description = "Filter the compliance report by check.")
         @Nullable
         String check;
 
-        @Option(names = "--all", description = "Lets reconciliation list equal balances, too.")
+        @Option(names = "--all", description = "Include matching balances in the reconciliation report.")
         @Nullable
         Boolean all;
 
-        @Option(names = "--format", paramLabel = "csv|json", description = "The format (default: csv).")
+        @Option(names = "--format", paramLabel = "csv|json", description = "Output format (default: csv).")
         String format = "csv";
     }
 
@@ -109,10 +107,10 @@ public final class ReportCommand implements Callable<Integer> {
     @Mixin(name = "query")
     final Query query = new Query();
 
-    @Option(names = "--url", paramLabel = "URL", description = "Address of the API (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--url", paramLabel = "URL", description = "API base URL (default: ${DEFAULT-VALUE}).")
     private String url = "http://localhost:8080";
 
-    @Option(names = "--user", paramLabel = "NAME", description = "The user to log in (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--user", paramLabel = "NAME", description = "User to log in as (default: ${DEFAULT-VALUE}).")
     private String user = "operator";
 
     ReportCommand() {

@@ -27,29 +27,29 @@ public final class CrowdOptions {
     @Option(
             names = "--seed",
             paramLabel = "NUMBER",
-            description = "Decides all chance in the simulated market (default: a random one, which is printed).")
+            description = "Random seed for the simulated market (default: chosen at random and printed).")
     private @Nullable Long seed;
 
     @Option(
             names = "--scenario",
             paramLabel = "FILE",
-            description = "Instruments, crowd and events in YAML (default: the 100 stocks of bourse run).")
+            description = "YAML file that defines the instruments, simulated traders and events (default: the 100" + " stocks of bourse run).")
     private @Nullable Path file;
 
-    @Option(names = "--days", paramLabel = "DAYS", description = "Trading days of the crowd (default: 1).")
+    @Option(names = "--days", paramLabel = "DAYS", description = "Number of trading days to simulate (default: 1).")
     private @Nullable Integer days;
 
     @Option(
             names = "--start",
             paramLabel = "DATE",
-            description = "First date of the crowd (default: " + USUAL_START + ").")
+            description = "First date to simulate (default: " + USUAL_START + ").")
     private @Nullable String start;
 
     @Option(
             names = "--symbols",
             paramLabel = "SYMBOL",
             split = ",",
-            description = "Only these instruments, which is faster (default: all).")
+            description = "Simulate only these instruments, which is faster (default: all).")
     private List<String> symbols = List.of();
 
     private final long drawnSeed = new SecureRandom().nextLong(Long.MAX_VALUE);

@@ -36,8 +36,8 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "simulate",
         description = {
-            "Simulates days of a market in seconds.",
-            "It writes trades.csv, news.csv, facts.csv and report.txt. The same seed gives the same files."
+            "Simulate days of trading in seconds.",
+            "Writes trades.csv, news.csv, facts.csv and report.txt. The same seed produces the same files."
         })
 public final class SimulateCommand implements Callable<Integer> {
     private static final String REPORT = "report.txt";
@@ -45,7 +45,7 @@ public final class SimulateCommand implements Callable<Integer> {
     @Spec
     private @Nullable CommandSpec spec;
 
-    @Option(names = "--out", paramLabel = "DIR", description = "Folder of the output files (default: result).")
+    @Option(names = "--out", paramLabel = "DIR", description = "Output directory (default: result).")
     private Path directory = Path.of("result");
 
     @Option(
@@ -77,7 +77,7 @@ public final class SimulateCommand implements Callable<Integer> {
                 .filter(event -> event.begin(calendar, exchange.now()) > end)
                 .count();
         if (later > 0) {
-            report.add(line("Not played", later + " of the scenario's events, which need more --days"));
+            report.add(line("Not reached", later + " of the scenario's events, which need more --days"));
         }
         run(exchange, calendar, end, report, List::of);
         return 0;
@@ -144,7 +144,7 @@ public final class SimulateCommand implements Callable<Integer> {
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         report.forEach(out::println);
-        out.printf("%nThis report is in %s, and the tables beside it.%n", directory.resolve(REPORT));
+        out.printf("%nThis report is in %s, and the tables are in the same directory.%n", directory.resolve(REPORT));
     }
 
     private static void describe(String symbol, InstrumentFacts facts, List<String> report) {

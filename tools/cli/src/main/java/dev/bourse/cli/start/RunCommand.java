@@ -35,38 +35,36 @@ import picocli.CommandLine.Unmatched;
             "       bourse run --replay=FILE... [--symbols=LIST] [--speed=FACTOR]"
         },
         description = {
-            "Runs everything in one process: an exchange with simulated traders, and its analysis.",
-            "With --market FILE it runs a real market with the assets, instruments, fees and calendar of that file,"
-                    + " and nothing simulated.",
-            "With --data.feed=coinbase:BTC-USD it analyses markets of coinbase, binance or kraken. Put + between"
-                    + " several symbols. The exit code is 1 if it cannot start, and 3 if the exchange cannot continue."
+            "Run an exchange, simulated traders and the signal pipeline in one process.",
+            "Use --market FILE to run a real market, with the assets, instruments, fees and calendar in" + " that file and no simulation.",
+            "Use --data.feed=coinbase:BTC-USD to analyse live data from coinbase, binance or kraken." + " Separate multiple symbols with +. The exit code is 1 if startup fails, and 3 after a fatal" + " exchange error."
         })
 public final class RunCommand implements Callable<Integer>, RunsGroups {
     private static final BigDecimal MAX_SPEED = BigDecimal.valueOf(1_000);
 
-    @Option(names = "--feed", paramLabel = "FILE", description = "Analyses the ticks of this file or folder.")
+    @Option(names = "--feed", paramLabel = "FILE", description = "Analyse the ticks in this file or directory.")
     private @Nullable Path feed;
 
     @Option(
             names = "--replay",
             paramLabel = "FILE",
             arity = "1..*",
-            description = "Plays a recording of orders or levels into the exchange, in place of the simulated traders.")
+            description = "Replay an order book recording into the exchange instead of running simulated traders.")
     private List<Path> replay = new ArrayList<>();
 
-    @Option(names = "--scenario", paramLabel = "FILE", description = "Sets the stocks, the crowd and its events.")
+    @Option(names = "--scenario", paramLabel = "FILE", description = "Scenario file that defines the stocks, simulated traders and events.")
     private @Nullable Path scenario;
 
-    @Option(names = "--seed", paramLabel = "NUMBER", description = "Seed of the crowd. Default: 0, for a secret one.")
+    @Option(names = "--seed", paramLabel = "NUMBER", description = "Random seed for the simulated traders (default: 0, which picks a secret seed).")
     private @Nullable Long seed;
 
-    @Option(names = "--symbols", paramLabel = "LIST", description = "Trades only these instruments, such as A,B.")
+    @Option(names = "--symbols", paramLabel = "LIST", description = "Trade only these instruments, such as A,B.")
     private @Nullable String symbols;
 
     @Option(
             names = "--speed",
             paramLabel = "FACTOR",
-            description = "Speed of the crowd or the recording, from 0.01 to 1000. Default: 1.")
+            description = "Simulation or replay speed, from 0.01 to 1000 (default: 1).")
     private @Nullable BigDecimal speed;
 
     @Unmatched
@@ -76,7 +74,7 @@ public final class RunCommand implements Callable<Integer>, RunsGroups {
     public Integer call() throws IOException {
         if (feed != null) {
             if (!Files.isReadable(feed)) {
-                throw new StartFailure("the feed '" + feed + "' is no file that can be read, check its name");
+                throw new StartFailure("the feed '" + feed + "' is not a readable file, check the path");
             }
             settings.add("--data.feed=" + feed.toRealPath());
         }
@@ -92,7 +90,7 @@ public final class RunCommand implements Callable<Integer>, RunsGroups {
     /** The options of the simulation are short names of its settings. */
     private void addParticipants() {
         if (replay.stream().anyMatch(path -> path.toString().contains(","))) {
-            throw new StartFailure("--replay: " + replay + " has a name with a comma, rename it or give its folder");
+            throw new StartFailure("--replay: " + replay + " has a comma in its name, rename it or pass its directory");
         }
         if (!replay.isEmpty()) {
             add(ParticipantsOptions.REPLAY, replay.stream().map(Path::toString).collect(Collectors.joining(",")));

@@ -25,8 +25,8 @@ import picocli.CommandLine.Unmatched;
         subcommands = {SuperviseCommand.class, SuperviseCommand.Demo.class},
         customSynopsis = {"bourse start GROUP [--node=N] [--KEY=VALUE...]", "       bourse start all|demo [OPTIONS]"},
         description = {
-            "Runs one group as a process of its own, or a cluster of such processes.",
-            "'./bourse start GROUP --help' lists the settings of a group."
+            "Run one verticle group as a separate process, or start a local cluster.",
+            "See './bourse start GROUP --help' for a group's settings."
         })
 public final class StartCommand implements Callable<Integer>, RunsGroups {
     private static final int NODES = 3;
@@ -39,7 +39,7 @@ public final class StartCommand implements Callable<Integer>, RunsGroups {
     @Option(
             names = "--node",
             paramLabel = "N",
-            description = "Runs node 0, 1 or 2 of an exchange with three nodes on this machine.")
+            description = "Run node 0, 1 or 2 of a three-node exchange on this machine.")
     private @Nullable Integer node;
 
     @Unmatched
@@ -48,8 +48,7 @@ public final class StartCommand implements Callable<Integer>, RunsGroups {
     @Override
     public Integer call() {
         if (group == null) {
-            throw new StartFailure("start needs a group after it: all, demo, "
-                    + Stream.of(GroupName.values()).map(String::valueOf).collect(Collectors.joining(", ")));
+            throw new StartFailure("start requires a group: all, demo, " + Stream.of(GroupName.values()).map(String::valueOf).collect(Collectors.joining(", ")));
         }
         if (node != null) {
             addSettingsOfNode(node);
@@ -62,8 +61,7 @@ public final class StartCommand implements Callable<Integer>, RunsGroups {
             throw new StartFailure("--node is not allowed for " + group + ", only the exchange has nodes");
         }
         if (number < 0 || number >= NODES) {
-            throw new StartFailure("'" + number
-                    + "' is not a node, there are 0, 1 and 2 (or use --exchange.node and --exchange.members)");
+            throw new StartFailure("'" + number + "' is not a node, expected 0, 1 or 2 (or use --exchange.node and --exchange.members)");
         }
         settings.addAll(List.of("--exchange.node=" + number, "--exchange.members=" + NODES));
         if (settings.stream().noneMatch(setting -> setting.startsWith("--management.port"))) {

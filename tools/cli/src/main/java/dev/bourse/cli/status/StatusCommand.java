@@ -23,7 +23,7 @@ import picocli.CommandLine.Spec;
         name = "status",
         exitCodeOnInvalidInput = 1,
         description = {
-            "Shows the members, partition owners, lag, replay logs and failovers of a cluster.",
+            "Show cluster members, partition owners, lag, replay logs and failovers.",
             "The exit code is 1 if no process responds."
         })
 public final class StatusCommand implements Runnable {
@@ -38,16 +38,16 @@ public final class StatusCommand implements Runnable {
     @Option(
             names = "--port",
             paramLabel = "PORT",
-            description = "Management port of any process (default: the first that responds of 9080 to 9087).")
+            description = "Management port of any process (default: the first port from 9080 to 9087 that responds).")
     private List<Integer> ports = DEFAULT_PORTS;
 
     @Option(names = "--host", paramLabel = "HOST", description = "Address of the process (default: ${DEFAULT-VALUE}).")
     private String host = "127.0.0.1";
 
-    @Option(names = "--partitions", description = "Also prints each partition.")
+    @Option(names = "--partitions", description = "List individual partitions.")
     private boolean partitions;
 
-    @Option(names = "--json", description = "Prints the response as JSON.")
+    @Option(names = "--json", description = "Print the response as JSON.")
     private boolean json;
 
     @Override
@@ -55,9 +55,7 @@ public final class StatusCommand implements Runnable {
         JsonObject cluster = ports.stream()
                 .flatMap(port -> clusterAt(host, port).stream())
                 .findFirst()
-                .orElseThrow(() -> new StartFailure("no process of Bourse responds at " + host + ", port "
-                        + ports.stream().map(String::valueOf).collect(Collectors.joining(", "))
-                        + ". Start one, or set its management port with --port=PORT"));
+                .orElseThrow(() -> new StartFailure("no Bourse process is responding at " + host + ", port " + ports.stream().map(String::valueOf).collect(Collectors.joining(", ")) + ". Start one, or set its management port with --port=PORT"));
         (json ? List.of(cluster.encodePrettily()) : StatusTables.of(cluster, partitions))
                 .forEach(Objects.requireNonNull(spec).commandLine().getOut()::println);
     }

@@ -42,7 +42,7 @@ public final class PythonPackage implements AutoCloseable {
     /** Starts a strategy. It shares the output streams of this process, and ends when this process does. */
     Process start(Path file, List<String> arguments) throws IOException {
         if (!Files.isRegularFile(file)) {
-            throw new IllegalArgumentException(file + " is no file with a strategy, check its name");
+            throw new IllegalArgumentException(file + " is not a strategy file, check the path");
         }
         List<String> command = new ArrayList<>(List.of(interpreter, "-u", "-m", NAME, "--child"));
         command.addAll(arguments);
@@ -57,7 +57,7 @@ public final class PythonPackage implements AutoCloseable {
             return ChildProcess.withoutLog(python);
         } catch (IOException missing) {
             throw new IOException(
-                    "--python: '" + interpreter + "' cannot be started, name Python 3.9 or newer", missing);
+                    "--python: '" + interpreter + "' cannot be started, specify Python 3.9 or newer", missing);
         }
     }
 

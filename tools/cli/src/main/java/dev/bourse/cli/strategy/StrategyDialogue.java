@@ -142,8 +142,7 @@ public final class StrategyDialogue implements BacktestTrader {
         }
         bars.add(symbol, start, prices);
         if (end > bars.end()) {
-            throw new IllegalArgumentException("bars: '" + request.bars().orElseThrow() + "' is not allowed, because"
-                    + " the bars of " + symbol + " in the file do not fit into them. Leave it empty to get those");
+            throw new IllegalArgumentException("bars: '" + request.bars().orElseThrow() + "' is not allowed, because that size cannot be built from the " + symbol + " bars in the file. Leave it empty to use the file's bars");
         }
     }
 
@@ -201,8 +200,7 @@ public final class StrategyDialogue implements BacktestTrader {
     private void tell(long now) {
         turnsAtOnce = now == told ? turnsAtOnce + 1 : 0;
         if (turnsAtOnce == MAX_TURNS_AT_ONCE) {
-            throw new IllegalArgumentException("the strategy has answered its own orders " + MAX_TURNS_AT_ONCE
-                    + " times while no time has passed. Look at on_order and on_fill, or set --latency");
+            throw new IllegalArgumentException("the strategy reacted to its own orders " + MAX_TURNS_AT_ONCE + " times without time advancing. Check on_order and on_fill for a loop, or set --latency");
         }
         told = now;
         wake = now < wake ? wake : Long.MAX_VALUE;
@@ -221,7 +219,7 @@ public final class StrategyDialogue implements BacktestTrader {
     public List<String> warnings() {
         Stream<String> unheard = request.events().stream()
                 .filter(kind -> !events.hasHad(kind))
-                .map(kind -> "on_" + kind + " was never called, since this market has had no such event.");
+                .map(kind -> "on_" + kind + " was never called, because the market produced no such event.");
         return Stream.concat(unheard, orders.warning().stream()).toList();
     }
 
@@ -267,7 +265,7 @@ public final class StrategyDialogue implements BacktestTrader {
             }
             case "finish" -> state = State.FINISHED;
             case "abandon" -> state = State.ABANDONED;
-            default -> throw new IllegalArgumentException("the strategy has sent the unknown command " + command);
+            default -> throw new IllegalArgumentException("the strategy sent the unknown command " + command);
         }
     }
 }

@@ -27,7 +27,7 @@ public final class StrategyLink implements AutoCloseable {
         private static final long serialVersionUID = 1;
 
         Broken(@Nullable IOException cause) {
-            super("the strategy has closed its socket", cause);
+            super("the strategy closed its socket", cause);
         }
     }
 
@@ -65,7 +65,7 @@ public final class StrategyLink implements AutoCloseable {
         for (byte next = nextByte(); next != '\n'; next = nextByte()) {
             if (length == LONGEST_LINE) {
                 throw new IllegalArgumentException(
-                        "the strategy has sent more than " + (LONGEST_LINE >> 20) + " MB at once");
+                        "the strategy sent more than " + (LONGEST_LINE >> 20) + " MB at once");
             }
             line = length < line.length ? line : Arrays.copyOf(line, 2 * length);
             line[length++] = next;

@@ -77,7 +77,7 @@ final class StrategyOrders {
     Optional<String> warning() {
         String hint = firstUnreadable.contains("quantity") ? ". --size-decimals allows fractions of a share." : ".";
         return Optional.of(
-                        "Orders and changes with an invalid field: " + unreadable + " (" + firstUnreadable + ")" + hint)
+                        "Orders and amendments with an invalid field: " + unreadable + " (" + firstUnreadable + ")" + hint)
                 .filter(text -> unreadable > 0);
     }
 

@@ -91,9 +91,8 @@ public final class StrategyProcess {
                 endsWithin(END_MILLIS);
                 throw new IOException(
                         hung
-                                ? file + " has not answered within " + limit.toSeconds() + " s (--timeout). The"
-                                        + " traceback above shows where it was"
-                                : file + " has ended before the market. Its message is above",
+                                ? file + " did not respond within " + limit.toSeconds() + " s (--timeout). The traceback above shows where it was stuck"
+                                : file + " exited before the backtest finished. See its output above",
                         broken);
             } finally {
                 process.destroyForcibly();

@@ -16,31 +16,31 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "trade",
         description = {
-            "Trades a strategy in Python at a running Bourse.",
-            "The account is that of the variables BOURSE_KEY and BOURSE_SECRET, or a new one with --demo."
+            "Run a Python strategy against a running Bourse exchange.",
+            "Set BOURSE_KEY and BOURSE_SECRET to your API credentials, or use --demo to create an account."
         })
 public final class TradeCommand implements Callable<Integer> {
     private static final long STOP_SECONDS = 30;
 
-    @Parameters(paramLabel = "FILE", description = "The file with the strategy.")
+    @Parameters(paramLabel = "FILE", description = "Python strategy file.")
     private Path file = Path.of("");
 
-    @Option(names = "--url", paramLabel = "URL", description = "Address of Bourse (default: http://localhost:8080).")
+    @Option(names = "--url", paramLabel = "URL", description = "Bourse URL (default: http://localhost:8080).")
     private String url = "http://localhost:8080";
 
-    @Option(names = "--demo", description = "Trades with a new demo account.")
+    @Option(names = "--demo", description = "Trade with a new demo account.")
     private boolean demo;
 
     @Option(
             names = "--symbols",
             paramLabel = "SYMBOL,...",
-            description = "Instruments to follow (default: those that the strategy names, or else all).")
+            description = "Instruments to subscribe to (default: the strategy's symbols, or all if it lists none).")
     private String symbols = "";
 
-    @Option(names = "--param", paramLabel = "NAME=VALUE", description = "A parameter of the strategy.")
+    @Option(names = "--param", paramLabel = "NAME=VALUE", description = "Strategy parameter.")
     private Map<String, String> parameters = Map.of();
 
-    @Option(names = "--python", paramLabel = "COMMAND", description = "The interpreter (default: python3).")
+    @Option(names = "--python", paramLabel = "COMMAND", description = "Python interpreter (default: python3).")
     private String interpreter = "python3";
 
     @Override

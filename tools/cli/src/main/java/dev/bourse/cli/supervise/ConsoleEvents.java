@@ -25,19 +25,18 @@ final class ConsoleEvents {
     }
 
     void starting(ClusterPlan plan) {
-        print("starting " + plan.members().size() + " processes with the logs "
-                + logs.toAbsolutePath().resolve("NAME.log"));
+        print("starting " + plan.members().size() + " processes, logging to " + logs.toAbsolutePath().resolve("NAME.log"));
     }
 
     void up(GroupProcess process, long millis) {
         print(process.name() + " is up after " + millis + " ms, process "
                 + process.process().pid() + ", management at "
                 + process.management().orElse("-")
-                + process.page().map(page -> ", page at " + page + "/").orElse(""));
+                + process.page().map(page -> ", web UI at " + page + "/").orElse(""));
     }
 
     void waiting(List<String> names) {
-        print("still waiting for " + String.join(", ", names) + ", whose logs say what for");
+        print("still waiting for " + String.join(", ", names) + ", see their logs for details");
     }
 
     void allUp(List<String> pages) {
@@ -46,7 +45,7 @@ final class ConsoleEvents {
     }
 
     void died(String name, int code, int deaths, long pauseMillis) {
-        print(name + " ended " + reason(code) + ", restarting in " + pauseMillis + " ms, recent failures: " + deaths);
+        print(name + " exited " + reason(code) + ", restarting in " + pauseMillis + " ms, recent failures: " + deaths);
     }
 
     void silent(String name) {
@@ -54,10 +53,7 @@ final class ConsoleEvents {
     }
 
     void failed(String name, int code, int deaths, String lastLine) {
-        print("stopping the cluster: " + name + " ended " + reason(code)
-                + (deaths > 1 ? ", recent failures: " + deaths : " during its start")
-                + ". Last output: " + lastLine + ". Log: "
-                + logs.toAbsolutePath().resolve(name + ".log"));
+        print("stopping the cluster: " + name + " exited " + reason(code) + (deaths > 1 ? ", recent failures: " + deaths : " during startup") + ". Last output: " + lastLine + ". Log: " + logs.toAbsolutePath().resolve(name + ".log"));
     }
 
     void cannotStart(String name, String why) {
@@ -69,16 +65,16 @@ final class ConsoleEvents {
     }
 
     void killed(String name) {
-        print(name + " did not end in time, killing it");
+        print(name + " did not exit in time, killing it");
     }
 
     void ended() {
-        print("all processes have ended");
+        print("all processes have exited");
     }
 
     private static String reason(int code) {
         // Shells report the end by a signal in this way.
-        return code > 128 ? "by signal " + (code - 128) : "with code " + code;
+        return code > 128 ? "on signal " + (code - 128) : "with code " + code;
     }
 
     void print(String what) {

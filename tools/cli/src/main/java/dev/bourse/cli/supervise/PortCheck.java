@@ -22,12 +22,10 @@ final class PortCheck {
         List<String> taken = new ArrayList<>();
         for (ClusterPlan.Member member : plan.members()) {
             if (isTaken(managementHost, member.managementPort())) {
-                taken.add("port " + member.managementPort() + " on " + managementHost + " (management of "
-                        + member.name() + ") is taken" + byProcess(managementHost, member.managementPort()));
+                taken.add("port " + member.managementPort() + " on " + managementHost + " (management port of " + member.name() + ") is in use" + byProcess(managementHost, member.managementPort()));
             }
             if (isTaken(webHost, member.webPort())) {
-                taken.add("port " + member.webPort() + " on " + webHost + " (the page of " + member.name()
-                        + ") is taken. End the process on this port, or choose others with --web.port=FIRST");
+                taken.add("port " + member.webPort() + " on " + webHost + " (web UI of " + member.name() + ") is in use. Stop the process on this port, or choose other ports with --web.port=FIRST");
             }
         }
         StartFailure.unlessEmpty(taken);
@@ -45,12 +43,10 @@ final class PortCheck {
     }
 
     private static String byProcess(String host, int port) {
-        String alternative = ", or choose others with --management.port=FIRST";
+        String alternative = ", or choose other ports with --management.port=FIRST";
         return StatusCommand.clusterAt(host, port)
                 .map(cluster -> cluster.getJsonObject("self"))
-                .map(process -> " by " + process.getString("name") + " of Bourse " + process.getString("version")
-                        + ", process " + process.getValue("process") + ", which is still running. End it with 'kill "
-                        + process.getValue("process") + "'" + alternative)
-                .orElse(". End the process on this port" + alternative);
+                .map(process -> " by " + process.getString("name") + " of Bourse " + process.getString("version") + ", process " + process.getValue("process") + ", which is still running. Stop it with 'kill " + process.getValue("process") + "'" + alternative)
+                .orElse(". Stop the process on this port" + alternative);
     }
 }

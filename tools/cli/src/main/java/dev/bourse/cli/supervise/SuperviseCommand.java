@@ -47,12 +47,8 @@ import picocli.CommandLine.Unmatched;
         name = "all",
         exitCodeOnInvalidInput = 1,
         description = {
-            "Runs a cluster of the analysis, and restarts processes that die.",
-            "Other options are settings. Those of one group are passed to its processes only, all others to every"
-                    + " process. management.port and web.port are the ports of the first process, and the others get"
-                    + " higher ones. The default of cluster.minimum is the majority of the processes. It starts a"
-                    + " Redis server in redis.folder, unless redis.url names another. The exit code is 1 if the"
-                    + " cluster cannot start, and 2 if a process has failed too often."
+            "Run a local signal pipeline cluster, and restart any process that crashes.",
+            "All other options are treated as settings. Group-specific settings are passed only to that" + " group's processes, and the rest to every process. management.port and web.port apply to the" + " first process, and the others use higher ports. cluster.minimum defaults to a majority of the" + " processes. Unless redis.url is set, an embedded Redis server is started in redis.folder. The" + " exit code is 1 if the cluster cannot start, and 2 if a process fails too often."
         })
 public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
     private static final int MAX_PROCESSES = 32;
@@ -79,29 +75,28 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
             description = "The groups to start (default: data,state,classification,web,history).")
     private List<String> chosen = ClusterPlan.GROUPS;
 
-    @Option(names = "--data", paramLabel = "N", description = "Processes of data (default: 2).")
+    @Option(names = "--data", paramLabel = "N", description = "Number of data processes (default: 2).")
     private int data = 2;
 
-    @Option(names = "--state", paramLabel = "N", description = "Processes of state (default: 2).")
+    @Option(names = "--state", paramLabel = "N", description = "Number of state processes (default: 2).")
     private int state = 2;
 
-    @Option(names = "--classification", paramLabel = "N", description = "Processes of classification (default: 2).")
+    @Option(names = "--classification", paramLabel = "N", description = "Number of classification processes (default: 2).")
     private int classification = 2;
 
-    @Option(names = "--web", paramLabel = "N", description = "Processes of web (default: 2).")
+    @Option(names = "--web", paramLabel = "N", description = "Number of web processes (default: 2).")
     private int web = 2;
 
-    @Option(names = "--history", paramLabel = "N", description = "Processes of history, 0 or 1 (default: 1).")
+    @Option(names = "--history", paramLabel = "N", description = "Number of history processes, 0 or 1 (default: 1).")
     private int history = 1;
 
     @Option(
             names = "--trading",
             description =
-                    "Adds an exchange of three nodes, its services, PostgreSQL and simulated traders. With --market"
-                            + " FILE, it adds a real market instead.")
+                    "Add a three-node exchange, its services, PostgreSQL and simulated traders. With" + " --market FILE, add a real market instead.")
     boolean trading;
 
-    @Option(names = "--logs", paramLabel = "FOLDER", description = "Folder of the logs (default: logs/cluster).")
+    @Option(names = "--logs", paramLabel = "DIR", description = "Log directory (default: logs/cluster).")
     private Path logs = Path.of("logs", "cluster");
 
     @Unmatched
@@ -115,8 +110,8 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
             name = "demo",
             exitCodeOnInvalidInput = 1,
             description = {
-                "Runs such a cluster with an exchange, whose processes you can kill on the page.",
-                "It is 'start all --trading --node.killable', and has the same options."
+                "Run a local cluster with an exchange, whose processes you can kill from the web UI.",
+                "Equivalent to 'start all --trading --node.killable', and accepts the same options."
             })
     public static final class Demo extends SuperviseCommand {
         private static final int ENOUGH_PROCESSORS = 8;
@@ -142,7 +137,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
                 command.root().commandLine().getParseResult().originalArgs().get(1);
         if (!second.equals(command.name())) {
             throw new StartFailure(
-                    "'" + SecretMask.text(second) + "' is not allowed before " + command.name() + ", give it after it");
+                    "'" + SecretMask.text(second) + "' is not allowed before " + command.name() + ", move it after the subcommand");
         }
         SettingSources sources = SettingSources.read(arguments, System.getenv());
         Settings settings = Settings.of(sources);
@@ -241,7 +236,7 @@ public sealed class SuperviseCommand implements Callable<Integer>, RunsGroups {
                         "--groups",
                         "must be one of " + String.join(", ", ClusterPlan.GROUPS) + ", but is '" + group + "'"));
         if (counts.values().stream().allMatch(count -> count == 0)) {
-            settings.fault("--groups", "have no process, at least one is required");
+            settings.fault("--groups", "must include at least one process");
         }
         if (trading) {
             counts.putAll(Map.of(

@@ -247,7 +247,7 @@ public final class VertxCluster extends HazelcastClusterManager {
 
     private void later(Throwable failure) {
         if (isActive() && hazelcast.getLifecycleService().isRunning()) {
-            LOG.warn("cannot clean up the addresses of the event bus, retrying", failure);
+            LOG.warn("cannot clean up the event bus addresses, retrying", failure);
             cleanUpLater();
         }
     }

@@ -275,7 +275,7 @@ public final class GroupOwnership {
                 busy.add(partition);
                 returnLease(partition, lease.epoch())
                         .onFailure(failure ->
-                                LOG.warn("{}: cannot return the lease of partition {}", group, partition, failure))
+                                LOG.warn("{}: cannot release the lease on partition {}", group, partition, failure))
                         .onComplete(done -> finished(partition, true));
             }
         });
@@ -291,8 +291,7 @@ public final class GroupOwnership {
                     return returnLease(partition, epoch);
                 })
                 .onFailure(failure -> LOG.warn(
-                        "{}: cannot return the lease of partition {}, another process can acquire it after this one has"
-                                + " ended",
+                        "{}: cannot release the lease on partition {}, another process can acquire it after" + " this one exits",
                         group,
                         partition,
                         failure))
@@ -346,7 +345,7 @@ public final class GroupOwnership {
         changes.computeIfAbsent(
                         what,
                         kind -> telemetry.counter(
-                                "lease.changes", "Changes of partition leases", "group", group, "change", kind))
+                                "lease.changes", "Partition lease changes", "group", group, "change", kind))
                 .increment();
     }
 

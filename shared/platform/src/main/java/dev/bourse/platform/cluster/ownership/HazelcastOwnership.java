@@ -141,7 +141,7 @@ public final class HazelcastOwnership implements Ownership {
         }
         GroupOwnership share = new GroupOwnership(group, owner, view, () -> participantsOf(group), clock, telemetry);
         if (groups.putIfAbsent(group, share) != null) {
-            throw new IllegalStateException("group: '" + group + "' is registered already");
+            throw new IllegalStateException("group: '" + group + "' is already registered");
         }
         registered.add(group);
         return ClusterRetry.call(
@@ -302,6 +302,6 @@ public final class HazelcastOwnership implements Ownership {
                     checkAll();
                 })
                 .onFailure(failure ->
-                        LOG.error("cannot load leases and participants after a merge of the cluster", failure));
+                        LOG.error("cannot load leases and participants after a cluster merge", failure));
     }
 }

@@ -193,7 +193,7 @@ public final class DiskMap implements MapStore<Object, Object> {
                 entries.put(key, value);
             }
         } catch (IOException | ClassNotFoundException unreadable) {
-            throw new IllegalArgumentException("a map of the analysis cannot be read", unreadable);
+            throw new IllegalArgumentException("cannot read a stored signal pipeline map", unreadable);
         }
     }
 }

@@ -85,7 +85,7 @@ public final class HazelcastInstruments implements InstrumentRegistry {
             if (event.getState() == LifecycleEvent.LifecycleState.MERGED) {
                 mirror.reload()
                         .onFailure(failure ->
-                                LOG.error("cannot load the instruments after a merge of the cluster", failure));
+                                LOG.error("cannot load the instruments after a cluster merge", failure));
             }
         });
         return mirror.start().compose(loaded -> follower.settled());
@@ -257,7 +257,7 @@ public final class HazelcastInstruments implements InstrumentRegistry {
         } catch (IllegalMonitorStateException
                 | IndeterminateOperationStateException
                 | SplitBrainProtectionException released) {
-            LOG.debug("cannot release the lock of the instruments {} times, it will expire", max, released);
+            LOG.debug("failed to release the instrument lock after {} attempts, leaving it to expire", max, released);
         }
     }
 

@@ -89,7 +89,7 @@ final class CopiedReplayLog implements ReplayLog {
     @Override
     public Future<AppendResult> append(int partition, long epoch, List<LogEntry> entries, Optional<LogMark> mark) {
         if (!mapsCopied.getAsBoolean()) {
-            return Future.failedFuture(new IOException("the instruments are not on the disk yet"));
+            return Future.failedFuture(new IOException("the instruments are not on disk yet"));
         }
         Written known = written.get(partition);
         Future<Written> file = known != null && known.epoch == epoch

@@ -36,7 +36,7 @@ record ConfigurationCopy(Path file) {
         try {
             PrivateFiles.replace(file, json.encodePrettily());
         } catch (IOException | RuntimeException failed) {
-            LOG.warn("cannot write the copy of the configuration to {}: {}", file, failed.toString());
+            LOG.warn("cannot write the configuration copy to {}: {}", file, failed.toString());
         }
     }
 }

@@ -175,7 +175,7 @@ public final class ConfigurationService {
             Map<String, Optional<String>> changes, Author author, OptionalLong expected, int tries) {
         return tries > 0
                 ? change(changes, author, expected, tries - 1)
-                : Future.failedFuture("the configuration changes all the time, try again");
+                : Future.failedFuture("too many concurrent configuration changes, try again");
     }
 
     /** Removes the changes that need no review: unknown keys, and those that must be local. Returns their faults. */
@@ -195,7 +195,7 @@ public final class ConfigurationService {
             return value.map(given -> key + " is not known"
                     + Spelling.nearest(key, Setting.keys())
                             .map(nearest -> ", did you mean " + nearest + "?")
-                            .orElse(", docs/reference/settings.md lists the settings"));
+                            .orElse(", see docs/reference/settings.md"));
         }
         return value.flatMap(text -> SharedSettings.refusal(key, text));
     }
@@ -216,8 +216,7 @@ public final class ConfigurationService {
         changed.stream()
                 .filter(key -> set.contains(key) && !known.contains(key))
                 .sorted()
-                .forEach(key -> faults.add(key + " cannot be checked, because no running process reads it,"
-                        + " start one, or use './bourse config set'"));
+                .forEach(key -> faults.add(key + " cannot be validated, because no running process reads it. Start one, or use" + " './bourse config set'"));
         return List.copyOf(faults);
     }
 
@@ -232,7 +231,7 @@ public final class ConfigurationService {
                 read |= review.known().contains(key);
                 if (own != null) {
                     notes.add(
-                            key + " does not change in " + answer.process() + ", which has its own value from " + own);
+                            key + " does not change in " + answer.process() + ", which overrides it with a value from " + own);
                 } else if (review.known().contains(key) && !review.live().contains(key)) {
                     later.add(answer.process());
                 }

@@ -149,7 +149,7 @@ public final class ProcessConfiguration {
             JsonObject request = new JsonObject(message.get(2).toString());
             context.executeBlocking(() -> live.review(Reviews.configuration(request), Reviews.changed(request), check))
                     .compose(review -> redis.batch(Reviews.answer(request, process, review)))
-                    .onFailure(failed -> LOG.warn("cannot answer a review of the configuration", failed));
+                    .onFailure(failed -> LOG.warn("cannot respond to a configuration review", failed));
         }
     }
 
@@ -177,9 +177,8 @@ public final class ProcessConfiguration {
         if (!start.isDone()) {
             Configuration last = copy.read().orElse(Configuration.EMPTY);
             source = last.version() > 0
-                    ? copy.file() + ", because Redis at " + address + " does not answer"
-                    : "local settings only, because Redis at " + address + " does not answer and there is no copy in "
-                            + copy.file();
+                    ? copy.file() + ", because Redis at " + address + " is not responding"
+                    : "local settings only, because Redis at " + address + " is not responding and there is no copy in " + copy.file();
             newest = last;
             applied = last;
             start.complete(last);
@@ -198,7 +197,7 @@ public final class ProcessConfiguration {
         List<String> faults = review.faults().isEmpty() ? live.apply(next.values()) : review.faults();
         if (!faults.isEmpty()) {
             LOG.error(
-                    "version {} of the configuration is not valid here, keeping version {}: {}",
+                    "configuration version {} is invalid for this process, keeping version {}: {}",
                     next.version(),
                     before.version(),
                     String.join("; ", faults));
@@ -209,7 +208,7 @@ public final class ProcessConfiguration {
         later.removeAll(review.live());
         later.removeAll(review.overridden().keySet());
         LOG.info(
-                "using version {} of the configuration, changed: {}{}",
+                "using configuration version {}, changed: {}{}",
                 next.version(),
                 new TreeSet<>(review.live()),
                 later.isEmpty() ? "" : ", takes effect at the next start: " + later);
@@ -221,7 +220,7 @@ public final class ProcessConfiguration {
             if (keys.contains(key) && Setting.keys().contains(key)) {
                 SharedSettings.refusal(key, value)
                         .ifPresent(reason -> LOG.error(
-                                "refusing a value in version {} of the configuration: {}",
+                                "rejecting a value in configuration version {}: {}",
                                 configuration.version(),
                                 reason));
             }

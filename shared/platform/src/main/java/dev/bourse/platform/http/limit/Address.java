@@ -26,7 +26,7 @@ public final class Address {
     /** An address of 4 or 16 bytes. An IPv4 address that is mapped to IPv6 becomes an IPv4 address. */
     public static Address of(byte[] bytes) {
         if (bytes.length != V4_BYTES && bytes.length != V6_BYTES) {
-            throw new IllegalArgumentException("an address has 4 or 16 bytes, not " + bytes.length);
+            throw new IllegalArgumentException("an address must have 4 or 16 bytes, not " + bytes.length);
         }
         return new Address(isMapped(bytes) ? Arrays.copyOfRange(bytes, 12, V6_BYTES) : bytes.clone());
     }

@@ -34,7 +34,7 @@ public final class FairPool {
         public Shares {
             if (total < 1 || ofAddress < 1 || ofUser < 1) {
                 throw new IllegalArgumentException(
-                        "shares are 1 or more, not " + total + ", " + ofAddress + " and " + ofUser);
+                        "shares must be 1 or more, not " + total + ", " + ofAddress + " and " + ofUser);
             }
         }
 
@@ -177,7 +177,7 @@ public final class FairPool {
 
     private void require(Holder holder, int max, ErrorCode code, String who) {
         if (holder.admitted >= max) {
-            throw Problem.of(code, who + " can have " + max + " " + things + " at a time. Retry when one has ended")
+            throw Problem.of(code, who + " can have at most " + max + " " + things + " at a time. Retry when one has finished")
                     .retryAfter(1);
         }
     }

@@ -66,9 +66,9 @@ public final class SocketClients<C> {
         this.clock = clock;
         this.telemetry = telemetry;
         this.service = service;
-        telemetry.gauge("http.sockets", "open WebSockets", clients::size, "api", name);
+        telemetry.gauge("http.sockets", "Open WebSocket connections", clients::size, "api", name);
         places = new Connections<>(limits.clients(), limits.share(), this::evict);
-        messages = telemetry.counter("http.socket.messages", "messages of WebSocket clients", "api", name);
+        messages = telemetry.counter("http.socket.messages", "Messages received from WebSocket clients", "api", name);
     }
 
     /**
@@ -169,7 +169,7 @@ public final class SocketClients<C> {
     private void evict(WebSocketConnection connection, Connections.Limit limit) {
         connection.evict(
                 limit == Connections.Limit.SHARE
-                        ? "an address or a user can have " + limits.share() + " WebSockets"
+                        ? "an address or a user can have at most " + limits.share() + " WebSockets"
                         : "the server has too many WebSockets");
     }
 

@@ -85,7 +85,7 @@ public final class SocketServer<C> {
         this.service = service;
         clients = new SocketClients<>(name, limits, clock, telemetry, service, this::receive);
         problems = telemetry.counter(
-                "http.socket.problems", "messages of WebSocket clients that were rejected", "api", name);
+                "http.socket.problems", "Rejected messages from WebSocket clients", "api", name);
     }
 
     /** See {@link SocketClients#accept}. */
@@ -116,7 +116,7 @@ public final class SocketServer<C> {
             if (connection.pendingAnswers() >= MAX_PENDING_ANSWERS) {
                 throw Problem.of(
                                 ErrorCode.TOO_MANY_REQUESTS,
-                                MAX_PENDING_ANSWERS + " messages of this connection are not answered yet")
+                                MAX_PENDING_ANSWERS + " messages on this connection are still awaiting a response")
                         .retryAfter(1);
             }
             answer(connection, client, id, service.answer(client, type, message));

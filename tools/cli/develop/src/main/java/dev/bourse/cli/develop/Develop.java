@@ -33,7 +33,7 @@ public final class Develop {
             names = {"-h", "--help"},
             usageHelp = true,
             scope = ScopeType.INHERIT,
-            description = "Shows this text.")
+            description = "Show this help.")
     boolean help;
 
     private Develop() {}
@@ -59,11 +59,11 @@ public final class Develop {
 
     @Command(
             name = "build",
-            description = "Builds all jars, with the fat jar of each verticle group, and runs the linters.")
+            description = "Build all jars, including a fat jar for each verticle group, and run the linters.")
     static final class Build implements Callable<Integer> {
         @Parameters(
                 paramLabel = "GROUP",
-                description = "Builds only the fat jars of these groups, such as data or state, without the linters.")
+                description = "Build only these groups' fat jars, such as data or state, and skip the linters.")
         List<String> groups = new ArrayList<>();
 
         @Override
@@ -76,8 +76,7 @@ public final class Develop {
     @Command(
             name = "env",
             description =
-                    "Prints shell commands that put the JDK, Maven and Node.js that Bourse uses on the PATH. Apply"
-                            + " them with: eval \"$(./bourse env)\"")
+                    "Print shell commands that put the JDK, Maven and Node.js that Bourse uses on the PATH." + " Apply them with: eval \"$(./bourse env)\"")
     static final class Env implements Runnable {
         /** The script has already chosen this JDK, and put the other tools on this process's PATH. */
         @Override
@@ -92,9 +91,9 @@ public final class Develop {
         }
     }
 
-    @Command(name = "format", description = "Formats all sources, and reports what breaks the rules of Checkstyle.")
+    @Command(name = "format", description = "Format all source files and report Checkstyle violations.")
     static final class Format implements Callable<Integer> {
-        @Option(names = "--check", description = "Changes nothing, and fails if a source is not formatted.")
+        @Option(names = "--check", description = "Fail if a file is not formatted, without changing it.")
         boolean check;
 
         @Override
@@ -106,9 +105,9 @@ public final class Develop {
         }
     }
 
-    @Command(name = "docs", description = "Builds the documents as a site with search, in docs/target/site.")
+    @Command(name = "docs", description = "Build the documentation site in docs/target/site.")
     static final class Docs implements Callable<Integer> {
-        @Option(names = "--serve", description = "Then serves the site on this machine until Ctrl-C.")
+        @Option(names = "--serve", description = "Serve the site locally until you press Ctrl-C.")
         boolean serve;
 
         @Override
@@ -124,7 +123,7 @@ public final class Develop {
 
     @Command(
             name = "release",
-            description = "Makes the archives, the image and the clients' packages in target/release.")
+            description = "Build the release archives, container image and client packages in target/release.")
     static final class Release implements Callable<Integer> {
         @Override
         public Integer call() throws IOException {
@@ -137,12 +136,12 @@ public final class Develop {
         }
     }
 
-    @Command(name = "screenshots", description = "Makes the pictures of the documents from a running Bourse.")
+    @Command(name = "screenshots", description = "Take the screenshots for the documentation.")
     static final class Screenshots implements Callable<Integer> {
-        @Option(names = "--all", description = "Makes pictures of all panels in all themes.")
+        @Option(names = "--all", description = "Capture every panel in every theme.")
         boolean all;
 
-        @Option(names = "--seconds", paramLabel = "N", description = "Lets the market run for so long first.")
+        @Option(names = "--seconds", paramLabel = "N", description = "Let the market run for this many seconds first.")
         int seconds;
 
         @Override
@@ -156,14 +155,14 @@ public final class Develop {
         }
     }
 
-    @Command(name = "bench", description = "Runs a benchmark. 'bench --help' lists them.")
+    @Command(name = "bench", description = "Run a benchmark. See 'bench --help' for a list.")
     static final class Bench extends Tool {
         Bench() {
             super("bench");
         }
     }
 
-    @Command(name = "chaos", description = "Kills, pauses and disconnects processes under load, and checks results.")
+    @Command(name = "chaos", description = "Kill, pause and disconnect processes under load, and verify the results.")
     static final class Chaos extends Tool {
         Chaos() {
             super("chaos");

@@ -33,8 +33,7 @@ import picocli.CommandLine.Parameters;
 /** Runs a {@link TestTier}, or the named tests. */
 @Command(
         name = "test",
-        description = "Runs the unit tests and the smoke tests, or only the named tests, and installs the programs that"
-                + " they need.")
+        description = "Run the unit and smoke tests, or the specified tests, installing any programs that they need.")
 final class TestCommand implements Callable<Integer> {
     private static final String SEED = "bourse.seed";
     /** The slowest job takes up to twenty minutes on two cores. */
@@ -44,30 +43,26 @@ final class TestCommand implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "TEST",
-            description = "A class such as OrderBookTest, one method as CLASS#METHOD, or a path such as"
-                    + " verticles/state. A path selects the unit and integration tests that cover it. A named class"
-                    + " also runs its long tests.")
+            description = "A class such as OrderBookTest, one method as CLASS#METHOD, or a path such as" + " verticles/state. A path selects the unit and integration tests that cover it." + " Specifying a class also runs its long tests.")
     List<String> names = new ArrayList<>();
 
     @Option(
             names = "--integration",
-            description = "Runs the integration tests instead. Without names, it also runs the format, architecture"
-                    + " and documentation checks.")
+            description = "Run the integration tests instead. If no TEST is given, also run the format," + " architecture and documentation checks.")
     boolean integration;
 
     @Option(
             names = "--all",
-            description = "Runs the unit, integration and long tests, with larger sizes and a new random seed. Without"
-                    + " names, it also runs Error Prone and Checkstyle, and builds the site and the release.")
+            description = "Run the unit, integration and long tests, with larger inputs and a new random seed. If" + " no TEST is given, also run Error Prone and Checkstyle, and build the site and the" + " release.")
     boolean all;
 
-    @Option(names = "--coverage", description = "Also reports which code the tests reach.")
+    @Option(names = "--coverage", description = "Report code coverage.")
     boolean coverage;
 
     @Option(
             names = "-D",
             paramLabel = "KEY=VALUE",
-            description = "Sets a system property of the tests, such as the seed of an earlier run in bourse.seed.")
+            description = "Set a system property for the tests, such as bourse.seed to reproduce an earlier run.")
     Map<String, String> properties = new LinkedHashMap<>();
 
     @Override
@@ -76,7 +71,7 @@ final class TestCommand implements Callable<Integer> {
         TestSelection selection = new TestSelection(tree.root(), tier());
         (names.isEmpty() ? List.of(".") : names).forEach(selection::add);
         if (coverage && !names.isEmpty()) {
-            throw new IllegalArgumentException("--coverage measures a whole tier, so it takes no names of tests");
+            throw new IllegalArgumentException("--coverage measures a whole tier, so it cannot be combined with test names");
         }
         if (all) {
             properties.putIfAbsent(
@@ -89,7 +84,7 @@ final class TestCommand implements Callable<Integer> {
         try (FileChannel lock = FileChannel.open(logs.resolveSibling("test.lock"), CREATE, WRITE)) {
             // The build of a second run would replace the classes of the first.
             if (lock.tryLock() == null) {
-                Develop.tell("waiting for another run of tests in this tree");
+                Develop.tell("waiting for another test run in this tree");
                 lock.lock();
             }
             TestReport report = newReport(logs);
@@ -98,7 +93,7 @@ final class TestCommand implements Callable<Integer> {
             List<String> unknown =
                     selection.named().stream().filter(not(report::hasTestsOf)).toList();
             if (report.isGreen() && !unknown.isEmpty()) {
-                throw new IllegalArgumentException("no test has the name " + String.join(" or ", unknown));
+                throw new IllegalArgumentException("no test is named " + String.join(" or ", unknown));
             }
             if (report.isGreen() && report.isEmpty()) {
                 throw new IllegalArgumentException("no test ran. Add --all to include the long tests");
@@ -166,7 +161,7 @@ final class TestCommand implements Callable<Integer> {
             await(start(coverage ? List.of(TestPlan.COVERAGE) : List.of(), slots, tree, report));
         }
         if (coverage) {
-            Develop.tell("the coverage is in " + tree.root().resolve("tools/checks/target/site/jacoco-aggregate"));
+            Develop.tell("the coverage report is in " + tree.root().resolve("tools/checks/target/site/jacoco-aggregate"));
         }
     }
 

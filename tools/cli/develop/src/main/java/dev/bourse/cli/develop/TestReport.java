@@ -184,7 +184,7 @@ final class TestReport {
                 }
                 case "detail" -> details.add(text);
                 case "failed" -> fail((test + " " + text).strip(), "test '" + test + "'", details);
-                default -> throw new IllegalStateException(job.name() + " has reported the unknown event " + event);
+                default -> throw new IllegalStateException(job.name() + " reported the unknown event " + event);
             }
         }
 
@@ -229,8 +229,7 @@ final class TestReport {
             synchronized (TestReport.this) {
                 unfinished.remove(this);
                 if (!running.isEmpty()) {
-                    String what = running + ", in which its JVM ended with exit code " + code
-                            + ". The later classes of that JVM have not run";
+                    String what = running + ", whose JVM exited with code " + code + ". The remaining classes in that JVM did not run";
                     fail(what, "test " + running, List.copyOf(lastLines));
                 } else if (code != 0) {
                     fail(job.name() + " with exit code " + code, job.repeat(), List.copyOf(lastLines));
